@@ -14,10 +14,11 @@
     <module>raft/ratis</module>
     <module>raft</module>
     <module>server</module>
-    <module>testing</module>
+    <module>raft/adversary</module>
     <module>shell</module>
     <module>dist</module>
     <module>test-cluster</module>
+    <module>testing</module>
   </modules>
 
   <properties>
@@ -270,7 +271,6 @@
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
               </palantirJavaFormat>
-              <removeUnusedImports />
             </java>
           </configuration>
           <executions>

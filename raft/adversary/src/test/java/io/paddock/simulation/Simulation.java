@@ -24,8 +24,8 @@ public final class Simulation implements Machine {
     private static final long SWITCH_NANOS = 2_000;
     private static final long LOOK_NANOS = 20;
     private static final long SWITCHES_MAX = 50_000_000;
-    /** A killed thread that does not end is abandoned after this many calls. */
-    private static final int REMINDERS_MAX = 1_000;
+    /** A killed thread that does not end is abandoned after this many steps. */
+    private static final int STEPS_MAX = 1_000_000;
 
     /** Static, because woven code has no reference to its simulation. */
     private static Simulation inUse;
@@ -314,11 +314,12 @@ public final class Simulation implements Machine {
     }
 
     /** Whether the caller was killed. Abandons the caller if it does not end. */
-    private boolean isUnwinding() {
+    private boolean isUnwinding(int steps) {
         if (!current.isKilled) {
             return false;
         }
-        if (++current.reminders > REMINDERS_MAX) {
+        current.stepsWhenKilled += steps;
+        if (current.stepsWhenKilled > STEPS_MAX) {
             leave();
             while (true) {
                 Turn.await();
@@ -329,7 +330,7 @@ public final class Simulation implements Machine {
 
     /** Throws {@link Killed} if the process of the caller was killed. */
     public void checkAlive() {
-        if (isUnwinding()) {
+        if (isUnwinding(STEPS_MAX / 1_000)) {
             throw new Killed();
         }
     }
@@ -377,7 +378,7 @@ public final class Simulation implements Machine {
 
     @Override
     public void point() {
-        if (current.isQuiet || --pointsLeft > 0 || current.isKilled || current.pins > 0) {
+        if (current.isQuiet || --pointsLeft > 0 || isUnwinding(1) || current.pins > 0) {
             return;
         }
         pointsLeft = 1 + random.nextInt(2 * interference.pointsPerSwitch());

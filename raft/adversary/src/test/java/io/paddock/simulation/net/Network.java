@@ -58,7 +58,7 @@ public final class Network {
         return links.computeIfAbsent(from + ">" + to, key -> new Link());
     }
 
-    /** Holds all messages back until {@link #mend}. */
+    /** Delays all messages until {@link #resume}. */
     public void cut(Host from, Host to) {
         link(from, to).cut();
     }
@@ -77,9 +77,9 @@ public final class Network {
     }
 
     /** Delivers the messages that were held back, and new ones. */
-    public void mend(Host from, Host to) {
+    public void resume(Host from, Host to) {
         Link link = link(from, to);
-        link.mend();
+        link.resume();
         List<Runnable> held = new ArrayList<>(link.held);
         link.held.clear();
         long delay = link.latency(simulation.random());

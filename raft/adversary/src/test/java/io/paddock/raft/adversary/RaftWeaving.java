@@ -51,6 +51,7 @@ public final class RaftWeaving implements WeavingPlan {
                 "io/paddock/ratis/thirdparty/io/",
                 "io/paddock/ratis/proto/",
                 "io/paddock/raft/adversary/Adversary",
+                "io/paddock/raft/adversary/Totals",
                 "io/paddock/raft/adversary/OldInstallation");
     }
 }

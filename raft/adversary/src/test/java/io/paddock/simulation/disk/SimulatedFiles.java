@@ -288,7 +288,7 @@ public final class SimulatedFiles {
 
     private static void expectToContinue(FileVisitResult result) {
         if (result != FileVisitResult.CONTINUE) {
-            throw new UnsupportedOperationException("a visitor that says " + result);
+            throw new UnsupportedOperationException("a visitor that returns " + result);
         }
     }
 

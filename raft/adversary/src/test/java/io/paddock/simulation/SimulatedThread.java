@@ -32,8 +32,8 @@ final class SimulatedThread {
     int pins;
     /** How often it has blocked. A time-out wakes it only if this has not changed. */
     long blocks;
-    /** The number of its calls to the simulation since it was killed. */
-    int reminders;
+    /** Grows with its calls to the simulation since it was killed. */
+    int stepsWhenKilled;
 
     SimulatedThread(Thread thread, SimulatedProcess process) {
         this.thread = thread;

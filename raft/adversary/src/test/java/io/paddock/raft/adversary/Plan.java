@@ -1,5 +1,7 @@
 package io.paddock.raft.adversary;
 
+import static java.util.Collections.nCopies;
+
 import io.paddock.raft.LogLimits;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftTimeouts;
@@ -29,6 +31,9 @@ record Plan(
         List<Faults.Fault> kinds) {
 
     private static final int KIB = 1024;
+    private static final LogLimits SHORT_LOG = new LogLimits(256 * KIB, 16 * KIB, 10, 0, 200, 16 * KIB);
+    private static final LogLimits LONG_LOG = new LogLimits(256 * KIB, 1 << 30, 1_000_000, 1 << 30, 1_000_000, 1 << 20);
+    private static final RaftTimeouts QUICK = new RaftTimeouts(300, 600, 75, 300);
 
     static Plan of(long seed) {
         Random random = new Random(seed);
@@ -56,10 +61,29 @@ record Plan(
                 List.of());
     }
 
-    /** Returns this plan with only these kinds of faults and without outsiders. */
-    Plan with(List<Faults.Fault> wanted) {
+    /** Returns a plan with only this kind of fault, in an ensemble in which this fault is likely to reveal a bug. */
+    static Plan of(long seed, Faults.Fault fault) {
+        return switch (fault) {
+            // Two of three voters would be a majority without the wiped one. The time-outs leave time to restart it.
+            case WIPE -> directed(seed, fault, new RaftTimeouts(2_000, 4_000, 75, 300), nCopies(5, SHORT_LOG));
+            // The next leader may have all entries that the follower lacks.
+            case LOSE_LEADER_DURING_SNAPSHOT -> directed(seed, fault, QUICK, List.of(SHORT_LOG, SHORT_LOG, LONG_LOG));
+            default -> directed(seed, fault, QUICK, nCopies(3, LONG_LOG));
+        };
+    }
+
+    private static Plan directed(long seed, Faults.Fault fault, RaftTimeouts timeouts, List<LogLimits> limits) {
         return new Plan(
-                seed, members, List.of(), timeouts, limits, interference, entryBytesMax, hasTrueClocks, faults, wanted);
+                seed,
+                members(1, limits.size(), limits.size()),
+                List.of(),
+                timeouts,
+                limits,
+                new Interference(400, 0.01, 16_000_000),
+                16 * KIB,
+                true,
+                20,
+                List.of(fault));
     }
 
     /**

@@ -29,6 +29,7 @@ final class Pipe {
     private boolean hasEnded;
     private boolean isReset;
     private boolean isReaderClosed;
+    private boolean isWriterClosed;
 
     /** {@code isRequest} means that the sender has opened the connection. */
     Pipe(Simulation simulation, Link link, Host receiver, boolean isRequest) {
@@ -39,18 +40,20 @@ final class Pipe {
     }
 
     void write(byte[] message) throws SocketException {
-        while (bytes >= WINDOW_BYTES && !isReset) {
+        while (bytes >= WINDOW_BYTES && !isReset && !isWriterClosed) {
             simulation.await(room, -1);
         }
-        if (isReset) {
-            throw new SocketException("Broken pipe");
+        if (isReset || isWriterClosed) {
+            throw new SocketException(isReset ? "Broken pipe" : "Socket closed");
         }
         bytes += message.length;
         send(message);
     }
 
-    /** Closes the sender's side. */
+    /** Closes the sender's side, also for a thread that waits to send. */
     void end() {
+        isWriterClosed = true;
+        simulation.open(room);
         send(END);
     }
 

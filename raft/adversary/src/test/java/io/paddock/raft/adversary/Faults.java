@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The faults of a run. Most last until the server is repaired. */
@@ -44,16 +45,30 @@ final class Faults {
          * the next one.
          */
         HEAR_LEADER_LATE,
+        /** The leader sends entries again before they are flushed. */
+        REPEAT_ENTRIES,
         /** The leader fails while it sends a snapshot. */
         LOSE_LEADER_DURING_SNAPSHOT
     }
 
     /** Faults that control for some time which servers can communicate. Only one of them is active at a time. */
-    private static final Set<Fault> IN_STEPS =
-            EnumSet.of(Fault.WIPE, Fault.TALK_IN_PAIRS, Fault.HEAR_LEADER_LATE, Fault.LOSE_LEADER_DURING_SNAPSHOT);
+    private static final Set<Fault> IN_STEPS = EnumSet.of(
+            Fault.WIPE,
+            Fault.TALK_IN_PAIRS,
+            Fault.HEAR_LEADER_LATE,
+            Fault.REPEAT_ENTRIES,
+            Fault.LOSE_LEADER_DURING_SNAPSHOT);
 
     private static final int PAIRS = 10;
     private static final int SHORT_MS = 50;
+    private static final int RESETS = 4;
+    /** The leader sends a shorter log at once, so the wiped server soon has everything again. */
+    private static final int INDEX_BEFORE_WIPE = 50;
+    /** For how long a leader writes entries that a single follower receives. */
+    private static final int UNSEEN_MS = 200;
+    /** Enough for these entries, a restart and a request of the leader. */
+    private static final int WIPE_MS = 2_500;
+
     private static final int KINDS_MIN = 1;
     private static final int STRIKES_PER_REPAIR = 3;
     private static final int STRIKES_PER_LEADER = 3;
@@ -116,6 +131,7 @@ final class Faults {
         actions.put(Fault.WIPE, this::wipe);
         actions.put(Fault.TALK_IN_PAIRS, server -> talkInPairs(PAIRS));
         actions.put(Fault.HEAR_LEADER_LATE, this::hearLeaderLate);
+        actions.put(Fault.REPEAT_ENTRIES, this::repeatEntries);
         actions.put(Fault.LOSE_LEADER_DURING_SNAPSHOT, this::loseLeaderDuringSnapshot);
         kinds = plan.kinds().isEmpty() ? someKinds() : new ArrayList<>(plan.kinds());
         if (!plan.outsiders().isEmpty()) {
@@ -189,7 +205,7 @@ final class Faults {
             world.network().cutRequests(follower.host(), other.host());
             world.network().link(other.host(), follower.host()).delay(ms(SHORT_MS), ms(2 * SHORT_MS));
         }
-        atNextVote = () -> mend(leader, follower);
+        atNextVote = () -> resume(leader, follower);
         at(3 * pairMsMax, this::endSteps);
     }
 
@@ -198,6 +214,26 @@ final class Faults {
         Runnable action = atNextVote;
         atNextVote = () -> {};
         action.run();
+    }
+
+    /**
+     * The leader reaches a single follower, whose disk is slow. It sends entries again, because it loses the connection
+     * before they are answered.
+     */
+    private void repeatEntries(Server victim) {
+        List<Server> leaders = leaders();
+        if (leaders.isEmpty()) {
+            return;
+        }
+        Server leader = leaders.get(0);
+        Server follower = victim == leader ? next(victim) : victim;
+        isBusy = true;
+        servers.stream().filter(other -> other != follower).forEach(other -> cut(leader, other));
+        follower.trouble().delay(2 * SHORT_MS * NANOS_PER_MS, 4 * SHORT_MS * NANOS_PER_MS);
+        for (int i = 1; i <= RESETS; i++) {
+            at(i * SHORT_MS, () -> world.network().reset(leader.host(), follower.host()));
+        }
+        at((RESETS + 1) * SHORT_MS, this::endSteps);
     }
 
     /**
@@ -264,23 +300,38 @@ final class Faults {
     }
 
     /**
-     * Wipes a server. Shortly before, the other servers stop receiving messages of their leader, so that the leader may
-     * have entries that only the wiped server has acknowledged.
+     * Wipes a follower that alone has the leader's newest entries. As soon as the leader can know of this, it reaches
+     * one other follower. If it still counted the wiped one, it would commit these entries.
      */
-    private void wipe(Server server) {
-        if (hasWiped || kinds.contains(Fault.CHANGE_MEMBERS)) {
+    private void wipe(Server victim) {
+        List<Server> leaders = leaders();
+        if (hasWiped || leaders.isEmpty() || kinds.contains(Fault.CHANGE_MEMBERS)) {
             return;
         }
+        Server leader = leaders.get(0);
+        if (leader.state().applied().index() < INDEX_BEFORE_WIPE) {
+            return;
+        }
+        Server wiped = victim == leader ? next(victim) : victim;
+        Server other = next(wiped) == leader ? next(leader) : next(wiped);
         hasWiped = true;
         isBusy = true;
-        servers.forEach(leader -> servers.stream()
-                .filter(other -> other != server && leader != server)
-                .forEach(other -> cut(leader, other)));
-        world.simulation().after(ms(pairMsMax / 4), () -> {
-            server.wipe();
-            server.start();
-            world.simulation().after(ms(pairMsMax / 4), this::endSteps);
+        servers.stream().filter(server -> server != wiped).forEach(server -> cut(leader, server));
+        at(UNSEEN_MS, () -> {
+            wiped.wipe();
+            wiped.start();
+            when(wiped::isKnownToBeWiped, () -> resume(leader, other));
         });
+        at(WIPE_MS, this::endSteps);
+    }
+
+    /** Runs the action as soon as the condition holds, unless the steps have ended. */
+    private void when(BooleanSupplier condition, Runnable action) {
+        if (condition.getAsBoolean()) {
+            action.run();
+        } else if (isBusy) {
+            at(1, () -> when(condition, action));
+        }
     }
 
     /**
@@ -296,8 +347,8 @@ final class Faults {
         int first = random.nextInt(servers.size());
         Server one = servers.get(first);
         Server other = servers.get((first + 1 + random.nextInt(servers.size() - 1)) % servers.size());
-        mend(one, other);
-        mend(other, one);
+        resume(one, other);
+        resume(other, one);
         // Enough for an election, or for a few messages.
         long nanos = random.nextInt(3) > 0 ? pairMsMax / 2 * NANOS_PER_MS + ms(pairMsMax) : ms(SHORT_MS);
         world.simulation().after(nanos, () -> talkInPairs(rounds - 1));
@@ -330,15 +381,15 @@ final class Faults {
         server.trouble().end();
         for (Server other : servers) {
             if (other != server) {
-                mend(server, other);
-                mend(other, server);
+                resume(server, other);
+                resume(other, server);
             }
         }
     }
 
-    private void mend(Server from, Server to) {
+    private void resume(Server from, Server to) {
         world.network().link(from.host(), to.host()).heal();
-        world.network().mend(from.host(), to.host());
+        world.network().resume(from.host(), to.host());
     }
 
     private void pause(Server server) {

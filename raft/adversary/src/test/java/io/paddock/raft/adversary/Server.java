@@ -139,8 +139,14 @@ final class Server implements MembersWitness {
      * until a leader can know of this.
      */
     boolean hasOnDisk(long index, int number) {
+        boolean isCounted = !isKnownToBeWiped();
+        return stored.position().includes(index) || fetched.includes(index) || disk.isDurable(number) || isCounted;
+    }
+
+    /** Whether a leader can know that this server was wiped. Always true for a server that was not wiped. */
+    boolean isKnownToBeWiped() {
         hasLostAll &= !disk.hasEntries();
-        return stored.position().includes(index) || fetched.includes(index) || disk.isDurable(number) || hasLostAll;
+        return !hasLostAll;
     }
 
     void start() {

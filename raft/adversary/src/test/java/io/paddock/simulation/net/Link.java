@@ -47,7 +47,7 @@ public final class Link {
         isCutForRequests = true;
     }
 
-    void mend() {
+    void resume() {
         isCut = false;
         isCutForRequests = false;
     }

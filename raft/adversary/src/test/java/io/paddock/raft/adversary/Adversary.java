@@ -7,17 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Simulates one ensemble after the other in a JVM whose classes are woven, and prints each violation of Raft's
  * guarantees.
  *
- * <p>Arguments: the first seed, the duration in seconds, and a directory for the logs of runs with a violation. Names
- * of fixes may follow, as {@code FIX=SEED:FAULT,FAULT}. Each fix is reverted in turn until there is a violation, with
- * these faults only, beginning with that seed.
+ * <p>Killed servers leave memory behind, so a search ends after some runs. The next JVM continues it, with the file
+ * {@link #TOTALS}.
+ *
+ * <p>Arguments: the first seed, the duration in seconds, and a directory for that file and the logs of runs with a
+ * violation. Names of fixes may follow, as {@code FIX=FAULT}. Each fix is reverted in turn until there is a violation, with this kind of
+ * fault only.
  */
 final class Adversary {
 
@@ -26,6 +29,10 @@ final class Adversary {
     /** The prefix of a line that names a fix without which a violation occurred. */
     static final String FOUND = "FOUND ";
 
+    /** The file with the sums of the search so far. */
+    static final String TOTALS = "totals";
+
+    private static final int RUNS_MAX = 20;
     private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final long end;
@@ -38,15 +45,14 @@ final class Adversary {
 
     public static void main(String[] arguments) throws IOException {
         Adversary adversary = new Adversary(Long.parseLong(arguments[1]), Path.of(arguments[2]));
+        long seed = Long.parseLong(arguments[0]);
         if (arguments.length == 3) {
-            adversary.search(Long.parseLong(arguments[0]), List.of(), false);
+            adversary.search(seed, Optional.empty());
         }
         for (String demonstration : List.of(arguments).subList(3, arguments.length)) {
-            String[] parts = demonstration.split("[=:]", 3);
+            String[] parts = demonstration.split("=", 2);
             Reverted.use(Set.of(parts[0]));
-            List<Fault> kinds =
-                    Stream.of(parts[2].split(",", -1)).map(Fault::valueOf).toList();
-            if (adversary.search(Long.parseLong(parts[1]), kinds, true)) {
+            if (adversary.search(seed, Optional.of(Fault.valueOf(parts[1])))) {
                 System.out.println(FOUND + parts[0]);
             }
         }
@@ -54,23 +60,28 @@ final class Adversary {
         System.exit(0);
     }
 
-    /** Returns whether there was a violation. */
-    private boolean search(long firstSeed, List<Fault> kinds, boolean endsWithFirst) throws IOException {
-        Totals totals = Totals.NONE;
+    /** Returns whether there was a violation. With a given kind of fault, the search ends with the first one. */
+    private boolean search(long firstSeed, Optional<Fault> fault) throws IOException {
+        Path file = logs.resolve(TOTALS);
+        Totals totals = fault.isPresent() ? Totals.NONE : Totals.read(file);
+        int last = fault.isPresent() ? Integer.MAX_VALUE : totals.runs() + RUNS_MAX;
         boolean hasFound = false;
         long reported = System.nanoTime();
         do {
             long seed = firstSeed + totals.runs();
-            Run run = new Run(kinds.isEmpty() ? Plan.of(seed) : Plan.of(seed).with(kinds));
+            Run run = new Run(fault.map(kind -> Plan.of(seed, kind)).orElseGet(() -> Plan.of(seed)));
             Run.Result result = run.run();
             totals = totals.plus(result);
             hasFound |= !result.violations().isEmpty();
             print(seed, run, result);
+            if (fault.isEmpty()) {
+                totals.write(file);
+            }
             if (System.nanoTime() - reported > REPORT_NANOS) {
                 reported = System.nanoTime();
                 System.out.println(totals);
             }
-        } while (System.nanoTime() < end && !(hasFound && endsWithFirst));
+        } while (System.nanoTime() < end && totals.runs() < last && !(hasFound && fault.isPresent()));
         System.out.println(totals);
         return hasFound;
     }

@@ -2,6 +2,7 @@ package io.paddock.raft.adversary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.raft.adversary.Faults.Fault;
 import io.paddock.simulation.weave.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,50 +22,48 @@ import org.junit.jupiter.api.Test;
 class AdversaryTest {
 
     private static final int SECONDS = Integer.getInteger("paddock.adversary.seconds", 45);
+    /** All bugs are found in far less time, unless the machine is very slow. */
     private static final int SEARCH_SECONDS = 600;
+
+    /** For each fix, a kind of fault that triggers the bug if the fix is reverted. */
+    private static final Map<String, Fault> FAULTS_BY_FIX = new TreeMap<>(Map.of(
+            "RoleChange",
+            Fault.HEAR_LEADER_LATE,
+            "FlushedAppend",
+            Fault.REPEAT_ENTRIES,
+            "FollowerProgress",
+            Fault.WIPE,
+            OldInstallation.ENDS_WITH_AN_OFFER,
+            Fault.LOSE_LEADER_DURING_SNAPSHOT,
+            OldInstallation.ONE_AT_A_TIME,
+            Fault.LOSE_LEADER_DURING_SNAPSHOT));
 
     /** Fixed, so that builds do not fail at random. Long runs choose their own seed. */
     private final long seed = Long.getLong("paddock.adversary.seed", 1);
 
     @Test
     void raftKeepsItsPromisesWhateverFails() throws IOException, InterruptedException {
-        assertThat(print("adversary", seed, SECONDS, List.of()))
-                .noneMatch(line -> line.startsWith(Adversary.VIOLATION));
-    }
-
-    /**
-     * Returns for each fix a seed that soon shows the bug without the fix, and the faults that trigger the bug. Without
-     * these, a run chooses its faults at random.
-     */
-    private static Map<String, String> faultsByFix() {
-        Map<String, String> faults = new TreeMap<>(Map.of(
-                "RoleChange",
-                "1:HEAR_LEADER_LATE",
-                "FlushedAppend",
-                "2:TALK_IN_PAIRS",
-                OldInstallation.ENDS_WITH_AN_OFFER,
-                "2:LOSE_LEADER_DURING_SNAPSHOT",
-                OldInstallation.ONE_AT_A_TIME,
-                "1:LOSE_LEADER_DURING_SNAPSHOT"));
-        if (SECONDS >= SEARCH_SECONDS) {
-            // This takes minutes.
-            faults.put("FollowerProgress", "1:WIPE");
+        Files.deleteIfExists(Path.of("target", "adversary", Adversary.TOTALS));
+        List<String> violations = new ArrayList<>();
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+        for (long left = SECONDS; left > 0; left = TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime())) {
+            print("adversary", seed, (int) left, List.of()).stream()
+                    .filter(line -> line.startsWith(Adversary.VIOLATION))
+                    .forEach(violations::add);
         }
-        return faults;
+        assertThat(violations).isEmpty();
     }
 
     @Test
     void theAdversaryFindsEachFaultWithoutItsFix() throws IOException, InterruptedException {
-        Map<String, String> faults = faultsByFix();
-
         List<String> lines = print(
                 "adversary-without-fixes",
                 seed,
                 SEARCH_SECONDS,
-                faults.entrySet().stream().map(Object::toString).toList());
+                FAULTS_BY_FIX.entrySet().stream().map(Object::toString).toList());
 
         assertThat(lines)
-                .containsAll(faults.keySet().stream()
+                .containsAll(FAULTS_BY_FIX.keySet().stream()
                         .map(fix -> Adversary.FOUND + fix)
                         .toList());
     }
