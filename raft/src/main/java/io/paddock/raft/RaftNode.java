@@ -508,17 +508,15 @@ public final class RaftNode implements AutoCloseable {
         return transfer(RatisTypes.peerId(target), TRANSFER_TIMEOUT_MS);
     }
 
-    /**
-     * Before this server stops: if it leads, hands the leadership to the voter whose log goes furthest, so that nobody has to find out that it is gone.
-     * Completes soon, with whether another one leads.
-     */
+    /** Hands the leadership to the {@link #successor} before this server stops. Completes soon, with whether another one leads. */
     public CompletionStage<Boolean> handOver() {
-        return handOverTarget()
+        return successor()
                 .map(target -> transfer(RatisTypes.peerId(target), HAND_OVER_TIMEOUT_MS))
                 .orElseGet(() -> CompletableFuture.completedFuture(false));
     }
 
-    private Optional<Integer> handOverTarget() {
+    /** Returns the voter whose log goes furthest, if this server leads and another voter answers. */
+    public Optional<Integer> successor() {
         if (!isLeaderReady()) {
             return Optional.empty();
         }

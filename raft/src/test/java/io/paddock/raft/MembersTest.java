@@ -120,12 +120,8 @@ class MembersTest {
             TestNode first = ensemble.leader();
             TestNode demoted = ensemble.follower();
             List<String> written = new ArrayList<>(RaftNodeTest.writeMany(first, "x", 5));
-            List<RaftMember> wanted = ensemble.members().stream()
-                    .map(m -> new RaftMember(
-                            m.id(), m.host(), m.raftPort(), m.peerPort(), m.id() == demoted.id(), m.clientAddress()))
-                    .toList();
 
-            change(ensemble, ensemble.members(), wanted);
+            change(ensemble, ensemble.members(), withObserver(ensemble.members(), demoted));
             Wait.until("the observer to know its role", () -> isObserver(demoted));
             assertThat(first.raft()
                             .transferLeadership(otherVoter(first, demoted))
@@ -139,6 +135,33 @@ class MembersTest {
             ensemble.awaitEverywhere(written);
             assertThat(demoted.halts()).isEmpty();
         }
+    }
+
+    @Test
+    void aVoterThatBecameAnObserverWhileItWasDownStartsAgain() throws Exception {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+            List<String> written = new ArrayList<>(RaftNodeTest.writeMany(ensemble.leader(), "x", 5));
+            TestNode demoted = ensemble.follower();
+            demoted.stop();
+            change(ensemble, ensemble.members(), withObserver(ensemble.members(), demoted));
+
+            // It does not know the change yet, so it stands for election if the leader is slow to reach it.
+            try (PlayedLeader candidate = new PlayedLeader(demoted.id(), 1, index -> 1, ensemble.leading())) {
+                assertThat(candidate.isSentAway(0)).isFalse();
+            }
+            demoted.start(StartMode.FOUNDING);
+
+            Wait.until("the observer to know its role", () -> isObserver(demoted));
+            ensemble.awaitEverywhere(written);
+            assertThat(demoted.halts()).isEmpty();
+        }
+    }
+
+    private static List<RaftMember> withObserver(List<RaftMember> members, TestNode demoted) {
+        return members.stream()
+                .map(m -> new RaftMember(
+                        m.id(), m.host(), m.raftPort(), m.peerPort(), m.id() == demoted.id(), m.clientAddress()))
+                .toList();
     }
 
     @Test

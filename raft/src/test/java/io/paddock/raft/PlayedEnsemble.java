@@ -34,34 +34,31 @@ final class PlayedEnsemble implements AutoCloseable {
     private final List<PlayedPeer> peers = new ArrayList<>();
 
     PlayedEnsemble(Path directory, int size, RaftTimeouts timeouts) throws IOException {
-        this(directory, size, timeouts, false, StartMode.FOUNDING);
+        this(directory, size, timeouts, LogLimits.USUAL);
+    }
+
+    PlayedEnsemble(Path directory, int size, RaftTimeouts timeouts, LogLimits limits) throws IOException {
+        this(directory, size, timeouts, limits, false, StartMode.FOUNDING);
     }
 
     /** Creates an ensemble whose real server is an observer. */
     static PlayedEnsemble withObserver(Path directory, int size) throws IOException {
-        return new PlayedEnsemble(directory, size, PATIENT, true, StartMode.FOUNDING);
+        return new PlayedEnsemble(directory, size, PATIENT, LogLimits.USUAL, true, StartMode.FOUNDING);
     }
 
     /** Creates an ensemble whose real server waits to be added to the others. */
     static PlayedEnsemble withNewServer(Path directory, int size) throws IOException {
-        return new PlayedEnsemble(directory, size, PATIENT, false, StartMode.JOINING);
+        return new PlayedEnsemble(directory, size, PATIENT, LogLimits.USUAL, false, StartMode.JOINING);
     }
 
-    private PlayedEnsemble(Path directory, int size, RaftTimeouts timeouts, boolean isObserver, StartMode mode)
+    private PlayedEnsemble(
+            Path directory, int size, RaftTimeouts timeouts, LogLimits limits, boolean isObserver, StartMode mode)
             throws IOException {
         members = IntStream.rangeClosed(1, size)
                 .mapToObj(id -> TestEnsemble.member(id, isObserver && id == size))
                 .toList();
         RaftSettings settings = new RaftSettings(
-                size,
-                "test",
-                members,
-                true,
-                directory.resolve("log"),
-                "127.0.0.1",
-                timeouts,
-                LogLimits.USUAL,
-                Optional.empty());
+                size, "test", members, true, directory.resolve("log"), "127.0.0.1", timeouts, limits, Optional.empty());
         node = new TestNode(
                 settings, directory, (server, target) -> CompletableFuture.completedFuture(Optional.empty()));
         for (RaftMember member : members.subList(0, size - 1)) {

@@ -130,6 +130,17 @@ final class PlayedLeader implements Closeable {
                 .getSuccess();
     }
 
+    /** Sends a pre-vote request. Returns whether the reply tells the candidate to shut down. */
+    boolean isSentAway(long last) throws IOException {
+        RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
+                .setServerRequest(request())
+                .setCandidateTerm(term)
+                .setCandidateLastEntry(position(last).toProto())
+                .setPreVote(true)
+                .build();
+        return RequestVoteReplyProto.parseFrom(ask(VOTE, request)).getShouldShutdown();
+    }
+
     /** Notifies the follower that the log begins at {@code first} and that a snapshot contains the earlier entries. */
     InstallSnapshotReplyProto offerSnapshot(long first) throws IOException {
         InstallSnapshotRequestProto notice = InstallSnapshotRequestProto.newBuilder()

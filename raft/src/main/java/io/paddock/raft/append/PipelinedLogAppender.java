@@ -37,34 +37,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the log to one follower: entries as soon as there are some, several requests on their way at once, heartbeats when there are none, and
- * the news of a commit at once where somebody waits for it.
+ * Sends the log to one follower: new entries at once, with several requests in flight, and heartbeats when there are no
+ * entries. It also notifies the follower of commits.
  *
- * <p>Ratis' own appenders tell of a commit with the next entries or the next heartbeat, half an election time-out later at worst. This one sends
- * an empty request when the follower does not know the newest commit, no entries are on their way to it, it was not told already, and no entry
- * is about to come that would tell it. Only then can the request move the follower's commit: with entries on their way Ratis leaves the previous
- * entry out of it. A follower without clients gets it with the next entry, or a moment later if there is none. Nobody waits for an answer to it:
- * the next entry's says what the follower knows.
+ * <p>Ratis' own appenders send a new commit index only with the next entries or the next heartbeat, so a follower may
+ * learn of a commit half an election time-out late. This appender sends an empty request instead, unless an entry that
+ * will carry the commit index is expected soon. While entries are in flight it sends none: Ratis then leaves the
+ * previous entry out of the request, and the follower cannot advance its commit index without it. A follower without
+ * clients gets the commit index with the next entry, or slightly later if there is none. The appender does not wait for
+ * a reply to a commit notification, because the reply to the next entry contains the follower's commit index.
  *
- * <p>Who has something new for a follower that has answered all before sends it himself, if it is short ({@link #notifyLogAppender}): waking a
- * thread takes as long, and more until it runs. {@link #run}, in the appender's own thread, does the rest; answers come in the link's.
+ * <p>If the follower has answered all requests, the thread that calls {@link #notifyLogAppender} sends a short request
+ * itself, because waking the appender's thread takes longer. Everything else is sent by the appender's thread, in
+ * {@link #run}. Replies arrive in the thread of the link.
  *
- * <p>A follower that nobody waits for ({@link BatchedFollowers}) gets what gathers while that thread sleeps.
+ * <p>Followers without clients that no majority needs get entries in batches ({@link BatchedFollowers}).
  */
 public final class PipelinedLogAppender extends LogAppenderBase implements BatchedFollowers.Follower {
 
     private static final Logger LOG = LoggerFactory.getLogger(PipelinedLogAppender.class);
     private static final int IN_FLIGHT_MAX = 16;
+    /** Limits the entries in flight, because the follower keeps them in memory until they are flushed. */
+    private static final long IN_FLIGHT_BYTES_MAX = 4 << 20;
+
     private static final long PAUSE_MS_MIN = 10;
     private static final long PAUSE_MS_MAX = 300;
     private static final long SNAPSHOT_PAUSE_MS = 100;
-    /** How long the news of a commit waits for an entry that is to take it along. */
+    /** How long a commit notification waits for an entry that can carry it. */
     private static final long HELD_MS_MAX = 3;
-    /** The same, at a follower without clients. */
+    /** The same for a follower without clients. */
     private static final long UNHEARD_MS_MAX = 20;
-    /** For how long entries gather for a follower that nobody waits for. */
+    /** How long entries are batched for a follower that is not needed for a majority. */
     private static final long GATHERED_MS_MAX = 5;
-    /** The longest request that anybody sends: what has room in the buffer of a socket whose other end has read all before. */
+    /** The longest request that other threads than the appender's send. It fits into an empty socket buffer. */
     private static final int SHORT_BYTES = 8 * 1024;
 
     private final int id;
@@ -75,10 +80,10 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     private final BatchedFollowers bystanders;
     private final AtomicLong callId = new AtomicLong();
 
-    /** Held from building a request until it is sent, so that they go out in their order. Before the window's. */
+    /** Held while a request is built and sent, so that requests stay in order. Taken before {@link #window}. */
     private final ReentrantLock turn = new ReentrantLock();
 
-    /** Guards the follower's next index too: it and what is in flight must agree. */
+    /** Also guards the follower's next index, which must match the requests in flight. */
     private final Object window = new Object();
 
     @GuardedBy("window")
@@ -87,7 +92,10 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     @GuardedBy("window")
     private int entriesSent;
 
-    /** Whether the follower has answered since the connection was lost; before, one request has to do. */
+    @GuardedBy("window")
+    private long bytesSent;
+
+    /** Whether the follower has answered since the last failure. Until then, one request with entries is in flight. */
     @GuardedBy("window")
     private boolean hasAnswered;
 
@@ -99,25 +107,25 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     @GuardedBy("turn")
     private final DelayedCommitNotice held = new DelayedCommitNotice();
 
-    /** When the appender's thread looks again of its own accord. */
+    /** When the appender's thread next checks for something to send without being woken. */
     @GuardedBy("turn")
     private long nextLookNanos = System.nanoTime();
 
-    /** Whether the follower said last that it has clients. */
+    /** Whether the follower has clients, according to its last reply. */
     private volatile boolean hasAudience = true;
 
-    /** What came of a look for something to send. */
+    /** The result of an attempt to send a request. */
     private enum Sending {
         /** A request was sent, and there may be more. */
         SENT,
         /** There is nothing to send. */
         NOTHING,
-        /** There is something, for later or for the appender's thread. */
+        /** There is something to send, but later or by the appender's thread. */
         LEFT
     }
 
     /** A request in flight; {@code firstIndex} is invalid without entries. */
-    private record Sent(long callId, long firstIndex, Timestamp at) {
+    private record Sent(long callId, long firstIndex, int bytes, Timestamp at) {
         boolean hasEntries() {
             return firstIndex != RaftLog.INVALID_LOG_INDEX;
         }
@@ -153,12 +161,11 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         }
     }
 
-    /** Sends all there is; how long to wait for something new. */
+    /** Sends everything that can be sent now. Returns how long to wait for more, in ms. */
     private long step() throws InterruptedException {
         int failed = failures.get();
         if (failed > 1) {
-            // Not cut short by new entries: a follower that is down or busy with a snapshot gets no better by asking
-            // more.
+            // New entries do not end this pause: a follower that is down or installs a snapshot cannot take them.
             TimeUnit.MILLISECONDS.sleep(Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * failed));
         }
         try {
@@ -191,7 +198,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         }
     }
 
-    /** For how long news may be held back that is there now, or that entries on their way will bring. */
+    /** How long a commit notification may wait, or a commit that the entries in flight will cause. */
     @GuardedBy("turn")
     private long heldMsMax(long now) {
         if (held.isHolding()) {
@@ -213,8 +220,8 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     }
 
     /**
-     * There may be something new, says whoever brought it. He sends it if the follower has answered all that was sent: what the network holds is
-     * little then, so that nobody waits for it. Otherwise the appender's thread does.
+     * Called when there may be something to send. The calling thread sends it if the follower has answered all requests:
+     * the socket's buffer is empty then, so the thread does not block. Otherwise it wakes the appender's thread.
      */
     @Override
     public void notifyLogAppender() {
@@ -224,14 +231,13 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     }
 
     private boolean isSentAtOnce() {
-        // Held by this thread too: a connection that breaks under a request tells of it in the same call.
+        // A failure while this thread sends is reported in the same call.
         if (turn.isHeldByCurrentThread() || !turn.tryLock()) {
             return false;
         }
         try {
             if (isRunning() && isBystander()) {
-                // Soon the appender's thread looks, and takes along what has gathered. Else it is woken, and sends
-                // this.
+                // If the appender's thread is about to check anyway, it sends the whole batch then.
                 return nextLookNanos - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(GATHERED_MS_MAX);
             }
             return isRunning() && (isSentByAnAnswer() || (hasAnsweredAll() && sendShort()));
@@ -239,7 +245,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
             failed("cannot be sent to", unreachable);
             return false;
         } catch (RuntimeException fault) {
-            // The appender's thread meets it again, and Ratis replaces an appender that ends.
+            // The same exception will end the appender's thread, and Ratis then replaces the appender.
             LOG.error("{} could not be sent to at once", getFollower().getName(), fault);
             return false;
         } finally {
@@ -247,7 +253,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         }
     }
 
-    /** Whether all that is new is a commit, and entries are on their way: their answer, or its loss, comes here again. */
+    /** Whether only a commit is new and entries are in flight. Their reply, or its loss, causes another call. */
     @GuardedBy("turn")
     private boolean isSentByAnAnswer() {
         synchronized (window) {
@@ -264,7 +270,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         }
     }
 
-    /** Sends an entry, or the news of a commit, at once; false if the appender's thread has to look. */
+    /** Sends one entry or a commit notification. Returns false if the appender's thread must do it. */
     @GuardedBy("turn")
     private boolean sendShort() throws IOException {
         if (getHeartbeatWaitTimeMs() <= 0) {
@@ -279,14 +285,14 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         return sendNext(SHORT_BYTES) != Sending.LEFT;
     }
 
-    /** Spares the making of a request that would be too long. */
+    /** Checks the size of an entry, to avoid building a request that is too long. */
     private boolean isShort(long index) throws RaftLogIOException {
         LogEntryProto entry = getRaftLog().get(index);
         return entry != null && entry.getSerializedSize() <= SHORT_BYTES;
     }
 
     private void failed(String what, IOException cause) {
-        // The first failure and then, ever more rarely, some of those that follow.
+        // Logs the failures 1, 2, 4, 8 and so on.
         int count = failures.incrementAndGet();
         if (Integer.bitCount(count) == 1) {
             LOG.info("{} {}, failure {}: {}", what, getFollower().getName(), count, cause.getMessage());
@@ -319,10 +325,10 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         return Sending.SENT;
     }
 
-    /** Entries, or a heartbeat if it is time for one. */
+    /** Returns a request with entries, or a heartbeat if one is due, or null. */
     @GuardedBy("window")
     private AppendEntriesRequestProto next() throws RaftLogIOException {
-        if (entriesSent == 0 || (hasAnswered && entriesSent < IN_FLIGHT_MAX)) {
+        if (entriesSent == 0 || (hasAnswered && entriesSent < IN_FLIGHT_MAX && bytesSent < IN_FLIGHT_BYTES_MAX)) {
             return newAppendEntriesRequest(callId.getAndIncrement(), false);
         }
         return getHeartbeatWaitTimeMs() <= 0 ? newAppendEntriesRequest(callId.getAndIncrement(), true) : null;
@@ -333,16 +339,18 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         int count = request.getEntriesCount();
         long first =
                 count == 0 ? RaftLog.INVALID_LOG_INDEX : request.getEntries(0).getIndex();
-        Sent record = new Sent(request.getServerRequest().getCallId(), first, Timestamp.currentTime());
+        Sent record = new Sent(
+                request.getServerRequest().getCallId(), first, request.getSerializedSize(), Timestamp.currentTime());
         sent.put(record.callId(), record);
         if (count > 0) {
             entriesSent++;
+            bytesSent += record.bytes();
             getFollower().increaseNextIndex(request.getEntries(count - 1).getIndex() + 1);
         }
         return record;
     }
 
-    /** Tells of the newest commit if that is not known, cannot go with an entry, and would be heard. */
+    /** Sends a commit notification if the follower does not know the newest commit and no entry will carry it. */
     @GuardedBy("turn")
     private Sending sendNews() throws IOException {
         AppendEntriesRequestProto news;
@@ -362,7 +370,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         return Sending.SENT;
     }
 
-    /** How long the news of a commit may wait for an entry that takes it along. */
+    /** Returns how long a commit notification may wait for an entry that can carry it, in ms. */
     private long patienceMs() {
         if (!hasAudience) {
             return UNHEARD_MS_MAX;
@@ -370,7 +378,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         return expectsMore.getAsBoolean() ? HELD_MS_MAX : 0;
     }
 
-    /** What became of one request. */
+    /** Handles the reply to a request, or its loss. */
     private final class Reply implements PeerLink.Answer {
         private final Sent request;
 
@@ -410,8 +418,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         switch (reply.getResult()) {
             case SUCCESS -> {
                 failures.set(0);
-                // Not through the leader's state, which wakes all appenders to tell of a commit that they told of
-                // themselves; the watch requests that it keeps are not used.
+                // Not through the leader's state, which would wake all appenders and update unused watch requests.
                 follower.updateCommitIndex(reply.getFollowerCommit());
                 if (follower.updateMatchIndex(reply.getMatchIndex())) {
                     follower.updateNextIndex(reply.getMatchIndex() + 1);
@@ -433,7 +440,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         }
     }
 
-    /** Whether there is something that had to wait for an answer. What is new, and a new commit, Ratis tells the appender itself. */
+    /** Whether something waited for this reply. Ratis notifies the appender of new entries and new commits. */
     private boolean hasMore() {
         FollowerInfo follower = getFollower();
         synchronized (window) {
@@ -451,7 +458,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         failed("disagreement about the log with", new IOException("its next entry is " + replyNextIndex));
     }
 
-    /** Makes a request and all those after it unsent; false if somebody did that before. */
+    /** Marks all requests in flight as not sent. Returns false if this request is not in flight any more. */
     private boolean takeBack(Sent request) {
         synchronized (window) {
             if (!sent.containsKey(request.callId())) {
@@ -473,6 +480,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     private void forget(Sent request) {
         if (sent.remove(request.callId()) != null && request.hasEntries()) {
             entriesSent--;
+            bytesSent -= request.bytes();
         }
     }
 
@@ -480,12 +488,13 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     private void forgetAll() {
         sent.clear();
         entriesSent = 0;
+        bytesSent = 0;
         hasAnswered = false;
         toldCommit = -1;
         hasAudience = true;
     }
 
-    /** Tells a follower that it needs a snapshot, which it fetches itself; how long to wait before it is asked again. */
+    /** Offers a snapshot, which the follower then fetches. Returns how long to wait before the next offer, in ms. */
     private long offerSnapshot(TermIndex available) throws IOException {
         getFollower().updateLastRpcSendTime(false);
         InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(
@@ -517,16 +526,17 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     }
 
     /**
-     * Where the follower says that its log ends, also if it acknowledged more before: then it has lost entries. Ratis 3.3.0 never goes back behind
-     * those, and would offer the same entry for ever.
+     * Returns the first entry that the follower lacks according to its reply, even if it has acknowledged that entry
+     * before: then it has lost it. Ratis 3.3.0 never goes back behind acknowledged entries, and would send the same
+     * request for ever.
      */
     @Override
-    protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+    public long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
         boolean isRepeated = replyNextIndex == requestFirstIndex && replyNextIndex > RaftLog.LEAST_VALID_LOG_INDEX;
         return isRepeated ? replyNextIndex - 1 : replyNextIndex;
     }
 
-    /** The server's own way to it makes an object each time, several times a write. */
+    /** Avoids the server's getter, which creates an object on each call. This runs several times per write. */
     @Override
     public RaftLog getRaftLog() {
         return log;
@@ -581,7 +591,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
 
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
-        // Frees a thread that waits for the network to take what it sends.
+        // Unblocks a thread that is sending.
         link.close();
         return super.stopAsync();
     }

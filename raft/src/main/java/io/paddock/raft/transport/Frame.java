@@ -13,6 +13,8 @@ public final class Frame {
     /** The number of a message without a reply. Requests have positive numbers. */
     static final long NO_ANSWER = 0;
 
+    private static final byte[] NO_BODY = {};
+
     private final Kind kind;
     private final long callId;
     private final byte[] body;
@@ -22,6 +24,11 @@ public final class Frame {
         this.kind = kind;
         this.callId = callId;
         this.body = body;
+    }
+
+    /** Returns what is needed to answer it. The body may be long. */
+    Frame withoutBody() {
+        return new Frame(kind, callId, NO_BODY);
     }
 
     Kind kind() {

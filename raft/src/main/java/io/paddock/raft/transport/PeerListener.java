@@ -204,8 +204,9 @@ final class PeerListener implements Closeable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // both ends of the future are handled in it
     private void append(FrameChannel channel, Frame frame) throws IOException {
+        Frame question = frame.withoutBody();
         server.appendEntriesAsync(vouched(AppendEntriesRequestProto.parseFrom(frame.body())))
-                .whenComplete((reply, failure) -> appended(channel, frame, reply, failure));
+                .whenComplete((reply, failure) -> appended(channel, question, reply, failure));
     }
 
     /**

@@ -27,6 +27,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A server that the test plays. It sends a real server any request, and lets the test answer the requests of that
@@ -41,6 +42,7 @@ public final class PlayedPeer implements AutoCloseable {
     private final RaftSettings target;
     private final ServerSocket listener;
     private final Set<Socket> accepted = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger connections = new AtomicInteger();
     private final BlockingQueue<Question> questions = new LinkedBlockingQueue<>();
     private final PeerLink log;
     private final PeerLink votes;
@@ -144,6 +146,7 @@ public final class PlayedPeer implements AutoCloseable {
             try {
                 Socket socket = listener.accept();
                 accepted.add(socket);
+                connections.incrementAndGet();
                 start(() -> read(socket));
             } catch (IOException closed) {
                 return;
@@ -160,6 +163,11 @@ public final class PlayedPeer implements AutoCloseable {
         } catch (IOException ended) {
             accepted.remove(socket);
         }
+    }
+
+    /** How often the real server has connected. */
+    public int connections() {
+        return connections.get();
     }
 
     /** Waits for the next request of this kind. Earlier ones get no answer. */

@@ -3,6 +3,7 @@ package io.paddock.server.operations;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +41,12 @@ public final class LeadershipMove implements Operations.Operation {
             LOG.info("cannot move the leadership to server '{}': it is no other voter of this ensemble", argument);
             return ErrorCode.BAD_ARGUMENTS;
         }
-        CompletionStage<Boolean> moved =
-                argument.isEmpty() ? raft.handOver() : raft.transferLeadership(Integer.parseInt(argument));
+        Optional<Integer> target = argument.isEmpty() ? raft.successor() : Optional.of(Integer.valueOf(argument));
+        if (target.isEmpty()) {
+            LOG.info("cannot move the leadership: no other voter answers");
+            return ErrorCode.OPERATION_TIMEOUT;
+        }
+        CompletionStage<Boolean> moved = raft.transferLeadership(target.get());
         try {
             boolean isDone = moved.toCompletableFuture().get(PATIENCE_S, TimeUnit.SECONDS);
             return isDone ? ErrorCode.OK : ErrorCode.OPERATION_TIMEOUT;

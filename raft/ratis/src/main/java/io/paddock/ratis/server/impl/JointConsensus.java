@@ -67,6 +67,15 @@ final class JointConsensus {
     }
 
     /**
+     * Whether a leader tells a candidate to shut down, because it is no member any more. An observer still is one. It stands for election if it lost its vote
+     * while it was down, and the leader has not reached it yet.
+     */
+    static boolean shouldSendShutdown(RaftServerImpl leader, RaftPeerId candidate, TermIndex last) {
+        return !leader.getRaftConf().containsInConf(candidate, RaftPeerRole.LISTENER)
+                && leader.shouldSendShutdown$ratis(candidate, last);
+    }
+
+    /**
      * The candidate, also if this voter does not know it as a member: the entry that made it one may not be here yet. Its log decides. A server that is no
      * member itself knows nothing of the members, and refuses strangers.
      */

@@ -207,7 +207,10 @@ public final class LogSegment {
 
     /** Null if the heap does not have it. */
     LogEntryProto getEntryFromCache(TermIndex wanted) {
-        SegmentEntries held = entries;
+        return entryIn(entries, wanted);
+    }
+
+    private LogEntryProto entryIn(SegmentEntries held, TermIndex wanted) {
         long position = wanted.getIndex() - startIndex;
         if (position < 0 || position >= held.count()) {
             return null;
@@ -234,8 +237,9 @@ public final class LogSegment {
                     getFile() + " ends after " + loaded.count() + " of " + entries.count() + " entries");
         }
         loaded.truncate(entries.count());
+        // Taken before other threads see the entries: the log may evict them at any time.
+        LogEntryProto entry = entryIn(loaded, wanted);
         entries = loaded;
-        LogEntryProto entry = getEntryFromCache(wanted);
         if (entry == null) {
             throw new RaftLogIOException("there is no " + wanted + " any more in " + this);
         }
