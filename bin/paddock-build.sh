@@ -5,15 +5,7 @@ if [ -d "$PADDOCK_ROOT/lib/server" ]; then PADDOCK_TARGET=$PADDOCK_ROOT/lib/serv
 PADDOCK_SERVER_JAR=
 
 find_server_jar() {
-  local jar
-  PADDOCK_SERVER_JAR=
-  for jar in "$PADDOCK_TARGET"/paddock-server-*.jar; do
-    case $jar in
-      *-sources.jar | *-javadoc.jar | *-tests.jar) ;;
-      *) [ -f "$jar" ] && PADDOCK_SERVER_JAR=$jar ;;
-    esac
-  done
-  [ -n "$PADDOCK_SERVER_JAR" ]
+  find_jar "$PADDOCK_TARGET" paddock-server && PADDOCK_SERVER_JAR=$JAR
 }
 
 # Whether the jars are there and no source is newer than the last build. A build leaves jars alone whose content did not
@@ -43,6 +35,7 @@ build_server() {
 }
 
 run_maven() {
+  local before=$PADDOCK_TARGET/.before
   [ -f "$PADDOCK_ROOT/pom.xml" ] || fail "$PADDOCK_TARGET is incomplete: install Paddock again."
   command -v mvn >/dev/null || fail "Paddock is not built and there is no mvn: install Maven."
   printf 'Building Paddock, which takes half a minute, and longer while Maven downloads libraries ...\n' >&2
@@ -50,8 +43,16 @@ run_maven() {
   touch "$PADDOCK_TARGET/.built.begin"
   # Maven leaves files there that the sources have no more, and libraries of other versions.
   rm -rf "$PADDOCK_TARGET/lib"
+  # A server that runs keeps its jar when that is moved; it would fail if Maven wrote into the file.
+  mkdir -p "$before"
+  mv -f "$PADDOCK_TARGET"/paddock-server-*.jar "$before" 2>/dev/null || true
   remove_classes
-  (cd "$PADDOCK_ROOT" && mvn -q -B -T 2 -Dunchecked -pl server -am package) </dev/null >&2 9>&- || return
+  (cd "$PADDOCK_ROOT" && mvn -q -B -T 2 -Dunchecked -pl server -am package) </dev/null >&2 9>&- || {
+    # stop-server.sh needs it.
+    mv -f "$before"/*.jar "$PADDOCK_TARGET" 2>/dev/null || true
+    return 1
+  }
+  rm -rf "$before"
   # Maven would take these for compiled, and not check their sources in the next ordinary build.
   remove_classes
   mv "$PADDOCK_TARGET/.built.begin" "$PADDOCK_TARGET/.built"

@@ -14,6 +14,26 @@ require_number() {
   esac
 }
 
+# Sets JAR to the jar called $2-VERSION.jar in the folder $1; fails if there is none. Several are from different releases, with
+# libraries that do not go together: a checkout then needs a new build.
+find_jar() {
+  local file
+  JAR=
+  for file in "$1/$2"-*.jar; do
+    case $file in
+      *-sources.jar | *-javadoc.jar | *-tests.jar) continue ;;
+    esac
+    [ -f "$file" ] || continue
+    if [ -n "$JAR" ]; then
+      [ -f "$PADDOCK_ROOT/pom.xml" ] ||
+        fail "$1 holds two releases, ${JAR##*/} and ${file##*/}: unpack the new one into an empty folder."
+      return 1
+    fi
+    JAR=$file
+  done
+  [ -n "$JAR" ]
+}
+
 # Java reads arguments, variables and the names of files by the locale: one that knows ASCII alone would spoil the rest. There
 # both bytes of an umlaut are characters, and none above ASCII is a letter. On macOS Java takes UTF-8 by itself.
 use_utf8() {

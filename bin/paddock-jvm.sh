@@ -47,7 +47,6 @@ server_command() {
   local flag file flags=() given heap collector= archive=$PADDOCK_TARGET/server.jsa
   while read -r flag; do if [ -n "$flag" ]; then flags+=("$flag"); fi; done < <(jmx_flags; jvm_flags)
   file=$PADDOCK_ROOT/conf/jvm.options
-  if [ "$(processors)" -lt 4 ]; then file=$PADDOCK_ROOT/conf/jvm-small.options; fi
   given=" ${flags[*]-} "
   SERVER_COMMAND=("$JAVA")
 
@@ -86,10 +85,6 @@ server_command() {
   SERVER_COMMAND+=(${flags[@]+"${flags[@]}"} -cp "$(server_class_path)")
 }
 
-processors() {
-  nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 4
-}
-
 # Prints the server's data directory, or fails with its status and the reason.
 #   data_directory [--prepare LOG_DIR] [CONFIG]
 data_directory() {
@@ -104,6 +99,19 @@ data_directory() {
   if [ -s "$archive" ]; then flags+=("-XX:SharedArchiveFile=$archive" -Xlog:cds=off -Xlog:cds+dynamic=off); fi
   "$JAVA" -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${flags[@]+"${flags[@]}"} \
     -cp "$(server_class_path)" io.paddock.server.DataDirectoryMain "$@"
+}
+
+# Sets REPORT to the next line that the server reports through descriptor 7, or fails after a second without a whole line. On a
+# busy machine, the second may end within a line: its beginning is kept for the next call.
+read_report() {
+  local part=
+  if IFS= read -r -t 1 -u 7 part; then
+    REPORT=${REPORT_BEGIN:-}$part
+    REPORT_BEGIN=
+  else
+    REPORT_BEGIN=${REPORT_BEGIN:-}$part
+    return 1
+  fi
 }
 
 # Explains why Java ended with status $1 before the server could report a reason. $2 is its output.

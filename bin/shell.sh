@@ -7,25 +7,13 @@ target=$home/shell/target
 if [ -d "$home/lib/shell" ]; then target=$home/lib/shell; fi
 shopt -s nullglob
 
-find_jar() {
-  local file
-  jar=
-  for file in "$target"/paddock-shell-*.jar; do
-    case $file in
-      *-sources.jar | *-javadoc.jar | *-tests.jar) ;;
-      *) jar=$file ;;
-    esac
-  done
-  [ -n "$jar" ]
-}
-
 # Whether the jars are there and no source is newer than the last build, which leaves a jar alone that it would not change.
 is_built() {
   local reference
-  find_jar && [ -d "$target/lib" ] || return 1
+  find_jar "$target" paddock-shell && [ -d "$target/lib" ] || return 1
   [ -f "$home/pom.xml" ] || return 0
-  reference=$jar
-  if [ "$target/.built" -nt "$jar" ]; then reference=$target/.built; fi
+  reference=$JAR
+  if [ "$target/.built" -nt "$JAR" ]; then reference=$target/.built; fi
   [ -z "$(find "$home/pom.xml" "$home/shell/pom.xml" "$home/shell/src/main" -newer "$reference" -print -quit)" ]
 }
 
@@ -34,22 +22,24 @@ build() {
   echo "Building the shell ..." >&2
   mkdir -p "$target"
   touch "$target/.built.begin"
+  # A shell that runs keeps the deleted files.
+  rm -rf "$target"/{lib,paddock-shell-*.jar}
   (cd "$home" && mvn -q -B -Dunchecked -pl shell -am package) </dev/null >&2
   # Maven would take these for compiled, and not check their sources in the next ordinary build.
   rm -rf "$target/classes"
   mv "$target/.built.begin" "$target/.built"
-  find_jar || { echo "The build left no jar in $target." >&2; exit 1; }
+  find_jar "$target" paddock-shell || { echo "The build left no jar in $target." >&2; exit 1; }
 }
 
 find_java
 is_built || build
 # An archive of loaded classes takes jars by name alone, no folders and no wildcards.
-class_path=$jar
+class_path=$JAR
 for file in "$target"/lib/*.jar; do class_path+=:$file; done
 # Start-up counts for scripts: the quick compiler alone, the small collector, classes from an archive.
 options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=off -Djdk.console=java.base)
 archive=${PADDOCK_SHELL_ARCHIVE:-$target/shell.jsa}
-if [ ! -f "$archive" ] || [ "$jar" -nt "$archive" ]; then
+if [ ! -f "$archive" ] || [ "$JAR" -nt "$archive" ]; then
   # The first run writes the archive, beside it and then in place, so that two first runs do not meet.
   if [ -w "$(dirname "$archive")" ]; then
     "$JAVA" "${options[@]}" -XX:ArchiveClassesAtExit="$archive.$$" -cp "$class_path" \

@@ -8,7 +8,7 @@
 # --prepare: starts no server, but archives its classes, which makes later starts faster. The first start does so by itself
 #   if it may write to the folder of the installation.
 # PADDOCK_HEAP (1g) is the largest heap. SERVER_JVMFLAGS are further flags of Java, -Dzookeeper.* among them; they win over
-# those in conf/jvm.options (conf/jvm-small.options with fewer than four processors).
+# those in conf/jvm.options.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
 . "$PADDOCK_ROOT/bin/paddock-build.sh"
@@ -74,10 +74,10 @@ printf '%s\n' "$pid" >"$data_dir/paddock.pid"
 status=
 ended=
 while [ -z "$status" ]; do
-  if read -r -t 1 -u 7 line; then
-    case $line in
-      'warning: '*) printf 'Warning: %s\n' "${line#warning: }" >&2 ;;
-      *) status=$line ;;
+  if read_report; then
+    case $REPORT in
+      'warning: '*) printf 'Warning: %s\n' "${REPORT#warning: }" >&2 ;;
+      *) status=$REPORT ;;
     esac
   elif [ -n "$ended" ]; then
     break

@@ -10,8 +10,8 @@ final class BatchPlan {
     /** Heap for each ephemeral that an entry may remove with its sessions: ten times what its removal takes. */
     private static final long HEAP_BYTES_FOR_AN_EPHEMERAL = 10_000;
 
-    private static final int FEW_PROCESSORS = 2;
-    private static final int ENTRIES_IN_FLIGHT_MAX = 4;
+    /** The next entry is larger if it waits for this one, and carries its commit notification (decision 9). */
+    private static final int ENTRIES_IN_FLIGHT_MAX = 1;
 
     private BatchPlan() {}
 
@@ -26,11 +26,6 @@ final class BatchPlan {
                 (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / HEAP_BYTES_FOR_AN_EPHEMERAL),
                 config.requests().batchesInFlightMax(),
                 config.requests().batchBytesMax(),
-                entriesInFlightMax());
-    }
-
-    /** With few processors, one at a time: the next one is larger, and carries the commit notification of this one (decision 9). */
-    private static int entriesInFlightMax() {
-        return Runtime.getRuntime().availableProcessors() <= FEW_PROCESSORS ? 1 : ENTRIES_IN_FLIGHT_MAX;
+                ENTRIES_IN_FLIGHT_MAX);
     }
 }

@@ -27,6 +27,7 @@ record ServerThreads(
         AuditThread audit)
         implements AutoCloseable {
 
+    private static final int LOOPS_MIN = 2;
     private static final int LOADERS = 2;
     private static final int HANDSHAKES_MAX = 32;
     private static final int SCANS_MAX = 2;
@@ -35,18 +36,27 @@ record ServerThreads(
     /**
      * Starts the event loops. The other threads start with their first task.
      *
-     * @param loops how many event loops, 0 for one per processor
+     * @param loops how many event loops, 0 for the usual number
      * @param fatal stops the process if a thread fails
      */
     static ServerThreads start(int loops, FatalHandler fatal) {
         return new ServerThreads(
-                EventLoops.start(loops > 0 ? loops : Runtime.getRuntime().availableProcessors()),
+                EventLoops.start(
+                        loops > 0 ? loops : usualLoops(Runtime.getRuntime().availableProcessors())),
                 Executors.newFixedThreadPool(LOADERS, new NamedThreads("loader", fatal)),
                 PassingThreads.atMost(HANDSHAKES_MAX, new NamedThreads("handshake", fatal)),
                 PassingThreads.atMost(SCANS_MAX, new NamedThreads("scan", fatal)),
                 PassingThreads.atMost(WORDS_MAX, new NamedThreads("word", fatal)),
                 Executors.newSingleThreadExecutor(new NamedThreads("reconfig", fatal)),
                 new AuditThread(fatal));
+    }
+
+    /**
+     * Returns half of the processors. A loop with more clients answers more requests each time it wakes up, and the other
+     * threads of a write need processors too.
+     */
+    static int usualLoops(int processors) {
+        return Math.max(LOOPS_MIN, processors / 2);
     }
 
     /** Drops waiting tasks, except for lines of the audit log. */

@@ -39,7 +39,7 @@ public final class Rehearsal {
     private static final int ALL_PERMISSIONS = 31;
     private static final List<ACL> OPEN = List.of(new ACL(ALL_PERMISSIONS, new Id("world", "anyone")));
     private static final byte[] DATA = "rehearsal".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] NO_PASSWORD = new byte[16];
+    private static final ConnectResponse NO_SESSION = new ConnectResponse(0, 0, 0, new byte[16], false);
     private static final String PARENT = "/rehearsal";
     private static final String CHILD = PARENT + "/child";
 
@@ -52,8 +52,9 @@ public final class Rehearsal {
      */
     public static void main(String[] arguments) throws IOException {
         int port = Integer.parseInt(arguments[0]);
-        try (Client watching = new Client(port);
-                Client writing = new Client(port)) {
+        try (Client watching = new Client(port, NO_SESSION);
+                Client moving = new Client(port, NO_SESSION);
+                Client writing = new Client(port, moving.session)) {
             writing.ask(OpCode.CREATE, new CreateRequest(PARENT, DATA, OPEN, PERSISTENT));
             writing.ask(OpCode.CREATE, new CreateRequest(CHILD, DATA, OPEN, PERSISTENT));
             watching.ask(OpCode.CREATE, new CreateRequest(CHILD, DATA, OPEN, EPHEMERAL_SEQUENTIAL));
@@ -76,15 +77,16 @@ public final class Rehearsal {
         private final Socket socket;
         private final DataInputStream in;
         private final DataOutputStream out;
+        private final ConnectResponse session = new ConnectResponse();
         private int xid;
 
-        Client(int port) throws IOException {
+        /** Continues the session of another connection, or creates one. */
+        Client(int port, ConnectResponse before) throws IOException {
             socket = new Socket(InetAddress.getLoopbackAddress(), port);
             socket.setSoTimeout(TIMEOUT_MS);
             in = new DataInputStream(socket.getInputStream());
             out = new DataOutputStream(socket.getOutputStream());
-            send(new ConnectRequest(0, 0, TIMEOUT_MS, 0, NO_PASSWORD, false));
-            ConnectResponse session = new ConnectResponse();
+            send(new ConnectRequest(0, 0, TIMEOUT_MS, before.getSessionId(), before.getPasswd(), false));
             session.deserialize(frame(), "session");
             if (session.getTimeOut() <= 0) {
                 throw new IOException("no session");

@@ -2,6 +2,7 @@ package io.paddock.server.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,6 +162,16 @@ class StartScriptsTest {
         assertThat(started.text()).startsWith("Warning: tickTme is unknown\nPaddock serves on stand-in:1");
     }
 
+    /** On a busy machine, a time-out may end within a line. Here every second one does. */
+    @Test
+    void aReportThatComesInPartsIsReadWhole() throws Exception {
+        Installation.Outcome read = installation.call("parts=('warning: a ' 'b' 'serv' 'ing c:1'); calls=0"
+                + "; read() { printf -v \"${!#}\" %s \"${parts[calls++]}\"; return $((calls % 2)); }"
+                + "; for i in 1 2 3 4; do if read_report; then printf '[%s]' \"$REPORT\"; fi; done; :");
+
+        assertThat(read.text()).isEqualTo("[warning: a b][serving c:1]");
+    }
+
     @Test
     void aServerIsStoppedThoughItsConfigurationHasBecomeWrong() throws Exception {
         Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
@@ -188,15 +199,14 @@ class StartScriptsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "1 |                         | -Xmx64m -Xms64m -XX:+UseParallelGC",
-                "2 | -XX:+UseG1GC            | -Xmx64m -Xms64m -XX:+UseG1GC",
-                "3 | -Xmx100m                | -Xmx64m -XX:+UseParallelGC -Xmx100m",
-                "4 | -XX:+UseSerialGC        | -Xmx64m -Xms64m -XX:+UseSerialGC",
-                "8 | -XX:MaxRAMPercentage=50 | -XX:MaxRAMPercentage=50",
+                "                        | -Xmx64m -Xms64m -XX:+UseParallelGC",
+                "-XX:+UseG1GC            | -Xmx64m -Xms64m -XX:+UseG1GC",
+                "-Xmx100m                | -Xmx64m -XX:+UseParallelGC -Xmx100m",
+                "-XX:+UseSerialGC        | -Xmx64m -Xms64m -XX:+UseSerialGC",
+                "-XX:MaxRAMPercentage=50 | -XX:+UseParallelGC -XX:MaxRAMPercentage=50",
             })
-    void theFlagsOfTheFileThatFitsTheProcessorsAreMergedWithThoseGiven(int processors, String given, String expected)
-            throws Exception {
-        Installation.Outcome command = installation.call("processors() { echo " + processors + "; }; SERVER_JVMFLAGS='"
+    void theFlagsOfTheFileAreMergedWithThoseGiven(String given, String expected) throws Exception {
+        Installation.Outcome command = installation.call("SERVER_JVMFLAGS='"
                 + (given == null ? "" : given) + "'; JVMFLAGS="
                 + "; server_command log4j2.properties; printf '%s\\n' \"${SERVER_COMMAND[@]}\""
                 + "; \"${SERVER_COMMAND[@]}\" -version 2>&1 | grep -o 'Server VM'; :");
@@ -239,8 +249,8 @@ class StartScriptsTest {
         Path options = installation.script("start-server.sh").resolveSibling("../conf/jvm.options");
         Files.writeString(options, "\ufeff# Flags of Java\r\n-XX:+UseG1GC\r\n\r\n-Dlast=one\r\n");
 
-        Installation.Outcome command = installation.call(
-                "processors() { echo 8; }; server_command log4j2.properties; printf '[%s]' \"${SERVER_COMMAND[@]}\"");
+        Installation.Outcome command =
+                installation.call("server_command log4j2.properties; printf '[%s]' \"${SERVER_COMMAND[@]}\"");
 
         assertThat(command.text()).contains("[-XX:+UseG1GC][-Dlast=one]").doesNotContain("# Flags", "\r");
     }
@@ -270,6 +280,54 @@ class StartScriptsTest {
 
         assertThat(found.status()).isEqualTo(1);
         assertThat(found.text()).startsWith("Paddock needs Java 17 or newer, but found 11 in " + java.toRealPath());
+    }
+
+    @Test
+    void aBuildLeavesTheJarOfARunningServerAlone() throws Exception {
+        Path jar = installation.script("../server/target/paddock-server-0.jar").normalize();
+        Path openInServer = Files.createLink(folder.resolve("open.jar"), jar);
+        byte[] before = Files.readAllBytes(jar);
+
+        buildWith("printf 'a new build' >server/target/paddock-server-0.jar");
+
+        assertThat(jar).hasContent("a new build");
+        assertThat(Files.readAllBytes(openInServer)).isEqualTo(before);
+    }
+
+    @Test
+    void afterAFailedBuildTheServerCanStillBeStopped() throws Exception {
+        Path jar = installation.script("../server/target/paddock-server-0.jar").normalize();
+        byte[] before = Files.readAllBytes(jar);
+
+        buildWith("exit 1");
+
+        assertThat(Files.readAllBytes(jar)).isEqualTo(before);
+    }
+
+    /** Changes a source, and lets the start script build with this command in the place of Maven. */
+    private void buildWith(String command) throws Exception {
+        Files.writeString(installation.script("../pom.xml").normalize(), "newer than the jar");
+        Path maven = Files.createDirectories(folder.resolve("maven")).resolve("mvn");
+        Files.writeString(maven, "#!/bin/sh\n" + command + "\n");
+        Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwxr-xr-x"));
+        installation.runProgram(
+                Path.of("env"),
+                "PATH=" + maven.getParent() + File.pathSeparator + System.getenv("PATH"),
+                installation.script("start-server.sh").toString(),
+                "--prepare");
+    }
+
+    @Test
+    void aReleaseUnpackedOverAnotherIsNotStarted() throws Exception {
+        Path jars = installation.script("start-server.sh").resolveSibling("../server/target");
+        Files.copy(jars.resolve("paddock-server-0.jar"), jars.resolve("paddock-server-1.jar"));
+
+        Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
+
+        assertThat(started.status()).isEqualTo(1);
+        assertThat(started.text())
+                .endsWith("holds two releases, paddock-server-0.jar and paddock-server-1.jar:"
+                        + " unpack the new one into an empty folder.\n");
     }
 
     @Test
