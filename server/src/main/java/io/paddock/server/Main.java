@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,16 +52,25 @@ public final class Main {
 
     /** Runs a server until the process is stopped. */
     public static void main(String[] arguments) {
+        AtomicReference<Optional<Main>> begun = new AtomicReference<>(Optional.empty());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(begun.get()), "shutdown"));
         Properties properties = System.getProperties();
         DEFAULT_PROPERTIES.forEach(properties::putIfAbsent);
         StartReport report = StartReport.of(properties);
         StartWarnings.passOnTo(report);
-        new Main(report).run(arguments);
+        Main main = new Main(report);
+        begun.set(Optional.of(main));
+        main.run(arguments);
+    }
+
+    /** The shutdown thread. Without it, Java ends with status 143 after SIGTERM, which service managers report as a failure. */
+    private static void stop(Optional<Main> begun) {
+        begun.ifPresent(Main::stop);
+        Runtime.getRuntime().halt(EXIT_STOPPED);
     }
 
     private void run(String[] arguments) {
         log.info("starting as process {}, user {}", ProcessHandle.current().pid(), System.getProperty("user.name"));
-        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "shutdown"));
         try {
             ParsedConfig parsed = ConfigLoader.load(arguments, System.getProperties());
             parsed.notices().forEach(this::say);
@@ -91,7 +101,6 @@ public final class Main {
         Runtime.getRuntime().halt(status);
     }
 
-    /** The shutdown thread. Without it, Java ends with status 143 after SIGTERM, which service managers report as a failure. */
     private void stop() {
         int status = EXIT_STOPPED;
         try {
