@@ -63,7 +63,7 @@ public record KeyStoreSettings(Path file, String password, Path passwordFile, Ty
 
     private static String password(SettingSource source, Surroundings.TextFiles files, String prefix)
             throws ConfigException {
-        String given = source.text(prefix + "password", "");
+        String given = source.literal(prefix + "password", "");
         Path path = source.path(prefix + "passwordPath", Path.of(""));
         if (path.toString().isEmpty()) {
             return given;

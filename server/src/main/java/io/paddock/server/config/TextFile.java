@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  */
 public final class TextFile {
     private static final char BYTE_ORDER_MARK = '\ufeff';
-    /** Line ends of Unicode, which some editors and web pages use. Java's parsers do not recognise them. */
-    private static final Pattern UNUSUAL_LINE_END = Pattern.compile("[\\u0085\\u2028\\u2029]");
+    /** Line ends of Unicode, which some editors and web pages use, and those of old Macs. Not all parsers recognise them. */
+    private static final Pattern UNUSUAL_LINE_END = Pattern.compile("[\\u0085\\u2028\\u2029]|\\r(?!\\n)");
     /** A superset of Latin-1, which ZooKeeper uses. Applies to every text that is not valid UTF-8. */
     private static final String WINDOWS = "windows-1252";
 

@@ -47,8 +47,9 @@ public enum Refusal {
             "it sent plain text to a port that expects TLS",
             "Set zookeeper.client.secure=true in the client, or have it use clientPort"),
     TLS_NO_CERTIFICATE(
-            "it has no certificate, and this server requires one",
-            "Set ssl.keyStore.location in the client, or ssl.clientAuth=want in this server"),
+            "it shows no certificate, and this server requires one",
+            "Set ssl.keyStore.location in the client to a certificate of an authority in this server's"
+                    + " ssl.trustStore.location, or ssl.clientAuth=want in this server"),
     TLS_UNTRUSTED_CLIENT(
             "this server does not trust its certificate: %s",
             "Add the client's certificate authority to ssl.trustStore.location"),

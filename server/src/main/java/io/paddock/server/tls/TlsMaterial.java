@@ -7,6 +7,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Security;
 import java.security.cert.CertPathBuilder;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.PKIXRevocationChecker;
 import java.security.cert.PKIXRevocationChecker.Option;
@@ -18,13 +21,17 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The keys, certificates and settings for handshakes. Immutable.
@@ -34,6 +41,9 @@ import javax.net.ssl.X509KeyManager;
  * @param settings the other settings
  */
 public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, TlsSettings settings) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TlsMaterial.class);
+    private static final Certificate[] NO_CHAIN = {};
 
     /** The property that limits revocation checks to the last certificate of a chain, for the whole JVM. */
     static final String ONLY_END_ENTITIES = "com.sun.security.onlyCheckRevocationOfEECert";
@@ -75,11 +85,43 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
         }
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, settings.keyStore().password().toCharArray());
-        return Arrays.stream(factory.getKeyManagers())
+        X509KeyManager key = Arrays.stream(factory.getKeyManagers())
                 .filter(X509KeyManager.class::isInstance)
                 .map(X509KeyManager.class::cast)
                 .findFirst()
                 .orElseThrow(() -> new IOException("this Java has no key manager for X.509"));
+        try {
+            TrialHandshake.run(key, settings);
+        } catch (SSLException e) {
+            throw new IOException(
+                    "no client could connect with the key in "
+                            + settings.keyStore().file() + ", the TLS protocols "
+                            + settings.protocols() + " and the cipher suites "
+                            + (settings.ciphers().isEmpty() ? "of this Java" : settings.ciphers()) + ": "
+                            + e.getMessage(),
+                    e);
+        }
+        warnOfPeriods(store, settings.keyStore().file());
+        return key;
+    }
+
+    private static void warnOfPeriods(KeyStore store, Path file) throws GeneralSecurityException {
+        for (String alias : Collections.list(store.aliases())) {
+            for (Certificate certificate : Objects.requireNonNullElse(store.getCertificateChain(alias), NO_CHAIN)) {
+                X509Certificate issued = (X509Certificate) certificate;
+                try {
+                    issued.checkValidity();
+                } catch (CertificateExpiredException | CertificateNotYetValidException e) {
+                    LOG.warn(
+                            "the other side of TLS connections refuses the certificate of {} in {}, which is valid from {}"
+                                    + " to {}: replace it, or correct the clock",
+                            issued.getSubjectX500Principal(),
+                            file,
+                            issued.getNotBefore().toInstant(),
+                            issued.getNotAfter().toInstant());
+                }
+            }
+        }
     }
 
     private static boolean isKey(KeyStore store, String alias) {

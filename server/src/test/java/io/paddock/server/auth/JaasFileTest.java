@@ -36,6 +36,10 @@ class JaasFileTest {
             "indented by non-breaking spaces", SAMPLE.replace("    ", "\u00a0\u00a0"),
             "typographic quotes", SAMPLE.replace("=\"", "=\u201c").replace('"', '\u201d'),
             "a shell's comments", SAMPLE.replace("//", "#"),
+            "a shell's comments with old Macs' line ends",
+                    SAMPLE.replace("//", "#")
+                            .replace("    user_bob", "# Bob's\n    user_bob")
+                            .replace('\n', '\r'),
             "another case of the section", SAMPLE.replace("Server {", "server {"),
             "single quotes", SAMPLE.replace('"', '\''),
             "another case of a user's option", SAMPLE.replace("user_bob", "User_bob"),

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TlsSettingsTest {
     private static final String PEER_KEYS =
@@ -40,6 +41,16 @@ class TlsSettingsTest {
         assertThat(tls.ciphers()).isEqualTo(List.of("A", "B"));
         assertThat(tls.clientAuth()).isEqualTo(TlsSettings.ClientAuth.WANT);
         assertThat(config.peerTls().isNone()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"secret;", "\"secret\"", "a #b"})
+    void everyCharacterOfAPasswordCounts(String password) throws ConfigException {
+        ServerConfig config = fixture.parseMore(
+                        "secureClientPort=2281\nssl.keyStore.location=/k.p12\nssl.keyStore.password=" + password)
+                .config();
+
+        assertThat(config.clientPort().tls().keyStore().password()).isEqualTo(password);
     }
 
     @Test

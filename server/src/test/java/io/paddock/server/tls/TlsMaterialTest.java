@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.server.config.KeyStoreSettings;
 import io.paddock.server.config.TlsSettings;
 import io.paddock.server.config.TlsSettings.Revocation;
+import io.paddock.server.report.LogRecorder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.Security;
@@ -38,6 +39,30 @@ class TlsMaterialTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("trust-by-openssl.p12 holds no certificate that Java trusts")
                 .hasMessageContaining("keytool -importcert");
+    }
+
+    @Test
+    void anExpiredCertificateIsAWarning() throws IOException {
+        KeyStoreSettings expired = store("expired.pem", KeyStoreSettings.Type.PEM);
+        TlsSettings settings = new TlsSettings(
+                expired,
+                expired,
+                List.of("TLSv1.3"),
+                List.of(),
+                TlsSettings.ClientAuth.NEED,
+                true,
+                false,
+                Revocation.UNASKED);
+
+        try (LogRecorder log = LogRecorder.of(TlsMaterial.class)) {
+            TlsMaterial.load(settings);
+
+            assertThat(log.texts())
+                    .singleElement()
+                    .satisfies(text -> assertThat(text)
+                            .contains("refuses the certificate of CN=expired in ")
+                            .contains("expired.pem, which is valid from 2020-01-01T00:00:00Z to 2021-01-01T00:00:00Z"));
+        }
     }
 
     private static KeyStoreSettings store(String name, KeyStoreSettings.Type type) {
