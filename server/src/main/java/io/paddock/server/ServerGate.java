@@ -117,17 +117,21 @@ final class ServerGate implements ClientGate {
         return new RefusalLog(
                 statistics::counted,
                 Map.of(
-                        Counter.WATCHES_REJECTED, () -> "watches: " + heldByClients(),
-                        Counter.EPHEMERALS_REJECTED, () -> "ephemerals: " + heldByClients()),
+                        Counter.WATCHES_REJECTED,
+                        () -> "refused %d new watches, because clients hold " + heldByClients(),
+                        Counter.EPHEMERALS_REJECTED,
+                        () -> "refused %d new ephemerals, because clients hold " + heldByClients(),
+                        Counter.LONG_REQUESTS_DELAYED,
+                        () -> "delayed %d long requests, because clients hold " + heldByClients()),
                 LOG::warn);
     }
 
     private String heldByClients() {
-        return "clients hold " + (budget.bytes() >> 20) + " MB of memory, the limit is " + (budget.bytesMax() >> 20)
-                + " MB (paddock.clientBytesMax)";
+        return (budget.bytes() >> 20) + " MB of memory, and paddock.clientBytesMax allows " + (budget.bytesMax() >> 20)
+                + " MB. Find them with 'cons', or raise PADDOCK_HEAP";
     }
 
-    /** Logs recent refusals of watches. The timer's thread. */
+    /** Logs recent refusals and delays. The timer's thread. */
     void logRefusals() {
         memoryRefusals.run(System.nanoTime());
     }

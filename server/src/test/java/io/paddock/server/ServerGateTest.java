@@ -37,6 +37,7 @@ class ServerGateTest {
     private static final int NO_LENGTH = -1;
     private static final int TIMEOUT_MS = 10_000;
     private static final int PINGS = 10_000;
+    private static final int WATCHES = 6_000;
     private static final int PING_XID = -2;
     private static final int PING_REPLY_BYTES = 20;
 
@@ -44,6 +45,7 @@ class ServerGateTest {
     private Path folder;
 
     private OneServer server;
+    private ServerStatistics statistics;
     private Leadership leadership;
     private ServerGate gate;
 
@@ -53,7 +55,7 @@ class ServerGateTest {
         Path file = Files.writeString(folder.resolve("zoo.cfg"), "clientPort=1\ndataDir=" + folder + "\n");
         ServerConfig config = ConfigLoader.load(new String[] {file.toString()}, new Properties())
                 .config();
-        ServerStatistics statistics = new ServerStatistics();
+        statistics = new ServerStatistics();
         leadership = new Leadership(ID, server.batcher(), statistics, () -> {});
         gate = new ServerGate(
                 config,
@@ -128,15 +130,7 @@ class ServerGateTest {
     /** Between two turns, the event loop looks at its other connections. */
     @Test
     void manyRequestsOfOneClientTakeSeveralTurns() {
-        leadership.leaderChanged(OptionalInt.of(ID));
-        leadership.ready();
-        long session = server.makeSession();
-        EmbeddedChannel channel = new EmbeddedChannel(new ClientConnection(gate));
-        channel.writeInbound(handshake(0, session, OneServer.password(session)));
-        channel.runPendingTasks();
-        server.applyNext();
-        channel.runPendingTasks();
-        sentBytes(channel);
+        EmbeddedChannel channel = connect();
         ByteBuf pings = Unpooled.buffer();
         for (int i = 0; i < PINGS; i++) {
             pings.writeInt(2 * Integer.BYTES).writeInt(PING_XID).writeInt(OpCode.PING.number());
@@ -150,6 +144,49 @@ class ServerGateTest {
             channel.runPendingTasks();
             sent += sentBytes(channel);
         }
+    }
+
+    @Test
+    void newRequestsAreReadInAnotherTurnThanOldOnesAreAnswered() {
+        EmbeddedChannel channel = connect();
+        int vectors = 3 * Integer.BYTES;
+        ByteBuf watches = Unpooled.buffer()
+                .writeInt(2 * Integer.BYTES + Long.BYTES + vectors + WATCHES * (Integer.BYTES + 1))
+                .writeInt(1)
+                .writeInt(OpCode.SET_WATCHES.number())
+                .writeLong(Long.MAX_VALUE)
+                .writeInt(WATCHES);
+        for (int i = 0; i < WATCHES; i++) {
+            watches.writeInt(1).writeByte('/');
+        }
+        channel.writeInbound(watches.writeInt(0).writeInt(0));
+        assertThat(sentBytes(channel)).isZero();
+        long received = statistics.packetsReceived();
+
+        channel.writeInbound(
+                Unpooled.buffer().writeInt(2 * Integer.BYTES).writeInt(PING_XID).writeInt(OpCode.PING.number()));
+
+        assertThat(statistics.packetsReceived()).isEqualTo(received);
+        int sent = 0;
+        while (sent < 2 * PING_REPLY_BYTES) {
+            channel.runPendingTasks();
+            sent += sentBytes(channel);
+        }
+        assertThat(statistics.packetsReceived()).isEqualTo(received + 1);
+    }
+
+    /** Opens a connection that has a session. */
+    private EmbeddedChannel connect() {
+        leadership.leaderChanged(OptionalInt.of(ID));
+        leadership.ready();
+        long session = server.makeSession();
+        EmbeddedChannel channel = new EmbeddedChannel(new ClientConnection(gate));
+        channel.writeInbound(handshake(0, session, OneServer.password(session)));
+        channel.runPendingTasks();
+        server.applyNext();
+        channel.runPendingTasks();
+        sentBytes(channel);
+        return channel;
     }
 
     private static int sentBytes(EmbeddedChannel channel) {

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * for their turn}. Connections that hold little count it through a {@link Share}, which updates the budget in steps.
  * </ul>
  *
- * <p>Waiting requests get their turn in the order of arrival. If nothing else holds a turn, a request gets whatever it
- * needs, so the server always makes progress.
+ * <p>Waiting requests get their turn in the order of arrival. If no other request holds memory, the next one gets
+ * whatever it needs, so the server always makes progress.
  */
 public final class MemoryBudget {
 
@@ -32,11 +32,11 @@ public final class MemoryBudget {
     private final AtomicLong lasting = new AtomicLong();
     private final AtomicLong passing = new AtomicLong();
 
-    /** Requests that wait for their turn. This queue is also the lock for itself and {@link #turns}. */
+    /** Requests that wait for their turn. This queue is also the lock for itself and {@link #held}. */
     private final Deque<Waiting> queue = new ArrayDeque<>();
 
-    /** The number of turns that were given and not released. */
-    private int turns;
+    /** The part of {@link #passing} that {@link #hold} and {@link #holdNow} took. */
+    private long held;
 
     /** Whether a request waits. Written while holding the lock of {@link #queue}. */
     private volatile boolean isAwaited;
@@ -105,25 +105,25 @@ public final class MemoryBudget {
     /** Holds passing memory that cannot wait. */
     public void holdNow(long bytes) {
         synchronized (queue) {
-            turns++;
+            held += bytes;
             passing.addAndGet(bytes);
         }
     }
 
-    /** Releases what {@link #hold} or {@link #holdNow} took. */
+    /** Releases what {@link #hold} or {@link #holdNow} took, or a part of it. */
     public void release(long bytes) {
         synchronized (queue) {
-            turns--;
+            held -= bytes;
             passing.addAndGet(-bytes);
         }
         giveTurns();
     }
 
     private boolean takeTurn(long bytes) {
-        if (turns > 0 && bytes() + bytes > bytesMax) {
+        if (held > 0 && bytes() + bytes > bytesMax) {
             return false;
         }
-        turns++;
+        held += bytes;
         passing.addAndGet(bytes);
         return true;
     }

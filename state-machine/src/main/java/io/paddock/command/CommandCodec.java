@@ -101,29 +101,26 @@ public final class CommandCodec {
     }
 
     /**
-     * Returns the number of requests in a batch without decoding them.
+     * Returns the head of a batch without decoding the requests.
      *
      * @throws CorruptEntryException if {@code bytes} are invalid
      */
-    public static int countRequests(byte[] bytes) {
-        return readHead(new ByteReader(bytes, 0, bytes.length)).requests();
+    public static BatchHead decodeHead(byte[] bytes) {
+        return readHead(new ByteReader(bytes, 0, bytes.length));
     }
 
     static Batch decodeBatch(ByteReader in) {
-        Head head = readHead(in);
+        BatchHead head = readHead(in);
         RequestDecoder decoder = new RequestDecoder(in);
-        List<Request> requests = new ArrayList<>(head.requests);
-        for (int i = 0; i < head.requests; i++) {
+        List<Request> requests = new ArrayList<>(head.requests());
+        for (int i = 0; i < head.requests(); i++) {
             requests.add(decoder.read());
         }
         in.expectEnd();
-        return new Batch(head.server, head.incarnation, head.sequence, head.enforcesQuotas, requests);
+        return new Batch(head.server(), head.incarnation(), head.sequence(), head.enforcesQuotas(), requests);
     }
 
-    /** Everything before the requests, and their number. */
-    private record Head(int server, long incarnation, long sequence, boolean enforcesQuotas, int requests) {}
-
-    private static Head readHead(ByteReader in) {
+    private static BatchHead readHead(ByteReader in) {
         int version = in.readByte();
         if (version != VERSION) {
             throw in.corrupt("a batch of version " + version + ", this software knows " + VERSION);
@@ -138,6 +135,6 @@ public final class CommandCodec {
         if ((flags & ~ENFORCES_QUOTAS) != 0) {
             throw in.corrupt("the flags " + flags);
         }
-        return new Head((int) server, incarnation, sequence, flags != 0, in.readCount(REQUEST_BYTES_MIN));
+        return new BatchHead((int) server, incarnation, sequence, flags != 0, in.readCount(REQUEST_BYTES_MIN));
     }
 }

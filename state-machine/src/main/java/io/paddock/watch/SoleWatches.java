@@ -135,30 +135,43 @@ final class SoleWatches<W> {
         budget.addLasting(-GROUP_BYTES);
     }
 
-    /** Removes all watches of a client and returns them. */
-    List<Group<W>> removeAll(W watcher) {
+    /**
+     * The paths of a client that is gone. Nobody finds them any more, but their slots are still in use.
+     *
+     * @param paths the path whose slot is removed next
+     */
+    record Leftover<W>(Group<W> group, Texts.Cursor paths) {}
+
+    /** Hides all watches of a client. The caller frees the slots of each group, and then the group itself. */
+    List<Leftover<W>> hide(W watcher) {
         List<Group<W>> own = byWatcher.remove(watcher);
         if (own == null) {
             return List.of();
         }
-        for (Group<W> group : own) {
-            if (group.paths().size() == slots.size()) {
-                slots.clear();
-            } else {
-                removeSlots(group);
-            }
-            budget.addLasting(-group.paths().utf8Bytes() - group.paths().size() * WATCH_BYTES);
-            close(group);
-        }
-        return own;
+        own.forEach(group -> groups.set(group.index(), closed));
+        return own.stream()
+                .map(group -> new Leftover<>(group, group.paths().cursor()))
+                .toList();
     }
 
-    private void removeSlots(Group<W> group) {
-        Texts.Cursor paths = group.paths().cursor();
-        while (paths.next()) {
-            int hash = (int) SeededHash.of(paths.array(), paths.offset(), paths.length());
-            slots.remove(slots.slotOf(hash, group.index()));
+    /** Frees the slot of the next path. Returns false if there is none. */
+    boolean freeNext(Leftover<W> leftover) {
+        Texts.Cursor paths = leftover.paths();
+        if (!paths.next()) {
+            return false;
         }
+        int hash = (int) SeededHash.of(paths.array(), paths.offset(), paths.length());
+        slots.remove(slots.slotOf(hash, leftover.group().index()));
+        return true;
+    }
+
+    /** Frees a group without slots. */
+    void free(Group<W> group) {
+        if (isEmpty()) {
+            slots.clear();
+        }
+        budget.addLasting(-group.paths().utf8Bytes() - group.paths().size() * WATCH_BYTES);
+        close(group);
     }
 
     /** Returns the watches of a client. */

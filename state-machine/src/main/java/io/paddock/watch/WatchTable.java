@@ -4,9 +4,13 @@ import io.paddock.budget.MemoryBudget;
 import io.paddock.compact.Texts;
 import io.paddock.outcome.Change;
 import io.paddock.path.ZnodePath;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -249,29 +253,85 @@ public final class WatchTable<W> {
     }
 
     /** Removes all watches of a client. */
-    public synchronized void removeAll(W watcher) {
-        sole.removeAll(watcher).forEach(group -> countGone(group.watches().kindsOf(watcher), group.paths()));
-        Set<String> paths = byWatcher.remove(watcher);
-        if (paths == null) {
-            return;
+    public void removeAll(W watcher) {
+        Removal removal = removal(watcher);
+        while (removal.proceed(Integer.MAX_VALUE)) {
+            // Continue with the rest.
         }
-        budget.addLasting(-paths.stream().mapToLong(WatchTable::bytesOfOne).sum());
-        for (String path : paths) {
+    }
+
+    /** Begins to remove all watches of a client that is gone, and adds no more. */
+    public synchronized Removal removal(W watcher) {
+        Set<String> shared = byWatcher.remove(watcher);
+        Removal removal = new Removal(watcher, sole.hide(watcher), shared == null ? Set.of() : shared);
+        removal.own.forEach(removal::count);
+        return removal;
+    }
+
+    /**
+     * Removes the watches of a client that is gone. It may have had millions, so this works in portions, and others can
+     * use the table in between. Until the end, changes of paths with several watchers are still passed to the client.
+     *
+     * <p>For one thread.
+     */
+    public final class Removal {
+
+        private final W watcher;
+        private final Deque<SoleWatches.Leftover<W>> own;
+        /** The paths that may have other watchers. */
+        private final Iterator<String> shared;
+
+        private Removal(W watcher, List<SoleWatches.Leftover<W>> own, Set<String> shared) {
+            this.watcher = watcher;
+            this.own = new ArrayDeque<>(own);
+            this.shared = shared.iterator();
+        }
+
+        /** Counts all watches of a group as gone, except for recursive ones, whose paths are needed. */
+        private void count(SoleWatches.Leftover<W> leftover) {
+            int kinds = leftover.group().watches().kindsOf(watcher);
+            int paths = leftover.group().paths().size();
+            dataCount += change(kinds, 0, DATA_TABLE) * paths;
+            childCount += change(kinds, 0, CHILD_TABLE) * paths;
+        }
+
+        /** Removes the next watches, at most {@code most}. Returns whether there may be more. */
+        public boolean proceed(int most) {
+            synchronized (WatchTable.this) {
+                for (int i = 0; i < most; i++) {
+                    if (!own.isEmpty()) {
+                        removeOwn(own.element());
+                    } else if (shared.hasNext()) {
+                        removeShared(shared.next());
+                    } else {
+                        return false;
+                    }
+                }
+                return true;
+            }
+        }
+
+        private void removeOwn(SoleWatches.Leftover<W> next) {
+            if (!sole.freeNext(next)) {
+                sole.free(next.group());
+                own.remove();
+            } else if ((next.group().watches().kindsOf(watcher) & RECURSIVE) != 0) {
+                Texts.Cursor path = next.paths();
+                countRecursive(new String(path.array(), path.offset(), path.length(), StandardCharsets.UTF_8), -1);
+            }
+        }
+
+        private void removeShared(String path) {
+            budget.addLasting(-bytesOfOne(path));
             PathWatches<W> watches = byPath.get(path);
-            count(path, watches.kindsOf(watcher), 0);
+            if (watches == null) {
+                return;
+            }
+            WatchTable.this.count(path, watches.kindsOf(watcher), 0);
             watches.set(watcher, 0);
             if (watches.isEmpty()) {
                 byPath.remove(path);
             }
-        }
-    }
-
-    private void countGone(int kinds, Set<String> paths) {
-        if ((kinds & RECURSIVE) != 0) {
-            paths.forEach(path -> count(path, kinds, 0));
-        } else {
-            dataCount += change(kinds, 0, DATA_TABLE) * paths.size();
-            childCount += change(kinds, 0, CHILD_TABLE) * paths.size();
         }
     }
 
@@ -282,11 +342,9 @@ public final class WatchTable<W> {
         return watchers;
     }
 
-    /** Returns the paths that a client watches, with any kind of watch, in no order. */
-    public synchronized List<String> allPathsOf(W watcher) {
-        List<String> paths = new ArrayList<>(byWatcher.getOrDefault(watcher, Set.of()));
-        sole.of(watcher).forEach(group -> paths.addAll(group.paths()));
-        return paths;
+    /** Returns the paths that a client watches, with any kind of watch. Copies no text. */
+    public WatchedPaths<W> allPathsOf(W watcher) {
+        return pathsOf(watcher, DATA_TABLE | CHILD_TABLE);
     }
 
     /** Returns the number of paths that a client watches. */
@@ -329,7 +387,7 @@ public final class WatchTable<W> {
     public List<WatchedPaths<W>> listing() {
         List<WatchedPaths<W>> listing = new ArrayList<>();
         for (W watcher : watchers()) {
-            WatchedPaths<W> paths = pathsOf(watcher);
+            WatchedPaths<W> paths = pathsOf(watcher, DATA_TABLE);
             if (!paths.isEmpty()) {
                 listing.add(paths);
             }
@@ -343,16 +401,16 @@ public final class WatchTable<W> {
         return watchers;
     }
 
-    private synchronized WatchedPaths<W> pathsOf(W watcher) {
+    private synchronized WatchedPaths<W> pathsOf(W watcher, int kinds) {
         List<Texts> own = new ArrayList<>();
         for (SoleWatches.Group<W> group : sole.of(watcher)) {
-            if ((group.watches().kindsOf(watcher) & DATA_TABLE) != 0) {
+            if ((group.watches().kindsOf(watcher) & kinds) != 0) {
                 own.add(group.paths().frozen());
             }
         }
         List<String> shared = new ArrayList<>();
         for (String path : byWatcher.getOrDefault(watcher, Set.of())) {
-            if ((byPath.get(path).kindsOf(watcher) & DATA_TABLE) != 0) {
+            if ((byPath.get(path).kindsOf(watcher) & kinds) != 0) {
                 shared.add(path);
             }
         }
@@ -378,8 +436,12 @@ public final class WatchTable<W> {
     }
 
     private void forget(String path, W watcher) {
-        budget.addLasting(-bytesOfOne(path));
         Set<String> paths = byWatcher.get(watcher);
+        if (paths == null) {
+            // A removal is under way, and will come to this path.
+            return;
+        }
+        budget.addLasting(-bytesOfOne(path));
         if (paths.size() == 1) {
             byWatcher.remove(watcher);
             return;
@@ -395,8 +457,12 @@ public final class WatchTable<W> {
         childCount += change(before, after, CHILD_TABLE);
         int recursive = change(before, after, RECURSIVE);
         if (recursive != 0) {
-            recursiveByHash.merge(path.hashCode(), recursive, (old, more) -> old + more == 0 ? null : old + more);
+            countRecursive(path, recursive);
         }
+    }
+
+    private void countRecursive(String path, int change) {
+        recursiveByHash.merge(path.hashCode(), change, (old, more) -> old + more == 0 ? null : old + more);
     }
 
     private static int change(int before, int after, int table) {

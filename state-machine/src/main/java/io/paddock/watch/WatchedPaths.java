@@ -18,6 +18,11 @@ public record WatchedPaths<W>(W watcher, List<Texts> own, List<String> shared) {
         shared = List.copyOf(shared);
     }
 
+    /** Returns the number of paths. */
+    public int size() {
+        return own.stream().mapToInt(Texts::size).sum() + shared.size();
+    }
+
     /** Returns whether there are no paths. */
     public boolean isEmpty() {
         return own.isEmpty() && shared.isEmpty();

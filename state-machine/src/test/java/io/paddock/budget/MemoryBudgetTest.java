@@ -41,6 +41,23 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void whoeverReleasesInPartsFreesNoMoreThanItHeld() {
+        budget.holdNow(60);
+        assertThat(budget.hold(30, () -> {})).isTrue();
+
+        budget.release(30);
+        budget.release(30);
+        budget.release(0);
+
+        assertThat(budget.bytes()).isEqualTo(30);
+        assertThat(budget.hold(80, () -> turns.add("after the other")))
+                .as("another request still holds memory")
+                .isFalse();
+        budget.release(30);
+        assertThat(turns).containsExactly("after the other");
+    }
+
+    @Test
     void lastingMemoryIsRefusedBeforeAllIsUsedUp() {
         budget.addLasting(70);
 

@@ -26,7 +26,8 @@ class CommandCodecPropertyTest {
 
         assertThat(CommandCodec.decodeBatch(bytes)).isEqualTo(batch);
         assertThat(CommandCodec.decodeBatch(ByteBuffer.wrap(bytes))).isEqualTo(batch);
-        assertThat(CommandCodec.countRequests(bytes)).isEqualTo(batch.requests().size());
+        assertThat(CommandCodec.decodeHead(bytes).requests())
+                .isEqualTo(batch.requests().size());
     }
 
     @Property(tries = 200)

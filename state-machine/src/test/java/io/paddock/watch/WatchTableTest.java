@@ -148,6 +148,35 @@ class WatchTableTest {
         });
     }
 
+    /** Others watch the same paths, and changes happen, before the last watch of a client that is gone is removed. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 30, 61, 91, 120, 200})
+    void othersUseTheTableWhileTheWatchesOfAClientAreRemoved(int removed) {
+        for (int i = 0; i < 30; i++) {
+            table.add("/own" + i, WatchKind.DATA, "bob");
+            table.add("/below" + i, WatchKind.PERSISTENT_RECURSIVE, "bob");
+            table.add("/shared" + i, WatchKind.DATA, "eve");
+            table.add("/shared" + i, WatchKind.DATA, "bob");
+        }
+
+        WatchTable<String>.Removal removal = table.removal("bob");
+        assertThat(removal.proceed(removed)).isEqualTo(removed < 100);
+        for (int i = 0; i < 30; i++) {
+            assertThat(take(Kind.DATA_CHANGED, "/own" + i)).isEmpty();
+            assertThat(take(Kind.DATA_CHANGED, "/below" + i + "/a")).isEmpty();
+            assertThat(take(Kind.DATA_CHANGED, "/shared" + i)).contains("eve");
+            assertThat(table.add("/own" + i, WatchKind.DATA, "eve")).isTrue();
+        }
+        while (removal.proceed(7)) {
+            assertThat(table.pathCount("eve")).isEqualTo(30);
+        }
+
+        assertThat(table.summary()).isEqualTo(new WatchTable.Summary(1, 30, 30));
+        assertThat(take(Kind.DATA_CHANGED, "/own0")).containsExactly("eve");
+        table.removeAll("eve");
+        assertThat(budget.bytes()).isZero();
+    }
+
     @Test
     void tenThousandWatchersOfOnePathAreAllToldAndForgotten() {
         for (int i = 0; i < 10_000; i++) {

@@ -2,6 +2,7 @@ package io.paddock.server.limits;
 
 import io.paddock.server.metrics.Counter;
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -9,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Logs each kind of refusal at most once a minute, because a line for every refused client would be a load in itself.
+ * Logs each kind of refusal or delay at most once a minute, because a line for every refused client would be a load in itself.
  *
  * <p>Only for the timer's thread.
  */
@@ -25,9 +26,9 @@ public final class RefusalLog {
     private record Told(long count, long nanos) {}
 
     /**
-     * @param counts returns how often each refusal was counted
+     * @param counts returns the value of a counter
      *
-     * @param reasons the meaning of each counter, and the limit
+     * @param reasons a line for each counter, with {@code %d} in the place of the number since the last line
      * @param lines receives each line
      */
     public RefusalLog(ToLongFunction<Counter> counts, Map<Counter, Supplier<String>> reasons, Consumer<String> lines) {
@@ -47,7 +48,7 @@ public final class RefusalLog {
                 told.put(counter, last);
             }
             if (count > last.count() && nowNanos - last.nanos() >= QUIET_NANOS) {
-                lines.accept("refused " + (count - last.count()) + " " + reason.get());
+                lines.accept(String.format(Locale.ROOT, reason.get(), count - last.count()));
                 told.put(counter, new Told(count, nowNanos));
             }
         });

@@ -34,6 +34,8 @@ public enum Counter {
     LARGE_REQUESTS_REJECTED,
     /** Connections that a client closed because it got a reply longer than its limit. */
     LONG_REPLIES_REJECTED,
+    /** Long requests that had to wait because clients hold as much memory as they may. */
+    LONG_REQUESTS_DELAYED,
     /** Times this server looked for a leader. */
     LOOKING_COUNT,
     /** Clients on this machine that do not use TLS. */

@@ -43,13 +43,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private static final int HEADER_BYTES = 8;
     private static final int RETRY_MS = 5;
     /** The amount that is taken from one client before others have their turn. */
-    private static final int TURN_BYTES = 1 << 20;
+    private static final int TURN_BYTES = 256 << 10;
     /** While no requests are taken, this much is still read, so that the server notices pings. */
     private static final int UNREAD_BYTES_MAX = 64 << 10;
 
     private static final int SHARE_STEP_BYTES = 16 << 10;
 
-    /** The state of a connection. */
     private enum State {
         FRESH,
         WAITING,
@@ -77,7 +76,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private ClientOrigin origin;
     private String address = "";
     private ClientRefusals refusals;
-
     private RequestMemory memory;
     private boolean isPaused;
     private boolean isReading = true;
@@ -143,7 +141,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         outbox = new Outbox(ctx.alloc(), gate.budget());
         pipeline = gate.path().open(this, outbox, gate.nextOwner(), origin.identities());
         sender = new AnswerSender(ctx, outbox, pipeline, gate, reason -> refusals.refuse(Refusal.SLOW_READER, reason));
-        memory = new RequestMemory(gate.budget(), ctx.executor(), this::readLong);
+        memory = RequestMemory.of(gate, ctx.executor(), this::readLong);
         proof = new ClientProof(gate.access(), pipeline, address);
         Optional<Refusal> refusal = gate.admit(this);
         if (refusal.isPresent()) {
@@ -196,13 +194,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         work();
     }
 
-    /** One turn: takes requests, answers them, and sends replies. */
+    /** One turn: answers a portion of earlier requests, or takes new ones and answers them. */
     private void work() {
         if (isWorking) {
             return;
         }
         isWorking = true;
-        if (state != State.CLOSING && !isPaused && isTaking() && handOver()) {
+        boolean isBehind = pipeline.isBehind();
+        if (state != State.CLOSING && !isPaused && isTaking() && handOver() && !isBehind) {
             takeFrames();
             handOver();
         }
@@ -233,11 +232,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return false;
         }
         int taken = pipeline.take(traffic.throttler().isEnabled() ? throttled() : arrived);
-        if (taken == arrived.size()) {
-            arrived.clear();
-        } else {
-            arrived.subList(0, taken).clear();
-        }
+        arrived.subList(0, taken).clear();
         if (isServerFull()) {
             pause(RETRY_MS);
         }
@@ -310,11 +305,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    /** Continues after the other connections. Netty 4.2 would repeat an executed task for up to a second before. */
+    /** Netty 4.2 would repeat an executed task for up to a second before it looks at other connections. */
+    @Override
+    public void inNextTurn(Runnable task) {
+        later(0, task);
+    }
+
     private void nextTurn() {
         if (!isTurnDue) {
             isTurnDue = true;
-            later(0, () -> {
+            inNextTurn(() -> {
                 isTurnDue = false;
                 work();
             });

@@ -2,6 +2,7 @@ package io.paddock.server.net;
 
 import io.paddock.budget.HeldMemory;
 import io.paddock.budget.MemoryBudget;
+import io.paddock.server.metrics.Counter;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
@@ -28,6 +29,7 @@ final class RequestMemory {
     private final MemoryBudget budget;
     private final Executor loop;
     private final IntConsumer onHeld;
+    private final Runnable onWait;
     /** The size of the long requests that were read and are not done. */
     private final AtomicLong workedOn = new AtomicLong();
 
@@ -40,11 +42,22 @@ final class RequestMemory {
     private boolean isAwaited;
     private boolean isClosed;
 
-    /** @param onHeld called in {@code loop} with the length of the request when memory is reserved after a wait */
-    RequestMemory(MemoryBudget budget, Executor loop, IntConsumer onHeld) {
+    /** Creates the memory of a connection without requests, and counts those that have to wait. */
+    static RequestMemory of(ClientGate gate, Executor loop, IntConsumer onHeld) {
+        return new RequestMemory(
+                gate.budget(), loop, onHeld, () -> gate.statistics().count(Counter.LONG_REQUESTS_DELAYED));
+    }
+
+    /**
+     * @param onHeld called in {@code loop} with the length of the request when memory is reserved after a wait
+     *
+     * @param onWait called when a request has to wait because clients hold too much memory
+     */
+    RequestMemory(MemoryBudget budget, Executor loop, IntConsumer onHeld, Runnable onWait) {
         this.budget = budget;
         this.loop = loop;
         this.onHeld = onHeld;
+        this.onWait = onWait;
     }
 
     /** Returns whether a request of this length may be read. If not, the callback reports when there is memory. */
@@ -61,10 +74,14 @@ final class RequestMemory {
         }
         waitingLength = 0;
         long bytes = (long) length * COPIES;
-        if (!isAwaited && budget.hold(bytes, () -> loop.execute(() -> come(length, bytes)))) {
+        if (isAwaited) {
+            return false;
+        }
+        if (budget.hold(bytes, () -> loop.execute(() -> come(length, bytes)))) {
             hold(length, bytes);
             return true;
         }
+        onWait.run();
         isAwaited = !isHeld;
         return isHeld;
     }

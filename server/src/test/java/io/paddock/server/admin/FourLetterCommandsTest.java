@@ -196,6 +196,7 @@ class FourLetterCommandsTest {
                 .containsExactly(
                         "zk_ephemerals_rejected",
                         "zk_long_replies_rejected",
+                        "zk_long_requests_delayed",
                         "zk_store_cache_bytes",
                         "zk_watches_rejected");
     }

@@ -13,7 +13,7 @@ class RefusalLogTest {
     private long refused;
     private final List<String> lines = new ArrayList<>();
     private final RefusalLog log = new RefusalLog(
-            counter -> refused, Map.of(Counter.WATCHES_REJECTED, () -> "watches: no memory"), lines::add);
+            counter -> refused, Map.of(Counter.WATCHES_REJECTED, () -> "refused %d watches: no memory"), lines::add);
 
     @Test
     void aLineAMinuteSaysHowManyAndWhy() {

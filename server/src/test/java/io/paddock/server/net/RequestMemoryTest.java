@@ -6,6 +6,7 @@ import io.paddock.budget.HeldMemory;
 import io.paddock.budget.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class RequestMemoryTest {
@@ -14,7 +15,9 @@ class RequestMemoryTest {
 
     private final MemoryBudget budget = new MemoryBudget(100 * LONG);
     private final List<Integer> readLater = new ArrayList<>();
-    private final RequestMemory memory = new RequestMemory(budget, Runnable::run, readLater::add);
+    private final AtomicInteger delayed = new AtomicInteger();
+    private final RequestMemory memory =
+            new RequestMemory(budget, Runnable::run, readLater::add, delayed::incrementAndGet);
 
     /** Others' writes wait behind those of a client that sends hundreds of megabytes in one go. */
     @Test
@@ -36,5 +39,17 @@ class RequestMemoryTest {
         second.release();
         memory.close();
         assertThat(budget.bytes()).isZero();
+    }
+
+    @Test
+    void aRequestThatWaitsForTheMemoryOfOtherClientsIsCountedOnce() {
+        budget.holdNow(budget.bytesMax());
+
+        assertThat(memory.isHeldFor(LONG)).isFalse();
+        assertThat(memory.isHeldFor(LONG)).isFalse();
+        assertThat(delayed).hasValue(1);
+
+        budget.release(budget.bytesMax());
+        assertThat(readLater).containsExactly(LONG);
     }
 }

@@ -8,6 +8,11 @@ public interface ClientLink {
     /** Returns the event loop, which runs tasks in the thread that reads the connection. */
     Executor loop();
 
+    /** Runs a task in the event loop after other connections have had their turn. Only for the event loop. */
+    default void inNextTurn(Runnable task) {
+        loop().execute(task);
+    }
+
     /** Returns whether the client reads its replies, so that the server may answer more. Only for the event loop. */
     default boolean isTaking() {
         return true;

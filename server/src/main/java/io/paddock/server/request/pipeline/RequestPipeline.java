@@ -26,6 +26,7 @@ import io.paddock.session.Owner;
 import io.paddock.session.Session;
 import io.paddock.store.ReadView;
 import io.paddock.tree.Bytes;
+import io.paddock.watch.WatchTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,8 @@ public final class RequestPipeline implements ConnectedClient {
     private static final Bytes NO_PASSWORD = Bytes.of(new byte[16]);
     /** Every write takes along who its client is. The longest certificate's name fits. */
     private static final int IDENTITY_CHARS_MAX = 1 << 15;
+    /** The number of watches of a closed connection that are removed before others have their turn. */
+    static final int WATCHES_FORGOTTEN_MAX = 5_000;
 
     private final SharedParts parts;
     private final ClientLink link;
@@ -462,7 +465,8 @@ public final class RequestPipeline implements ConnectedClient {
     }
 
     /**
-     * Closes the pipeline: removes the client's watches and waiting requests. Only for the event loop, without a lock.
+     * Closes the pipeline: removes the client's waiting requests and, in turns, its watches. Only for the event loop,
+     * without a lock.
      *
      * @param outliving requests that arrived but were not taken; the writes among them are still executed
      */
@@ -471,11 +475,11 @@ public final class RequestPipeline implements ConnectedClient {
         try {
             isClosed = true;
             queue.close();
-            parts.state().watches().removeAll(this);
             parts.state().attached().remove(sessionId, this);
         } finally {
             parts.state().lock().unlockShared();
         }
+        forget(parts.state().watches().removal(this));
         for (PendingRequest request : outliving) {
             if (request.call().isWrite()) {
                 parts.batcher().add(request);
@@ -488,6 +492,12 @@ public final class RequestPipeline implements ConnectedClient {
         }
         lasting.close();
         outbox.close();
+    }
+
+    private void forget(WatchTable<ConnectedClient>.Removal watches) {
+        if (watches.proceed(WATCHES_FORGOTTEN_MAX)) {
+            link.inNextTurn(() -> forget(watches));
+        }
     }
 
     private void countAnswered(PendingRequest request, long zxid) {

@@ -192,12 +192,14 @@ final class RequestQueue {
                 UnloadedRecords still = answerWith(read, missing, found);
                 if (still.isNothing()) {
                     remove();
+                    answer();
                 } else if (!still.isAwaitingTurn()) {
                     load(read, still);
                     return;
                 }
+            } else {
+                answer();
             }
-            answer();
             onAnswered.run();
         } finally {
             parts.state().lock().unlockShared();

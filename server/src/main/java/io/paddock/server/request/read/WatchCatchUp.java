@@ -24,7 +24,7 @@ import java.util.Set;
 final class WatchCatchUp {
 
     /** The number of watches in a portion, after which others have their turn. */
-    static final int PORTION = 1_000;
+    static final int PORTION = 250;
 
     /** The zxid of events that the client has missed. */
     private static final long NO_ZXID = -1;

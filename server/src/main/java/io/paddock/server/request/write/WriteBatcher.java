@@ -2,6 +2,7 @@ package io.paddock.server.request.write;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.command.Batch;
+import io.paddock.command.BatchHead;
 import io.paddock.command.Command;
 import io.paddock.command.CommandCodec;
 import io.paddock.command.EntryCodec;
@@ -14,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,7 +61,7 @@ public final class WriteBatcher implements Runnable {
     private final Consumer<Throwable> fatal;
 
     private final MpscUnboundedArrayQueue<PendingRequest> arrived = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
-    private final MpscUnboundedArrayQueue<byte[]> forwarded = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
+    private final ForwardedBatches forwarded = new ForwardedBatches();
     /** The size of the writes in {@link #arrived} and of the batches in {@link #forwarded}. */
     private final AtomicLong waitingBytes = new AtomicLong();
     /** The number of writes in them. */
@@ -86,6 +88,12 @@ public final class WriteBatcher implements Runnable {
     /** Only for the thread in {@link #move}, like {@link #submittedMs}. */
     private long sequence;
 
+    /**
+     * Whether this server's batch has the first place in the last entry. It alternates, because long writes fill an
+     * entry, and those of other servers must not wait until this server has no more.
+     */
+    private boolean isOwnFirst;
+
     /** When the last entry was submitted, by {@link #clockMs}. */
     private long submittedMs;
 
@@ -107,6 +115,7 @@ public final class WriteBatcher implements Runnable {
         private final long sequence;
         private final byte[] bytes;
         private final List<PendingRequest> requests;
+        /** When it was sent, or became the oldest one. Guarded by {@link #unapplied}. */
         private long sentNanos;
 
         Unapplied(long sequence, byte[] bytes, List<PendingRequest> requests) {
@@ -155,8 +164,11 @@ public final class WriteBatcher implements Runnable {
         if (route != Route.LOG) {
             return false;
         }
-        countWaiting(CommandCodec.countRequests(batch), batch.length);
-        forwarded.offer(batch);
+        BatchHead head = CommandCodec.decodeHead(batch);
+        countWaiting(head.requests(), batch.length);
+        if (!forwarded.add(head, batch)) {
+            countWaiting(-head.requests(), -batch.length);
+        }
         return true;
     }
 
@@ -228,6 +240,10 @@ public final class WriteBatcher implements Runnable {
         Unapplied oldest;
         synchronized (unapplied) {
             oldest = unapplied.poll();
+            // The next one has waited for this one, so its silence begins here.
+            if (!unapplied.isEmpty()) {
+                unapplied.peek().sentNanos = System.nanoTime();
+            }
         }
         if (oldest == null || oldest.sequence != number) {
             throw new IllegalStateException("expected batch " + number + " to be applied next but it is "
@@ -320,28 +336,33 @@ public final class WriteBatcher implements Runnable {
             return false;
         }
         List<byte[]> batches = new ArrayList<>();
-        int bytes = 0;
-        int writes = 0;
-        Optional<Unapplied> own = nextBatch();
-        if (own.isPresent()) {
-            batches.add(own.get().bytes);
-            bytes = own.get().bytes.length;
-            writes = own.get().requests.size();
-        }
+        isOwnFirst = !isOwnFirst;
+        int writes = isOwnFirst ? addOwn(batches) : 0;
+        int bytes = batches.isEmpty() ? 0 : batches.get(0).length;
         while (bytes < settings.entryBytesMax()) {
-            Optional<byte[]> other = pollForwarded();
+            Optional<Map.Entry<BatchHead, byte[]>> other = pollForwarded();
             if (other.isEmpty()) {
                 break;
             }
-            batches.add(other.get());
-            bytes += other.get().length;
-            writes += CommandCodec.countRequests(other.get());
+            batches.add(other.get().getValue());
+            bytes += other.get().getValue().length;
+            writes += other.get().getKey().requests();
+        }
+        if (!isOwnFirst && bytes < settings.entryBytesMax()) {
+            writes += addOwn(batches);
         }
         if (batches.isEmpty()) {
             return false;
         }
         submit(batches, writes);
         return true;
+    }
+
+    /** Adds this server's next batch, if any. Returns the number of its writes. */
+    private int addOwn(List<byte[]> batches) {
+        Optional<Unapplied> own = nextBatch();
+        own.ifPresent(batch -> batches.add(batch.bytes));
+        return own.map(batch -> batch.requests.size()).orElse(0);
     }
 
     /** Returns whether the next entry must wait. If it already contains something, a timer limits the wait. */
@@ -372,12 +393,10 @@ public final class WriteBatcher implements Runnable {
                                 || clockMs.getAsLong() - submittedMs >= LONG_MS));
     }
 
-    private Optional<byte[]> pollForwarded() {
-        byte[] batch = forwarded.poll();
-        if (batch != null) {
-            countWaiting(-CommandCodec.countRequests(batch), -batch.length);
-        }
-        return Optional.ofNullable(batch);
+    private Optional<Map.Entry<BatchHead, byte[]>> pollForwarded() {
+        Optional<Map.Entry<BatchHead, byte[]>> batch = forwarded.poll();
+        batch.ifPresent(taken -> countWaiting(-taken.getKey().requests(), -taken.getValue().length));
+        return batch;
     }
 
     private void submit(List<byte[]> batches, int writes) {
@@ -473,7 +492,11 @@ public final class WriteBatcher implements Runnable {
         return call instanceof Call.Write write ? write.command() : new Command.Sync();
     }
 
+    /** Returns whether a batch may be lost without a report. The log reports the outcome of every entry. */
     private boolean isOverdue() {
+        if (route == Route.LOG && entriesInFlight.get() > 0) {
+            return false;
+        }
         synchronized (unapplied) {
             Unapplied oldest = unapplied.peek();
             return oldest != null && System.nanoTime() - oldest.sentNanos > PATIENCE_NANOS;
@@ -484,13 +507,13 @@ public final class WriteBatcher implements Runnable {
         List<Unapplied> again;
         synchronized (unapplied) {
             again = List.copyOf(unapplied);
+            long now = System.nanoTime();
+            again.forEach(batch -> batch.sentNanos = now);
         }
-        long now = System.nanoTime();
         List<byte[]> entry = new ArrayList<>();
         int bytes = 0;
         int writes = 0;
         for (Unapplied batch : again) {
-            batch.sentNanos = now;
             if (route == Route.LEADER) {
                 leader.send(batch.bytes);
             } else if (route == Route.LOG) {

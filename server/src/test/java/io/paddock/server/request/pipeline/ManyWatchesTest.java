@@ -47,7 +47,7 @@ class ManyWatchesTest {
 
         client.send(again(5_000));
 
-        assertThat(client.turns()).isGreaterThanOrEqualTo(5);
+        assertThat(client.turns()).isGreaterThanOrEqualTo(20);
         assertThat(client.frames()).extracting(Frame::error).containsExactly(0);
     }
 
@@ -67,8 +67,27 @@ class ManyWatchesTest {
         assertThat(other.frames()).extracting(Frame::error).containsExactly(0);
 
         greedy.pipeline().close(List.of());
+        server.runTasks();
         other.send(again(10_000));
         assertThat(other.frames()).last().extracting(Frame::error).isEqualTo(0);
+    }
+
+    @Test
+    void theWatchesOfAClosedConnectionAreRemovedInTurns() {
+        Client client = server.client();
+        long before = server.budget().bytes();
+        client.send(IntStream.range(0, 3 * RequestPipeline.WATCHES_FORGOTTEN_MAX)
+                .mapToObj(i -> new Call.AddWatch("/" + i, true))
+                .toArray(Call[]::new));
+
+        client.pipeline().close(List.of());
+
+        int turns = 1;
+        while (server.runTask()) {
+            turns++;
+        }
+        assertThat(turns).isGreaterThanOrEqualTo(3);
+        assertThat(server.budget().bytes()).isEqualTo(before);
     }
 
     @Test

@@ -362,9 +362,18 @@ public final class OneServer {
 
     /** Runs what the event loops have to do. */
     void runTasks() {
-        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+        while (runTask()) {
+            // Continue with the next one.
+        }
+    }
+
+    /** Runs the next task of the event loops. Returns false if there is none. */
+    boolean runTask() {
+        Runnable task = tasks.poll();
+        if (task != null) {
             task.run();
         }
+        return task != null;
     }
 
     /** Runs what the event loops have to do until the client has that many frames. */

@@ -179,6 +179,35 @@ class WriteBatcherTest {
                 .containsExactly((long) ENTRIES_MAX + 1, (long) ENTRIES_MAX + 2);
     }
 
+    /** A follower that heard nothing for some seconds sent its batches again and again, until the leader had no memory left. */
+    @Test
+    void aBatchThatIsSentAgainWhileItWaitsIsKeptOnce() throws Exception {
+        leadWithoutTimer();
+        batcher.addForwarded(foreign(1));
+        batcher.move();
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(batcher.addForwarded(foreign(2))).isTrue();
+            assertThat(batcher.addForwarded(foreign(3))).isTrue();
+        }
+        log.waiting.get(0).done(true);
+
+        assertThat(log.batches()).extracting(Batch::sequence).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void longWritesOfTheLeaderDoNotKeepThoseOfOthersWaiting() throws Exception {
+        leadWithoutTimer();
+        for (int i = 0; i < 4; i++) {
+            Command large = new Command.SetData("/a", Bytes.of(new byte[BATCH_BYTES]), i);
+            batcher.add(ServerRequester.write(OWNER, large, outcome -> {}));
+        }
+        batcher.addForwarded(foreign(1));
+        batcher.move();
+
+        assertThat(log.batches().stream().limit(2)).extracting(Batch::server).contains(SERVER + 1);
+    }
+
     @Test
     void whatFillsAnEntryDoesNotWaitForTheOnesBeforeUpToABound() throws Exception {
         batcher.lead();
