@@ -29,6 +29,7 @@ import io.paddock.server.net.ClientTls;
 import io.paddock.server.overview.Figures;
 import io.paddock.server.overview.Overview;
 import io.paddock.server.report.SystemErrors;
+import io.paddock.server.request.read.ChildNames;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -153,8 +154,8 @@ final class OperatorPorts implements AutoCloseable {
     }
 
     /** The HTTP API serves programs from here on. */
-    void serveApi(ClientGate gate, ChangeFeed changes, Overview overview) {
-        api.ifPresent(served -> served.serve(gate, changes, overview));
+    void serveApi(ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children) {
+        api.ifPresent(served -> served.serve(gate, changes, overview, children));
     }
 
     /** The pages report on this server from here on. Returns its figures for other servers. */

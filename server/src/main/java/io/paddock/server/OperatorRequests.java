@@ -10,6 +10,8 @@ import io.paddock.server.operations.Operations;
 import io.paddock.server.operations.OperatorRights;
 import io.paddock.server.operations.RestoreRequest;
 import io.paddock.server.operations.SnapshotReading;
+import io.paddock.server.overview.ClientAddresses;
+import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.state.PublishedState;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +31,7 @@ final class OperatorRequests {
      * @param changes the recorded changes, if there are any
      * @param worker a single thread that runs them
      * @param backup starts to save a backup
+     * @param addresses returns the addresses of all members for clients
      */
     static Operations create(
             int id,
@@ -38,7 +41,8 @@ final class OperatorRequests {
             Optional<ChangeFeed> changes,
             Executor worker,
             ServerTimer timer,
-            Runnable backup) {
+            Runnable backup,
+            ClientAddresses addresses) {
         SnapshotReading snapshots =
                 new SnapshotReading(() -> published.store().freeze(), ProductVersion.release(), System::nanoTime);
         RestoreRequest restore = new RestoreRequest(
@@ -60,13 +64,14 @@ final class OperatorRequests {
                                     return ErrorCode.OK;
                                 }),
                 Map.of("snapshot", snapshots, "restore", restore::describe),
-                clientReadings(published, changes));
+                clientReadings(published, changes, addresses));
     }
 
     private static Map<String, Operations.ClientReading> clientReadings(
-            PublishedState published, Optional<ChangeFeed> changes) {
+            PublishedState published, Optional<ChangeFeed> changes, ClientAddresses addresses) {
         Map<String, Operations.ClientReading> readings = new TreeMap<>();
-        readings.put("children", new ChildPages(published));
+        readings.put("children", new ChildPages(new ChildNames(published)));
+        readings.put("servers", addresses);
         changes.ifPresent(feed -> readings.put("changes", new ChangeReading(feed)));
         return readings;
     }

@@ -24,12 +24,15 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.net.ClientConnection;
 import io.paddock.server.net.ClientListener;
 import io.paddock.server.net.ClientPort;
+import io.paddock.server.overview.ClientAddresses;
 import io.paddock.server.overview.Figures;
+import io.paddock.server.overview.Inquiries;
 import io.paddock.server.overview.Members;
 import io.paddock.server.overview.Overview;
 import io.paddock.server.overview.SessionOverview;
 import io.paddock.server.replica.DivergenceDetector;
 import io.paddock.server.request.pipeline.RequestPath;
+import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.PublishedState;
@@ -74,6 +77,8 @@ public final class PaddockServer implements AutoCloseable {
     private final ServerGate gate;
     private final Backups backups;
     private final Opening<ClientListener> clientPorts;
+    /** The members of the ensemble, once this server can ask them. */
+    private volatile Optional<Members> members = Optional.empty();
 
     private PaddockServer(
             ServerConfig config,
@@ -120,9 +125,11 @@ public final class PaddockServer implements AutoCloseable {
         Quarantine quarantine = new Quarantine(data, replication, connections, fatal);
         replication.start();
         Figures figures = operators.serve(status, statistics);
-        serveClients(overview(status, figures));
+        Overview overview = overview(status, figures);
+        members = Optional.of(overview.members());
+        serveClients(overview);
         membership.peers().membersRemembered(replication.raft().members());
-        peerRequests.open(replication, published, ensemble, figures);
+        peerRequests.open(replication, published, ensemble, figures, overview.inquiries());
         runTimer(ensemble, quarantine);
     }
 
@@ -181,7 +188,15 @@ public final class PaddockServer implements AutoCloseable {
                 new ServerFeatures(() -> Features.of(config, id, published, changes.isPresent())),
                 reconfigurations,
                 OperatorRequests.create(
-                        id, published, ensemble, replication, changes, threads.operations(), timer, this::beginBackup),
+                        id,
+                        published,
+                        ensemble,
+                        replication,
+                        changes,
+                        threads.operations(),
+                        timer,
+                        this::beginBackup,
+                        new ClientAddresses(() -> members.map(Members::collect).orElse(List.of()))),
                 statistics,
                 audit,
                 budget);
@@ -223,11 +238,14 @@ public final class PaddockServer implements AutoCloseable {
     }
 
     private Overview overview(ServerStatus status, Figures figures) {
+        int id = membership.id();
+        SessionOverview sessions = new SessionOverview(published, this::addressOf);
         return new Overview(
-                new Members(membership.id(), status, figures, membership.peers()::status),
-                new SessionOverview(published, this::addressOf),
+                new Members(id, status, figures, membership.peers()::status),
+                sessions,
                 replication.elections(),
-                backups);
+                backups,
+                new Inquiries(id, status, sessions, backups, membership.peers()::ask));
     }
 
     private String addressOf(long session) {
@@ -245,7 +263,7 @@ public final class PaddockServer implements AutoCloseable {
             replication.stop();
             throw failed;
         }
-        changes.ifPresent(feed -> operators.serveApi(gate, feed, overview));
+        changes.ifPresent(feed -> operators.serveApi(gate, feed, overview, new ChildNames(published)));
     }
 
     private void runTimer(EnsembleDuties ensemble, Quarantine quarantine) {

@@ -3,6 +3,7 @@ package io.paddock.server;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.MembersLeader;
 import io.paddock.server.overview.Figures;
+import io.paddock.server.overview.Inquiries;
 import io.paddock.server.peer.PeerHandler;
 import io.paddock.server.peer.SessionReport;
 import io.paddock.server.peer.Standing;
@@ -21,7 +22,12 @@ final class PeerRequestHandler implements PeerHandler {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRequestHandler.class);
 
     /** The parts of a started server that answer. */
-    private record Parts(Replication replication, PublishedState published, EnsembleDuties ensemble, Figures figures) {}
+    private record Parts(
+            Replication replication,
+            PublishedState published,
+            EnsembleDuties ensemble,
+            Figures figures,
+            Inquiries inquiries) {}
 
     private static final String CLOCK = "clock ";
 
@@ -46,8 +52,13 @@ final class PeerRequestHandler implements PeerHandler {
     }
 
     /** This server has started. */
-    void open(Replication replication, PublishedState published, EnsembleDuties ensemble, Figures figures) {
-        parts = Optional.of(new Parts(replication, published, ensemble, figures));
+    void open(
+            Replication replication,
+            PublishedState published,
+            EnsembleDuties ensemble,
+            Figures figures,
+            Inquiries inquiries) {
+        parts = Optional.of(new Parts(replication, published, ensemble, figures, inquiries));
         contact.reportTo(replication.leadership());
     }
 
@@ -121,6 +132,11 @@ final class PeerRequestHandler implements PeerHandler {
                         + open.figures().lines())
                 .orElse("");
         return (text + CLOCK + System.currentTimeMillis() + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public byte[] answer(byte[] question) {
+        return parts.map(open -> open.inquiries().answer(question)).orElse(new byte[0]);
     }
 
     /** The clock of the server that gave this status, in ms since 1970; servers of the first release do not report it. */

@@ -98,15 +98,21 @@ public final class SessionIndex<V> {
 
     /** Returns the ids in ascending order. */
     public long[] sortedIds() {
-        long[] sorted = new long[size];
+        long[] sorted = ids();
+        Arrays.sort(sorted);
+        return sorted;
+    }
+
+    /** Returns the ids in no order, which takes much less time. */
+    public long[] ids() {
+        long[] all = new long[size];
         int filled = 0;
         for (long id : ids) {
             if (id != 0) {
-                sorted[filled++] = id;
+                all[filled++] = id;
             }
         }
-        Arrays.sort(sorted);
-        return sorted;
+        return all;
     }
 
     private void closeGap(int gap) {

@@ -53,6 +53,11 @@ public final class SessionTable {
         }
     }
 
+    /** Returns the ids of all sessions in no order. */
+    public long[] ids() {
+        return sessions.ids();
+    }
+
     /** Returns the number of ephemerals. */
     public int ephemeralCount() {
         return ephemeralCount;

@@ -34,6 +34,12 @@ interface Disk extends AutoCloseable {
     /** Passes the names of all children to {@code names}, ordered by their bytes, as of one moment. */
     void scanChildren(String path, Consumer<String> names);
 
+    /**
+     * Returns at most {@code limit} children whose names follow {@code after}, ordered by the bytes of their names, as of
+     * one moment.
+     */
+    List<NamePage.Child> children(String path, String after, int limit);
+
     /** Returns the number of descendants of a path, as of one moment. */
     long countDescendants(String path);
 

@@ -66,6 +66,11 @@ final class KeyLayout {
         return text(ZNODE, isRoot(parent) ? "\0" : parent + '\0');
     }
 
+    /** Returns a key after that of the child {@code name}, and not after that of any later one. The name may be empty. */
+    static byte[] afterChild(String parent, String name) {
+        return text(ZNODE, (isRoot(parent) ? "" : parent) + '\0' + name + '\0');
+    }
+
     /** Returns the common prefix of the keys of all descendants of {@code path} that are not its children. */
     static byte[] deeperPrefix(String path) {
         return text(ZNODE, isRoot(path) ? "/" : path + '/');

@@ -194,6 +194,17 @@ final class RocksStateStore implements Disk {
     }
 
     @Override
+    public List<NamePage.Child> children(String path, String after, int limit) {
+        byte[] prefix = KeyLayout.childrenPrefix(path);
+        List<NamePage.Child> children = new ArrayList<>();
+        scan(KeyLayout.afterChild(path, after), KeyLayout.endOf(prefix), limit, iterator -> {
+            String name = KeyLayout.textOf(iterator.key(), prefix.length);
+            children.add(new NamePage.Child(name, ZnodeCodec.hasChildren(iterator.value())));
+        });
+        return children;
+    }
+
+    @Override
     public long countDescendants(String path) {
         return countDescendants(path, any -> true);
     }
@@ -253,12 +264,19 @@ final class RocksStateStore implements Disk {
 
     /** Reads all records from a key to another one, which is excluded, as of one moment. */
     private void scan(byte[] from, byte[] to, Consumer<RocksIterator> each) {
+        scan(from, to, Integer.MAX_VALUE, each);
+    }
+
+    /** Reads at most {@code limit} of these records. */
+    private void scan(byte[] from, byte[] to, int limit, Consumer<RocksIterator> each) {
         use("scan", () -> {
             try (Slice bound = new Slice(to);
                     ReadOptions bounded = new ReadOptions(options.readOptions()).setIterateUpperBound(bound);
                     RocksIterator iterator = database.newIterator(bounded)) {
-                for (iterator.seek(from); iterator.isValid(); iterator.next()) {
+                int read = 0;
+                for (iterator.seek(from); iterator.isValid() && read < limit; iterator.next()) {
                     each.accept(iterator);
+                    read++;
                 }
                 iterator.status();
             }

@@ -32,6 +32,15 @@ public interface StateStore extends AutoCloseable {
     /** The result of {@link #load}, which is valid until a part of it changes. */
     interface Loaded {}
 
+    /** The result of {@link #loadNames}. */
+    interface LoadedPage {
+        /**
+         * Returns the published children. Empty if the page is out of date, so that the caller must load it again. The caller
+         * must hold the publish lock.
+         */
+        Optional<NamePage> current();
+    }
+
     /**
      * Returns the published znode, or {@link Znode#ABSENT}. Only for the apply thread, without a lock; may read the
      * disk.
@@ -108,6 +117,15 @@ public interface StateStore extends AutoCloseable {
      * @param ahead znodes and data that will be needed next; the small ones are loaded into the cache
      */
     Loaded load(Set<ColdKey> keys, List<ColdKey> ahead);
+
+    /**
+     * Loads some children of {@code parent}. The time does not depend on the number of its children. Without
+     * a lock; reads the disk.
+     *
+     * @param after the last name of the previous page, or empty for the first one
+     * @param limit how many children to read from disk; changes that are not on disk may add some
+     */
+    LoadedPage loadNames(String parent, String after, int limit);
 
     /**
      * Returns the number of descendants of {@code path} at some moment of this call. Without a lock; reads the disk.

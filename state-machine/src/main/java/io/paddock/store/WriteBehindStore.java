@@ -226,6 +226,11 @@ public final class WriteBehindStore implements StateStore {
     }
 
     @Override
+    public LoadedPage loadNames(String parent, String after, int limit) {
+        return LoadedNames.read(disk, chain, parent, after, limit);
+    }
+
+    @Override
     public long countDescendants(String path) {
         if (Thread.currentThread().getId() == applyThreadId) {
             return countAsPublisher(path);

@@ -154,6 +154,15 @@ final class ZnodeCodec {
         return CachedZnode.of(decode(value), dataIn(value));
     }
 
+    /** Returns whether a znode has children, without decoding the rest of it. */
+    static boolean hasChildren(byte[] value) {
+        RecordReader in = new RecordReader(value, WHAT);
+        for (int i = 1; i < NUMBERS_BEFORE_DIGEST; i++) {
+            in.readVariable();
+        }
+        return in.readVariable() > 0;
+    }
+
     private static Bytes dataIn(byte[] value) {
         RecordReader in = new RecordReader(value, WHAT);
         if (in.version() < FIRST_VERSION_WITH_DATA) {

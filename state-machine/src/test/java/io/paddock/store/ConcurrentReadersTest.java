@@ -3,6 +3,7 @@ package io.paddock.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.paddock.path.ZnodePath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,6 +84,7 @@ final class ConcurrentReadersTest {
         int reads = 0;
         while (!isOver.get()) {
             read(store, model, anyPath(random));
+            readNames(store, model, anyPath(random), random);
             reads++;
         }
         return reads;
@@ -115,5 +117,41 @@ final class ConcurrentReadersTest {
                 loaded = Optional.of(store.load(cold));
             }
         }
+    }
+
+    /** Each page has exactly the names that are published at its moment. */
+    private void readNames(StateStore store, StoreModel model, String parent, Random random) {
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            after = readPage(store, model, parent, after.get(), 1 + random.nextInt(4));
+        }
+    }
+
+    private Optional<String> readPage(StateStore store, StoreModel model, String parent, String after, int limit) {
+        while (true) {
+            StateStore.LoadedPage loaded = store.loadNames(parent, after, limit);
+            publishLock.readLock().lock();
+            try {
+                Optional<NamePage> page = loaded.current();
+                if (page.isPresent()) {
+                    Optional<String> end = page.get().end();
+                    List<NamePage.Child> expected = model.children(parent).stream()
+                            .filter(name -> name.compareTo(after) > 0)
+                            .filter(name -> end.isEmpty() || name.compareTo(end.get()) <= 0)
+                            .map(name -> new NamePage.Child(name, isParent(model, ZnodePath.child(parent, name))))
+                            .toList();
+                    assertThat(page.get().children())
+                            .as(parent + " after " + after)
+                            .isEqualTo(expected);
+                    return end;
+                }
+            } finally {
+                publishLock.readLock().unlock();
+            }
+        }
+    }
+
+    private static boolean isParent(StoreModel model, String path) {
+        return model.znode(path).stat().numChildren() > 0;
     }
 }

@@ -55,6 +55,14 @@ final class HookedDisk implements Disk {
     }
 
     @Override
+    public List<NamePage.Child> children(String path, String after, int limit) {
+        List<NamePage.Child> names = disk.children(path, after, limit);
+        reads.incrementAndGet();
+        afterRead.run();
+        return names;
+    }
+
+    @Override
     public long countDescendants(String path) {
         return disk.countDescendants(path);
     }

@@ -2,6 +2,7 @@ package io.paddock.store;
 
 import io.paddock.compact.TextSet;
 import io.paddock.compact.Texts;
+import io.paddock.path.ZnodePath;
 import io.paddock.session.Session;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
@@ -192,6 +193,18 @@ public final class InMemoryStateStore implements StateStore {
     @Override
     public Loaded load(Set<ColdKey> keys, List<ColdKey> ahead) {
         return new Loaded() {};
+    }
+
+    @Override
+    public LoadedPage loadNames(String parent, String after, int limit) {
+        return () -> Optional.of(new NamePage(
+                children(parent).stream()
+                        .filter(name -> name.compareTo(after) > 0)
+                        .sorted()
+                        .map(name -> new NamePage.Child(
+                                name, !children(ZnodePath.child(parent, name)).isEmpty()))
+                        .toList(),
+                Optional.empty()));
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.paddock.store.ColdKey.Part;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -147,6 +148,28 @@ final class LoadTest {
         writeAll();
         assertThat(names.orElseThrow()).containsExactlyInAnyOrderElementsOf(store.children("/"));
         assertThat(names.orElseThrow()).anyMatch(name -> name.startsWith("new"));
+    }
+
+    @Test
+    void aPageOfNamesHasTheChildrenThatCameAndWentWhileItWasRead() {
+        store.publish("/", znode(0, Bytes.NULL, 4), Bytes.NULL);
+        List.of("/a", "/c", "/d", "/z").forEach(path -> publish(path, ""));
+        writeAll();
+        disk.afterRead = () -> {
+            disk.afterRead = () -> {};
+            publish("/b", "");
+            store.publishRemoval("/c", znode(1, Bytes.EMPTY, 0));
+            end();
+            writeAll();
+            publish("/e", "");
+        };
+
+        StateStore.LoadedPage loaded = store.loadNames("/", "", 3);
+        publish("/aa", "");
+
+        NamePage page = loaded.current().orElseThrow();
+        assertThat(page.children()).extracting(NamePage.Child::name).containsExactly("a", "aa", "b", "d");
+        assertThat(page.end()).hasValue("d");
     }
 
     @Test

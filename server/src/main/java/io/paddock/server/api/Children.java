@@ -2,7 +2,7 @@ package io.paddock.server.api;
 
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
-import io.paddock.server.request.read.LastListing;
+import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.wire.Call;
 import io.paddock.server.wire.ClientStat;
 import io.paddock.server.wire.Reply;
@@ -12,12 +12,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/**
- * Returns children in pages, ordered by name. The names of one znode with many children stay in memory until its
- * children change or those of another such znode are requested, so that not every page reads all of them. Thread-safe.
- */
+/** Returns children in pages, ordered by name. */
 final class Children {
 
     private static final int LIMIT = 100;
@@ -25,49 +21,33 @@ final class Children {
     /** A page with data ends after this many bytes. */
     private static final int DATA_BYTES_MAX = 1 << 20;
 
-    private final LastListing last = new LastListing();
+    private Children() {}
 
     /**
      * Returns a page of children as fields of a reply.
      *
-     * @param stat the stat of the parent, which the caller has just read
      * @param details what to return for each child: names, stats or data
      */
-    Map<String, Object> page(Exchange exchange, String path, ClientStat stat, String details)
-            throws Failure, IOException {
+    static Map<String, Object> page(Exchange exchange, String path, String details) throws Failure, IOException {
         int limit = exchange.number(Parameter.LIMIT, 1, LIMIT_MAX)
                 .map(Long::intValue)
                 .orElse(LIMIT);
-        List<String> left = LastListing.following(
-                names(exchange, path, stat), exchange.text(Parameter.AFTER).orElse(""));
-        List<String> page = left.subList(0, Math.min(left.size(), limit));
+        // One more, to find out whether this is the last page.
+        ChildNames.Found found =
+                exchange.children(path, exchange.text(Parameter.AFTER).orElse(""), limit + 1);
+        if (found.error() != ErrorCode.OK) {
+            throw Failure.of(found.error());
+        }
+        List<String> names = found.names();
+        List<String> page = names.subList(0, Math.min(names.size(), limit));
         List<Map<String, Object>> children = new ArrayList<>();
         int taken = details.equals("names")
                 ? named(page, children)
                 : detailed(exchange, path, page, details.equals("data"), children);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("children", children);
-        fields.put("next", taken < left.size() ? left.get(taken - 1) : null);
+        fields.put("next", taken < names.size() ? names.get(taken - 1) : null);
         return fields;
-    }
-
-    /**
-     * Returns the sorted names of all children.
-     *
-     * @param stat the stat of the parent, which the caller has just read
-     */
-    List<String> names(Exchange exchange, String path, ClientStat stat) throws Failure, IOException {
-        Optional<List<String>> kept = last.find(version(path, stat));
-        if (kept.isPresent()) {
-            return kept.get();
-        }
-        Reply reply = exchange.call(new Call.GetChildren(path, false, true));
-        List<String> names = reply.texts();
-        return last.sorted(version(path, reply.stat()), names);
-    }
-
-    private static LastListing.Version version(String path, ClientStat stat) {
-        return new LastListing.Version(path, stat.czxid(), stat.pzxid());
     }
 
     private static int named(List<String> page, List<Map<String, Object>> children) {

@@ -6,18 +6,23 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.server.backup.Backups;
 import io.paddock.server.backup.SavedBackup;
 import io.paddock.server.http.HttpReply;
+import io.paddock.server.overview.Answer;
 import io.paddock.server.overview.Elections.Election;
 import io.paddock.server.overview.Members;
+import io.paddock.server.overview.Question;
+import io.paddock.server.overview.Question.Topic;
 import io.paddock.server.overview.SessionOverview;
 import io.paddock.server.wire.Call;
 import io.paddock.server.wire.Reply;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * The operations on servers, sessions and backups. Reading needs no more permissions than the commands on the same port.
@@ -29,8 +34,6 @@ final class Ensemble {
     private static final int ANY_VERSION = -1;
     private static final int SESSIONS = 100;
     private static final int SESSIONS_MAX = 1000;
-    /** A session may have many more ephemerals and watches than anybody reads. */
-    private static final int PATHS_MAX = 1000;
 
     private Ensemble() {}
 
@@ -60,8 +63,8 @@ final class Ensemble {
         fields.put("voter", member.isVoter());
         fields.put("answers", member.figures().isPresent());
         member.figures().ifPresent(fields::putAll);
-        // The leader reports these as the lag of the other servers.
-        fields.keySet().removeIf(name -> name.startsWith("lagOf"));
+        // These have become the address and lag of a server.
+        fields.keySet().removeIf(name -> name.equals("clientAddress") || name.startsWith("lagOf"));
         return fields;
     }
 
@@ -103,10 +106,16 @@ final class Ensemble {
         SessionOverview.Details session =
                 exchange.overview().sessions().find(session(exchange.name())).orElseThrow(Ensemble::noSession);
         Map<String, Object> fields = summary(session.summary());
-        fields.put("address", session.address());
-        fields.put("ephemerals", session.ephemerals().stream().limit(PATHS_MAX).toList());
-        fields.put("watchCount", session.watches().size());
-        fields.put("watches", session.watches().stream().limit(PATHS_MAX).toList());
+        // Only this server knows the client.
+        int server = session.summary().server();
+        Question question =
+                new Question(Topic.SESSION, Long.toHexString(session.summary().id()));
+        Optional<Answer> client = exchange.overview().inquiries().ask(server, question);
+        fields.put("answers", client.isPresent());
+        fields.put("address", client.map(found -> found.field("address")).orElse(""));
+        fields.put("ephemerals", session.ephemerals());
+        fields.put("watchCount", client.map(Answer::count).orElse(0));
+        fields.put("watches", client.map(Answer::items).orElse(List.of()));
         return Json.reply(200, fields, Map.of());
     }
 
@@ -142,25 +151,65 @@ final class Ensemble {
     static HttpReply watchers(Exchange exchange) throws Failure {
         String path = exchange.path(false);
         checkLogin(exchange);
-        List<Long> watchers = exchange.overview().sessions().watchersOf(path);
+        int count = 0;
+        List<String> sessions = new ArrayList<>();
+        List<Integer> silent = new ArrayList<>();
+        for (Map.Entry<Integer, Optional<Answer>> server :
+                askAll(exchange, new Question(Topic.WATCHERS, path)).entrySet()) {
+            count += server.getValue().map(Answer::count).orElse(0);
+            sessions.addAll(server.getValue().map(Answer::items).orElse(List.of()));
+            if (server.getValue().isEmpty()) {
+                silent.add(server.getKey());
+            }
+        }
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", path);
-        fields.put("sessionCount", watchers.size());
-        fields.put("sessions", watchers.stream().limit(PATHS_MAX).map(Json::hex).toList());
+        fields.put("sessionCount", count);
+        fields.put("sessions", sessions);
+        fields.put("silentServers", silent);
         return Json.reply(200, fields, Map.of());
+    }
+
+    private static SortedMap<Integer, Optional<Answer>> askAll(Exchange exchange, Question question) {
+        return exchange.overview().inquiries().askAll(question);
     }
 
     static HttpReply backups(Exchange exchange) throws Failure, IOException {
         checkLogin(exchange);
-        return Json.reply(200, backups(exchange.overview().backups()), Map.of());
+        return backups(exchange, 200);
     }
 
-    private static Map<String, Object> backups(Backups backups) throws IOException {
+    private static HttpReply backups(Exchange exchange, int status) throws IOException {
+        Backups own = exchange.overview().backups();
+        int self = exchange.overview().members().self();
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("folder", backups.folder().toString());
-        fields.put("saving", backups.isRunning());
-        fields.put("failure", backups.lastFailure().isEmpty() ? null : backups.lastFailure());
-        fields.put("backups", backups.saved().stream().map(Ensemble::backup).toList());
+        fields.put("server", self);
+        fields.put("folder", own.folder().toString());
+        fields.put("saving", own.isRunning());
+        fields.put("failure", own.lastFailure().isEmpty() ? null : own.lastFailure());
+        fields.put("backups", own.saved().stream().map(Ensemble::backup).toList());
+        List<Map<String, Object>> others = new ArrayList<>();
+        askAll(exchange, new Question(Topic.BACKUPS, "")).forEach((server, answer) -> {
+            if (server != self) {
+                others.add(backupsOf(server, answer));
+            }
+        });
+        fields.put("others", others);
+        return Json.reply(status, fields, Map.of());
+    }
+
+    private static Map<String, Object> backupsOf(int server, Optional<Answer> answer) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("server", server);
+        fields.put("answers", answer.isPresent());
+        fields.put("folder", answer.map(found -> found.field("folder")).orElse(""));
+        fields.put("failure", answer.map(found -> found.fields().get("failure")).orElse(null));
+        fields.put(
+                "backups",
+                answer.map(Answer::items).orElse(List.of()).stream()
+                        .map(SavedBackup::parse)
+                        .map(Ensemble::backup)
+                        .toList());
         return fields;
     }
 
@@ -174,6 +223,6 @@ final class Ensemble {
 
     static HttpReply save(Exchange exchange) throws Failure, IOException {
         exchange.call(operation("backup", ""));
-        return Json.reply(202, backups(exchange.overview().backups()), Map.of());
+        return backups(exchange, 202);
     }
 }

@@ -29,9 +29,10 @@ final class EnsembleRoutes {
                 read(
                         SESSIONS + "/{session}",
                         "readSession",
-                        "Returns a session with its ephemerals, and its watches on this server.",
+                        "Returns a session with its ephemerals and watches.",
                         List.of(Parameter.SESSION),
-                        "The number of paths, and the first 1000 of them.",
+                        "The numbers of paths, and up to 1000 of them. answers is whether the server of the client has answered;"
+                                + " without it, address and watches are empty.",
                         Ensemble::session),
                 new Route(
                         "DELETE",
@@ -45,16 +46,18 @@ final class EnsembleRoutes {
                 read(
                         "/v1/watches/{path}",
                         "listWatchers",
-                        "Returns the sessions that watch a znode through this server.",
+                        "Returns the sessions that watch a znode.",
                         List.of(Parameter.PATH),
-                        "The number of sessions, and the first 1000 of them.",
+                        "The number of sessions, and up to 1000 of each server. The servers that have not answered are in"
+                                + " silentServers.",
                         Ensemble::watchers),
                 read(
                         BACKUPS,
                         "listBackups",
-                        "Returns the backups that this server has saved.",
+                        "Returns the backups that the servers have saved.",
                         List.of(),
-                        "The files, the newest first, and why the last backup failed, if it did.",
+                        "The files of this server, the newest first, and why its last backup failed, if it did. others has the"
+                                + " files of the other servers.",
                         Ensemble::backups),
                 new Route(
                         "POST",

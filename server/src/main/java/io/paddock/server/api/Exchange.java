@@ -13,6 +13,7 @@ import io.paddock.server.http.HttpRequest;
 import io.paddock.server.local.DisconnectedException;
 import io.paddock.server.local.LocalClient;
 import io.paddock.server.overview.Overview;
+import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.wire.Call;
 import io.paddock.server.wire.Reply;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class Exchange implements AutoCloseable {
     private final HttpRequest request;
     private final Served server;
     private final Sessions.Key key;
+    private Optional<List<Identity>> identities = Optional.empty();
     private long heldBytes;
 
     /**
@@ -241,7 +243,18 @@ final class Exchange implements AutoCloseable {
 
     /** Returns the identities of the caller, without a session. */
     List<Identity> identities() throws Failure {
-        return key.caller().identities(server.gate());
+        if (identities.isEmpty()) {
+            identities = Optional.of(key.caller().identities(server.gate()));
+        }
+        return identities.get();
+    }
+
+    /**
+     * Returns names of children that follow {@code after}, see {@link ChildNames#after}. Clients see their own writes here
+     * too, if the caller has sent a request before.
+     */
+    ChildNames.Found children(String path, String after, int limit) throws Failure {
+        return server.children().after(path, after, limit, identities());
     }
 
     /** Returns the recorded changes. */

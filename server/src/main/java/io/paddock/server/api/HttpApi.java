@@ -7,6 +7,7 @@ import io.paddock.server.http.HttpService;
 import io.paddock.server.net.ClientGate;
 import io.paddock.server.net.LocalPort;
 import io.paddock.server.overview.Overview;
+import io.paddock.server.request.read.ChildNames;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -41,7 +42,13 @@ public final class HttpApi implements HttpService, AutoCloseable {
     private volatile Optional<Served> served = Optional.empty();
 
     /** The parts that exist once the server has started. */
-    record Served(ClientGate gate, LocalPort port, Sessions sessions, ChangeFeed changes, Overview overview) {}
+    record Served(
+            ClientGate gate,
+            LocalPort port,
+            Sessions sessions,
+            ChangeFeed changes,
+            Overview overview,
+            ChildNames children) {}
 
     /**
      * Creates the API of a server that does not serve clients yet.
@@ -57,9 +64,9 @@ public final class HttpApi implements HttpService, AutoCloseable {
     }
 
     /** Starts to process requests. */
-    public void serve(ClientGate gate, ChangeFeed changes, Overview overview) {
+    public void serve(ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children) {
         LocalPort port = LocalPort.open(gate);
-        served = Optional.of(new Served(gate, port, new Sessions(port, threads), changes, overview));
+        served = Optional.of(new Served(gate, port, new Sessions(port, threads), changes, overview, children));
     }
 
     /** Returns whether the API answers requests for this path. */

@@ -14,12 +14,10 @@ final class Routes {
     private final List<Route> routes;
 
     Routes() {
-        Children children = new Children();
-        Znodes znodes = new Znodes(children);
         routes = Stream.of(
-                        znodes(znodes),
-                        search(children),
-                        writes(znodes),
+                        znodes(),
+                        search(),
+                        writes(),
                         copies(),
                         transactions(),
                         leases(),
@@ -29,7 +27,7 @@ final class Routes {
                 .toList();
     }
 
-    private static List<Route> znodes(Znodes znodes) {
+    private static List<Route> znodes() {
         return List.of(
                 new Route(
                         "GET",
@@ -46,7 +44,7 @@ final class Routes {
                                 Parameter.LEASE),
                         Route.Body.NONE,
                         "With Accept: application/octet-stream, only the data.",
-                        znodes::get),
+                        Znodes::get),
                 new Route(
                         "DELETE",
                         Names.ZNODES + "/{path}",
@@ -55,10 +53,10 @@ final class Routes {
                         List.of(Parameter.PATH, Parameter.IF_MATCH, Parameter.RECURSIVE, Parameter.LEASE),
                         Route.Body.NONE,
                         "Nothing.",
-                        znodes::delete));
+                        Znodes::delete));
     }
 
-    private static List<Route> search(Children children) {
+    private static List<Route> search() {
         return List.of(new Route(
                 "GET",
                 "/v1/search/{path}",
@@ -68,10 +66,10 @@ final class Routes {
                 Route.Body.NONE,
                 "The paths, and the number of visited znodes. A search takes at most a second; to continue, request the next"
                         + " page.",
-                exchange -> Search.run(exchange, children)));
+                Search::run));
     }
 
-    private static List<Route> writes(Znodes znodes) {
+    private static List<Route> writes() {
         return List.of(
                 new Route(
                         "PUT",
@@ -90,7 +88,7 @@ final class Routes {
                                 Parameter.ACL),
                         Route.Body.DATA,
                         "The stat. Status 201 if the znode was created.",
-                        znodes::put),
+                        Znodes::put),
                 new Route(
                         "POST",
                         Names.ZNODES + "/{path}",
@@ -107,7 +105,7 @@ final class Routes {
                                 Parameter.ACL),
                         Route.Body.DATA,
                         "The path with its number, and the stat.",
-                        znodes::post));
+                        Znodes::post));
     }
 
     private static List<Route> copies() {

@@ -4,67 +4,62 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.http.HttpReply;
 import io.paddock.server.wire.Call;
-import io.paddock.server.wire.Reply;
-import java.io.IOException;
+import io.paddock.store.NamePage.Child;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds znodes by a part of their name. Visits the tree in the session of the caller, who finds only what the ACLs permit.
- * Parents come before their children, and siblings are ordered by name. So the last visited path is all that the next
- * request needs to continue.
+ * Finds znodes by a part of their name. The caller finds only what the ACLs permit. Parents come before their children,
+ * and siblings are ordered by name. So the last visited path is all that the next request needs to continue.
  */
 final class Search {
 
     private static final int LIMIT = 100;
     private static final int LIMIT_MAX = 1000;
     private static final long TIME_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** The number of znodes whose children are requested at once. */
-    private static final int CHUNK = 500;
+    /** The number of siblings that are read at once. */
+    private static final int PAGE = 500;
 
     private final Exchange exchange;
-    private final Children children;
     private final String wanted;
     private final int limit;
     private final long endNanos = System.nanoTime() + TIME_NANOS;
-    /** The znodes above the next one to visit, the lowest first. */
+    /** The children of the znodes above the next one to visit, the lowest first. */
     private final Deque<Siblings> above = new ArrayDeque<>();
 
     private final List<String> found = new ArrayList<>();
     private int visited;
 
-    /** The children of a znode, and the next one to visit. */
+    /** The children of a znode that are still to be visited. */
     private static final class Siblings {
         private final String parent;
-        private final List<String> names;
-        private int next;
-        /** The names below each of the names from {@code chunkBegin} on. */
-        private List<List<String>> chunk = List.of();
+        private String last;
+        private Iterator<Child> page = Collections.emptyIterator();
+        private boolean hasMore = true;
 
-        private int chunkBegin;
-
-        Siblings(String parent, List<String> names, int next) {
+        /** @param last the name of the last child that was visited, or empty */
+        Siblings(String parent, String last) {
             this.parent = parent;
-            this.names = names;
-            this.next = next;
+            this.last = last;
         }
     }
 
-    private Search(Exchange exchange, Children children, String wanted, int limit) {
+    private Search(Exchange exchange, String wanted, int limit) {
         this.exchange = exchange;
-        this.children = children;
         this.wanted = wanted.toLowerCase(Locale.ROOT);
         this.limit = limit;
     }
 
-    static HttpReply run(Exchange exchange, Children children) throws Failure, IOException {
+    static HttpReply run(Exchange exchange) throws Failure {
         String root = exchange.path(false);
         String wanted =
                 exchange.text(Parameter.NAME).orElseThrow(() -> Failure.badRequest("set name to a part of the name"));
@@ -75,27 +70,30 @@ final class Search {
         if (!ZnodePath.isWithin(after, root)) {
             throw Failure.badRequest("after must be below the path of the search");
         }
-        return new Search(exchange, children, wanted, limit).from(root, after);
+        return new Search(exchange, wanted, limit).from(root, after);
     }
 
-    private HttpReply from(String root, String after) throws Failure, IOException {
-        begin(root, after);
+    private HttpReply from(String root, String after) throws Failure {
+        // This request fails if the server does not serve clients.
+        if (exchange.callAll(List.of(new Call.Exists(root, false))).get(0).error() == ErrorCode.OK) {
+            begin(root, after);
+        }
         String last = after;
         while (!above.isEmpty() && found.size() < limit && (visited == 0 || System.nanoTime() < endNanos)) {
             Siblings siblings = above.element();
-            if (siblings.next == siblings.names.size()) {
+            Optional<Child> next = next(siblings);
+            if (next.isEmpty()) {
                 above.remove();
                 continue;
             }
-            List<String> below = namesBelowNext(siblings);
-            String name = siblings.names.get(siblings.next++);
+            String name = next.get().name();
             last = ZnodePath.child(siblings.parent, name);
             visited++;
             if (name.toLowerCase(Locale.ROOT).contains(wanted)) {
                 found.add(last);
             }
-            if (!below.isEmpty()) {
-                above.push(new Siblings(last, below, 0));
+            if (next.get().isParent()) {
+                above.push(new Siblings(last, ""));
             }
         }
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -105,55 +103,32 @@ final class Search {
         return Json.reply(200, fields, Map.of());
     }
 
-    /** Finds the place behind the last visited znode again. */
-    private void begin(String root, String after) throws Failure, IOException {
+    /** Returns to the place behind the last visited znode, which may be gone. */
+    private void begin(String root, String after) {
         String parent = root;
         while (!parent.equals(after)) {
             int begin = ZnodePath.isRoot(parent) ? 1 : parent.length() + 1;
             int slash = after.indexOf('/', begin);
             String name = slash < 0 ? after.substring(begin) : after.substring(begin, slash);
-            List<String> names = names(parent);
-            int place = Collections.binarySearch(names, name);
-            above.push(new Siblings(parent, names, place < 0 ? -place - 1 : place + 1));
+            above.push(new Siblings(parent, name));
             parent = ZnodePath.child(parent, name);
         }
-        above.push(new Siblings(parent, names(parent), 0));
+        above.push(new Siblings(parent, ""));
     }
 
-    /** Returns no names if the znode was deleted meanwhile, or if the caller may not read it. */
-    private List<String> names(String parent) throws Failure, IOException {
-        Reply reply = exchange.callAll(List.of(new Call.Exists(parent, false))).get(0);
-        if (reply.error() != ErrorCode.OK) {
-            return List.of();
+    /** Returns the next child, if there is one. A znode that was deleted, or that the caller may not read, has none. */
+    private Optional<Child> next(Siblings siblings) throws Failure {
+        if (!siblings.page.hasNext() && siblings.hasMore) {
+            List<Child> page =
+                    exchange.children(siblings.parent, siblings.last, PAGE).children();
+            siblings.page = page.iterator();
+            siblings.hasMore = page.size() == PAGE;
         }
-        try {
-            return children.names(exchange, parent, reply.stat());
-        } catch (Failure hidden) {
-            if (hidden.isPassing()) {
-                throw hidden;
-            }
-            return List.of();
+        if (!siblings.page.hasNext()) {
+            return Optional.empty();
         }
-    }
-
-    private List<String> namesBelowNext(Siblings siblings) throws Failure, IOException {
-        int place = siblings.next - siblings.chunkBegin;
-        if (place >= siblings.chunk.size()) {
-            siblings.chunkBegin = siblings.next;
-            siblings.chunk = new ArrayList<>();
-            int end = Math.min(siblings.names.size(), siblings.next + CHUNK);
-            List<Call> calls = new ArrayList<>();
-            for (int i = siblings.next; i < end; i++) {
-                calls.add(new Call.GetChildren(ZnodePath.child(siblings.parent, siblings.names.get(i)), false, true));
-            }
-            for (Reply reply : exchange.callAll(calls)) {
-                siblings.chunk.add(
-                        reply.error() == ErrorCode.OK
-                                ? reply.texts().stream().sorted().toList()
-                                : List.of());
-            }
-            place = 0;
-        }
-        return siblings.chunk.get(place);
+        Child next = siblings.page.next();
+        siblings.last = next.name();
+        return Optional.of(next);
     }
 }

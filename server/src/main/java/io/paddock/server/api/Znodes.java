@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The operations on a single znode. Thread-safe. */
+/** The operations on a single znode. */
 final class Znodes {
 
     private static final String DELETED_TREES = "/zookeeper/paddock/tree";
@@ -24,13 +24,9 @@ final class Znodes {
     /** How often a write tries again because another client created or deleted the znode meanwhile. */
     private static final int ATTEMPTS = 5;
 
-    private final Children children;
+    private Znodes() {}
 
-    Znodes(Children children) {
-        this.children = children;
-    }
-
-    HttpReply get(Exchange exchange) throws Failure, IOException {
+    static HttpReply get(Exchange exchange) throws Failure, IOException {
         String path = exchange.path(false);
         String encoding = exchange.text(Parameter.ENCODING).orElse("auto");
         Optional<String> details = exchange.text(Parameter.CHILDREN);
@@ -55,13 +51,13 @@ final class Znodes {
             Json.putData(fields, data, encoding);
         }
         if (details.isPresent()) {
-            fields.putAll(children.page(exchange, path, stat, details.get()));
+            fields.putAll(Children.page(exchange, path, details.get()));
         }
         return Json.reply(200, fields, Map.of("etag", Json.etag(stat)));
     }
 
     /** Creates the znode, or sets its data. */
-    HttpReply put(Exchange exchange) throws Failure, IOException {
+    static HttpReply put(Exchange exchange) throws Failure, IOException {
         String path = exchange.path(false);
         Optional<String> unlessMatched = exchange.text(Parameter.IF_NONE_MATCH);
         Optional<String> match = exchange.text(Parameter.IF_MATCH);
@@ -95,13 +91,13 @@ final class Znodes {
     }
 
     /** Creates a znode. */
-    HttpReply post(Exchange exchange) throws Failure, IOException {
+    static HttpReply post(Exchange exchange) throws Failure, IOException {
         boolean isSequential = exchange.flag(Parameter.SEQUENTIAL);
         Reply reply = create(exchange, exchange.path(isSequential), isSequential);
         return created(reply, Failure.CONFLICT);
     }
 
-    HttpReply delete(Exchange exchange) throws Failure {
+    static HttpReply delete(Exchange exchange) throws Failure {
         String path = exchange.path(false);
         Optional<String> match = exchange.text(Parameter.IF_MATCH);
         if (!exchange.flag(Parameter.RECURSIVE)) {

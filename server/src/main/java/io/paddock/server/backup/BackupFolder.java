@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,14 +43,12 @@ final class BackupFolder {
         return folder.resolve(prefix + TIME.format(time) + "-0x" + Long.toHexString(zxid) + ".snapshot");
     }
 
-    /** Returns the time of the newest backup. */
-    Optional<Instant> newest() throws IOException {
-        List<Path> all = files("");
-        if (all.isEmpty()) {
-            return Optional.empty();
-        }
-        Matcher matcher = name.matcher(all.get(all.size() - 1).getFileName().toString());
-        return matcher.matches() ? Optional.of(TIME.parse(matcher.group(1), Instant::from)) : Optional.empty();
+    /** Returns the time of the newest backup, without those that a wrong clock has dated after {@code now}. */
+    Optional<Instant> newest(Instant now) throws IOException {
+        return saved().stream()
+                .map(SavedBackup::time)
+                .filter(time -> !time.isAfter(now))
+                .findFirst();
     }
 
     /** Returns the complete backups, the newest first. */
@@ -91,13 +90,15 @@ final class BackupFolder {
         }
     }
 
-    /** Deletes the oldest backups, so that {@code kept} remain. Never deletes {@code saved}, even if a wrong clock made it the oldest. */
+    /**
+     * Deletes the oldest backups, so that {@code kept} remain. Those that are dated after {@code saved}, the newest, come from a wrong clock and go
+     * first.
+     */
     void deleteOldest(int kept, Path saved) throws IOException {
-        List<Path> all = files("");
+        List<Path> all = new ArrayList<>(files(""));
+        Collections.rotate(all, all.size() - 1 - all.indexOf(saved));
         for (Path file : all.subList(0, Math.max(0, all.size() - kept))) {
-            if (!file.equals(saved)) {
-                Files.deleteIfExists(file);
-            }
+            Files.deleteIfExists(file);
         }
     }
 }

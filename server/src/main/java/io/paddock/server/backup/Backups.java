@@ -109,15 +109,29 @@ public final class Backups implements AutoCloseable {
         long ageNanos = settings.isScheduled() ? ageOfNewestNanos() : 0;
         lastNanos = nowNanos - Math.max(0, ageNanos);
         dueNanos = ageNanos < 0 ? nowNanos : lastNanos + intervalNanos;
+        if (settings.isScheduled()) {
+            checkFolder(nowNanos);
+        }
+    }
+
+    /** Warns while the server starts, when an operator still reads its messages. */
+    private void checkFolder(long nowNanos) {
+        try {
+            Files.createDirectories(folder.path());
+        } catch (IOException impossible) {
+            lastFailure = SystemErrors.explain(impossible);
+            LOG.warn("backups cannot be saved in {}: {}", folder.path(), lastFailure);
+            dueNanos = nowNanos + RETRY_NANOS;
+        }
     }
 
     /** Returns a negative number if there is no backup. */
     private long ageOfNewestNanos() {
         try {
-            return folder.newest()
-                    .map(time -> Duration.between(time, host.time().instant()))
-                    // The clock may have been ahead when the file was written.
-                    .map(age -> TimeUnit.SECONDS.toNanos(Math.max(0, age.toSeconds())))
+            Instant now = host.time().instant();
+            return folder.newest(now)
+                    .map(time ->
+                            TimeUnit.SECONDS.toNanos(Duration.between(time, now).toSeconds()))
                     .orElse(-1L);
         } catch (IOException unreadable) {
             // The attempt to save a backup will log the reason.

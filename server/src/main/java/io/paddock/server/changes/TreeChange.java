@@ -41,4 +41,8 @@ public record TreeChange(
             return text;
         }
     }
+
+    TreeChange withoutData() {
+        return new TreeChange(kind, at, path, readers, timeMs, version, owner, Bytes.NULL);
+    }
 }

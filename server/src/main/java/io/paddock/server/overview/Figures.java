@@ -4,6 +4,7 @@ import io.paddock.server.admin.ProductVersion;
 import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.admin.ServerStatus.RaftStatus;
 import io.paddock.server.admin.ServerStatus.TreeFigures;
+import io.paddock.server.config.HostPort;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import java.util.Map;
@@ -26,6 +27,9 @@ public final class Figures {
 
     /** Before the id of another server: how many log entries it lacks. Only the leader has this figure. */
     static final String LAG_OF = "lagOf";
+
+    /** The address on which the server accepts clients. */
+    static final String CLIENT_ADDRESS = "clientAddress";
 
     private static final Pattern PEER_LAG = Pattern.compile("raft_peer_(\\d+)_lag_entries");
     private static final String WORD = "figure ";
@@ -93,6 +97,10 @@ public final class Figures {
         SortedMap<String, Object> figures = new TreeMap<>();
         figures.put("role", status.isServing() ? status.mode().text() : "none");
         figures.put("version", ProductVersion.release());
+        HostPort clients = status.config().clientPort().listen();
+        if (!clients.isNone()) {
+            figures.put(CLIENT_ADDRESS, clients.toString());
+        }
         figures.put("uptimeMs", status.uptimeMs());
         figures.put("measuredMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         figures.put("leader", (long) raft.leaderId());

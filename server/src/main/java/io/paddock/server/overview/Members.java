@@ -86,20 +86,31 @@ public final class Members {
     }
 
     private CompletableFuture<Member> ask(EnsembleMember member) {
-        boolean isVoter = member.role() == Role.PARTICIPANT;
-        HostPort address = member.clientAddress();
         if (member.id() == self) {
-            return CompletableFuture.completedFuture(new Member(
-                    self, address.isNone() ? ownAddress() : address.toString(), isVoter, Optional.of(own.collect())));
+            return CompletableFuture.completedFuture(member(member, Optional.of(own.collect())));
         }
-        String text = address.isNone() ? "" : address.toString();
         return others.apply(member.id())
                 .thenApply(Members::parse)
                 .toCompletableFuture()
                 .copy()
                 .completeOnTimeout(Optional.empty(), PATIENCE_MS, TimeUnit.MILLISECONDS)
                 .exceptionally(unreachable -> Optional.empty())
-                .thenApply(figures -> new Member(member.id(), text, isVoter, figures));
+                .thenApply(figures -> member(member, figures));
+    }
+
+    /** A server that accepts clients at all its addresses is shown with the one for other servers. */
+    private static Member member(EnsembleMember member, Optional<SortedMap<String, Object>> figures) {
+        HostPort address = member.clientAddress();
+        if (address.isNone()) {
+            address = figures.map(found -> found.get(Figures.CLIENT_ADDRESS))
+                    .map(found -> HostPort.parse(found.toString()))
+                    .orElse(HostPort.NONE);
+        }
+        if (address.isAnyHost()) {
+            address = new HostPort(member.raftAddress().host(), address.port());
+        }
+        return new Member(
+                member.id(), address.isNone() ? "" : address.toString(), member.role() == Role.PARTICIPANT, figures);
     }
 
     private static Optional<SortedMap<String, Object>> parse(byte[] status) {

@@ -142,6 +142,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 Connections.send(
                         context.channel(),
                         new PeerMessage.StatusReply(Bytes.of(host.handler().status())));
+            case QUESTION -> answer(context, (PeerMessage.Question) message);
             case CHANGE_REQUEST -> change(context, (PeerMessage.ChangeRequest) message);
             case SNAPSHOT_REQUEST -> send(context);
             case SNAPSHOT_ACK -> {
@@ -166,6 +167,13 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 Connections.close(context.channel());
             }
         }
+    }
+
+    private void answer(ChannelHandlerContext context, PeerMessage.Question question) {
+        host.blocking().execute(() -> {
+            byte[] answer = host.handler().answer(question.bytes().array());
+            Connections.send(context.channel(), new PeerMessage.StatusReply(Bytes.of(answer)));
+        });
     }
 
     /**

@@ -26,6 +26,11 @@ final class PeerCall implements Conversation {
         return new PeerCall(Optional.of(new PeerMessage.StatusRequest()));
     }
 
+    /** Asks for something else that only the other server knows. */
+    static PeerCall question(Bytes question) {
+        return new PeerCall(Optional.of(new PeerMessage.Question(question)));
+    }
+
     /** Requests a change of the members. */
     static PeerCall changeRequest(Bytes request) {
         return new PeerCall(Optional.of(new PeerMessage.ChangeRequest(request)));

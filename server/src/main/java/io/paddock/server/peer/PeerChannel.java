@@ -245,6 +245,13 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
         return call.answer().orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS).thenApply(Bytes::array);
     }
 
+    /** Asks another server, see {@link PeerHandler#answer}. */
+    public CompletionStage<byte[]> ask(int server, byte[] question) {
+        PeerCall call = PeerCall.question(Bytes.of(question));
+        dial(server, PeerMessage.Purpose.PROBE, call);
+        return call.answer().orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS).thenApply(Bytes::array);
+    }
+
     /** Requests a change of the members from the leader, see {@link PeerHandler#onChangeRequest}. */
     public CompletionStage<byte[]> requestChange(int leader, byte[] request) {
         PeerCall call = PeerCall.changeRequest(Bytes.of(request));

@@ -37,4 +37,7 @@ public interface PeerHandler {
 
     /** Returns this server's status for operators of another server. */
     byte[] status();
+
+    /** Answers another question of such operators. May wait for the disk. */
+    byte[] answer(byte[] question);
 }

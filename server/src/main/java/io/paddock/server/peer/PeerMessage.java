@@ -28,7 +28,8 @@ sealed interface PeerMessage {
         SNAPSHOT_FILE_END(15),
         SNAPSHOT_ACK(16),
         CHANGE_REQUEST(17),
-        CHANGE_REPLY(18);
+        CHANGE_REPLY(18),
+        QUESTION(19);
 
         private final int code;
 
@@ -141,11 +142,22 @@ sealed interface PeerMessage {
         }
     }
 
-    /** The status, which is opaque here. */
+    /** The status or another answer, which is opaque here. */
     record StatusReply(Bytes bytes) implements PeerMessage {
         @Override
         public Kind kind() {
             return Kind.STATUS_REPLY;
+        }
+    }
+
+    /**
+     * Asks for something that only the other server knows, and is opaque here. The answer is a {@link StatusReply}. A server
+     * of an older release closes the connection.
+     */
+    record Question(Bytes bytes) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.QUESTION;
         }
     }
 

@@ -34,6 +34,11 @@ export class RequestFailure extends Error {
   }
 }
 
+/** The server's explanations begin in lower case, and have no full stop. */
+function sentence(text) {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+}
+
 function authorization(text) {
   return `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(text)))}`;
 }
@@ -59,7 +64,7 @@ async function send(method, path, {body, headers = {}, signal, as = credentials}
     if (response.ok) {
       return reply;
     }
-    throw new RequestFailure(response.status, reply.error, reply.message);
+    throw new RequestFailure(response.status, reply.error, sentence(reply.message));
   } catch (failure) {
     if (failure instanceof RequestFailure || signal?.aborted) {
       throw failure;
@@ -83,7 +88,7 @@ export async function read(path, {signal} = {}) {
         if (!(failure instanceof RequestFailure) || (failure.status !== 0 && !UNAVAILABLE.includes(failure.status))) {
           throw failure;
         }
-        report.failed(failure.status === 0 ? failure.message : `The server is not available: ${failure.message}.`);
+        report.failed(failure.status === 0 ? failure.message : failure.message);
       }
       await sleep(pause, signal);
     }

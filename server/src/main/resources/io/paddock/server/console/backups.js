@@ -5,9 +5,10 @@ import {button, element, fill} from './dom.js';
 import {openLogin} from './login.js';
 import {poll} from './polling.js';
 
-const POLL_MS = 3000;
+const POLL_MS = 5000;
+const COLUMNS = ['Time', 'Size', 'File'];
 
-/** Returns a section with the backups of this server and a button that saves one. */
+/** Returns a section with the backups of each server, and a button that saves one. */
 export function backupsSection(signal) {
   const place = element('section.backups');
   let failed = '';
@@ -22,22 +23,34 @@ export function backupsSection(signal) {
         show(found);
       }
     };
+    const all = [{...found, answers: true, failure: null}, ...found.others].sort((one, other) => one.server - other.server);
     fill(place,
       element('h2', {}, 'Backups'),
-      element('p.hint', {}, `In ${found.folder} on this server. `, element('code', {}, 'bin/shell.sh snapshot restore FILE'), ' restores one.'),
-      found.backups.length === 0
-        ? element('p', {}, 'There is none yet.')
-        : element('table', {}, element('tbody', {}, ...found.backups.map(({name, time, bytes}) => element('tr', {title: name},
-          element('td', {}, new Date(time).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'medium'})),
-          element('td', {}, size(bytes)))))),
+      element('p.hint', {}, element('code', {}, 'bin/shell.sh snapshot restore FILE'), ' restores one.'),
       (failed || found.failure) && element('p.error', {role: 'alert'}, failed || `The last backup failed: ${found.failure}`),
       user()
         ? button(found.saving ? 'Saving…' : 'Save a backup', save, {disabled: found.saving})
-        : button('Log in to save a backup', openLogin, {class: 'link'}));
+        : button('Log in to save a backup', openLogin, {class: 'link'}),
+      ...all.map(files));
   };
   const load = async () => show(await read('backups', {signal}));
   const showFailure = failure => fill(place, element('p.error', {role: 'alert'}, failure.message));
   poll(load, POLL_MS, signal, showFailure);
   login.addEventListener('change', () => load().catch(showFailure), {signal});
   return place;
+}
+
+/** Returns the files of a server. */
+function files({server, answers, folder, failure, backups}) {
+  if (!answers || backups.length === 0) {
+    const reason = failure ? `: ${failure}` : '.';
+    return element('p.hint', {}, answers ? `Server ${server} has no backups${reason}` : `Server ${server} does not answer.`);
+  }
+  return element('table', {},
+    element('caption', {}, `Server ${server}, in ${folder}`),
+    element('thead', {}, element('tr', {}, ...COLUMNS.map(name => element('th', {scope: 'col'}, name)))),
+    element('tbody', {}, ...backups.map(({name, time, bytes}) => element('tr', {},
+      element('td', {}, new Date(time).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'medium'})),
+      element('td', {}, size(bytes)),
+      element('td', {}, name)))));
 }

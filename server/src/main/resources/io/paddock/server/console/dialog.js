@@ -6,7 +6,7 @@ import {button, element, fill} from './dom.js';
  * @param title the heading
  * @param content elements and texts
  * @param action the text of the button that submits the form
- * @param submit runs then. The dialog closes afterwards, but stays open with the message if this fails, or if it
+ * @param submit runs then, if there is something to do. The dialog closes afterwards, but stays open with the message if this fails, or if it
  *     returns false.
  * @param style "wide" for much text, "danger" for what cannot be undone
  */
@@ -17,7 +17,7 @@ export function openDialog({title, content, action, submit, style = ''}) {
     element('h2', {}, title),
     element('div.content', {}, ...[content].flat()),
     message,
-    element('footer', {}, button('Cancel', () => dialog.close()), send));
+    element('footer', {}, submit && button('Cancel', () => dialog.close()), send));
   const dialog = element('dialog', {onclose: () => dialog.remove()}, form);
   dialog.className = style;
 
@@ -29,7 +29,7 @@ export function openDialog({title, content, action, submit, style = ''}) {
     send.disabled = true;
     fill(message);
     try {
-      if (await submit(form) !== false) {
+      if (await submit?.(form) !== false) {
         dialog.close();
       }
     } catch (failure) {

@@ -121,7 +121,7 @@ export function openEditor(loaded, saved) {
   async function refuse() {
     base = await read(znode(loaded.path));
     if (text.value === codec.decode(base)) {
-      throw new Error('Another client has saved the same data meanwhile.');
+      throw new Error('The znode has this data already.');
     }
     return show('Nothing was saved, because another client has changed this znode meanwhile.'
       + ' These are your changes to its current data. Save replaces it.');

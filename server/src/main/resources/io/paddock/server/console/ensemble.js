@@ -74,7 +74,7 @@ function card(server, self) {
     element('header', {},
       element('h2', {}, element(`i.server-${id % 8}`), `Server ${id}`),
       element(`span.role.${role ?? 'none'}`, {}, state)),
-    element('p.hint', {}, address || 'Its client address is in its own zoo.cfg', id === self && ' · this console'),
+    element('p.hint', {}, address, id === self && ' · this console'),
     facts && element('dl', {}, ...Object.entries(facts).map(([name, value]) =>
       [element('dt', {}, name), element('dd', {}, value)]).flat()));
 }

@@ -2,6 +2,7 @@ import {connectLogin} from './login.js';
 import {element, fill} from './dom.js';
 import {showEnsemble} from './ensemble.js';
 import {showSessions} from './sessions.js';
+import {decoded} from './paths.js';
 import {connectShortcuts} from './shortcuts.js';
 import {showZnodes} from './znodes.js';
 
@@ -19,7 +20,7 @@ let current;
 function route() {
   const [, name = 'znodes', rest = ''] = /^#\/([a-z]+)(.*)$/.exec(location.hash) ?? [];
   const next = VIEWS[name] ?? VIEWS.znodes;
-  const address = decodeURIComponent(rest);
+  const address = decoded(rest);
   if (current?.view === next) {
     current.go(address);
     return;
@@ -28,7 +29,7 @@ function route() {
   fill(place);
   current = {view: next, ...next.show(place, address)};
   for (const tab of tabs.children) {
-    tab.toggleAttribute('aria-current', tab.dataset.view === name);
+    tab.ariaCurrent = tab.dataset.view === name ? 'page' : null;
   }
 }
 

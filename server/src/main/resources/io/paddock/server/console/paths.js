@@ -24,6 +24,15 @@ export function encoded(path) {
   return path.split('/').map(encodeURIComponent).join('/');
 }
 
+/** Returns the text of a part of a URL, also if the user has typed it without encoding. */
+export function decoded(part) {
+  try {
+    return decodeURIComponent(part);
+  } catch (typed) {
+    return part;
+  }
+}
+
 /** Returns the address of a znode in the console. */
 export function linkTo(path) {
   return `#/znodes${encoded(path)}`;

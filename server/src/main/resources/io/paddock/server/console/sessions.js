@@ -12,7 +12,7 @@ export function showSessions(place, address) {
   const ending = new AbortController();
   const {signal} = ending;
   const rows = element('tbody');
-  const more = element('p.more');
+  const more = element('p.more', {role: 'status'});
   const details = element('section.session');
   const layout = element('div.split', {},
     element('section.list', {},
@@ -24,26 +24,38 @@ export function showSessions(place, address) {
     details);
   place.append(layout);
   let shown = '';
+  let loading = new AbortController();
 
+  /** Adds a page of sessions. Never fails, but shows why there is none. */
   async function load(after) {
-    const page = await read(`sessions?limit=${PAGE}${after ? `&after=${after}` : ''}`, {signal});
-    rows.append(...page.sessions.map(({session, server, ephemeralCount, timeout}) => element('tr', {'data-session': session},
-      element('td', {}, element('a', {href: `#/sessions/${session}`}, session)),
-      element('td', {}, String(server)),
-      element('td', {}, ephemeralCount.toLocaleString()),
-      element('td', {}, duration(timeout)))));
-    fill(more, page.next && button('Show more', () => load(page.next)));
-    mark();
+    const current = AbortSignal.any([signal, loading.signal]);
+    fill(more, 'Loading…');
+    try {
+      const page = await read(`sessions?limit=${PAGE}${after ? `&after=${after}` : ''}`, {signal: current});
+      rows.append(...page.sessions.map(({session, server, ephemeralCount, timeout}) => element('tr', {'data-session': session},
+        element('td', {}, element('a', {href: `#/sessions/${session}`}, session)),
+        element('td', {}, String(server)),
+        element('td', {}, ephemeralCount.toLocaleString()),
+        element('td', {}, duration(timeout)))));
+      fill(more, page.next ? button('Show more', () => load(page.next)) : rows.children.length === 0 && 'There are no sessions.');
+      mark();
+    } catch (failure) {
+      if (!current.aborted) {
+        fill(more, failure.message, ' ', button('Try again', () => load(after), {class: 'link'}));
+      }
+    }
   }
 
   function restart() {
+    loading.abort();
+    loading = new AbortController();
     fill(rows);
-    return load().catch(failure => !signal.aborted && fill(more, failure.message));
+    load();
   }
 
   function mark() {
     for (const row of rows.children) {
-      row.toggleAttribute('aria-current', row.dataset.session === shown);
+      row.ariaCurrent = row.dataset.session === shown ? 'true' : null;
     }
   }
 
@@ -63,7 +75,7 @@ export function showSessions(place, address) {
         restart();
       });
     } catch (failure) {
-      content = [element('h1', {}, wanted), element('p.error', {role: 'alert'}, `${failure.message}.`)];
+      content = [element('h1', {}, wanted), element('p.error', {role: 'alert'}, failure.message)];
     }
     if (shown === wanted && !signal.aborted) {
       fill(details, element('a.back', {href: '#/sessions'}, '‹ Sessions'), ...content);
@@ -77,7 +89,7 @@ export function showSessions(place, address) {
 }
 
 function sessionDetails(found, ended) {
-  const {session, server, timeout, address, ephemerals, ephemeralCount, watches, watchCount} = found;
+  const {session, server, answers, timeout, address, ephemerals, ephemeralCount, watches, watchCount} = found;
   const end = () => openDialog({
     title: `End session ${session}`,
     content: element('p', {}, `Its ${ephemeralCount.toLocaleString()} ephemeral znodes are deleted, and its client must open another session.`),
@@ -91,14 +103,22 @@ function sessionDetails(found, ended) {
   });
   return [
     element('h1', {}, session),
-    element('p', {}, address ? `A client at ${address}, connected to this server.` : `Its client was last connected to server ${server}.`,
-      ` The session expires after ${duration(timeout)} of silence.`),
+    element('p', {}, client(answers, address, server), ` The session expires after ${duration(timeout)} of silence.`),
     user()
       ? element('div.actions', {}, button('End session', end, {class: 'danger'}))
       : element('p.hint', {}, button('Log in', openLogin, {class: 'link'}), ' to end it.'),
     paths('Ephemerals', ephemerals, ephemeralCount, 'None'),
-    paths('Watches', watches, watchCount, address ? 'None' : `Only server ${server} knows them.`),
+    paths('Watches', watches, watchCount, answers ? 'None' : `Only server ${server} knows them.`),
   ];
+}
+
+function client(answers, address, server) {
+  if (!answers) {
+    return `Its client was last connected to server ${server}, which does not answer.`;
+  }
+  return address
+    ? `A client at ${address}, connected to server ${server}.`
+    : `Its client is not connected. It was last connected to server ${server}.`;
 }
 
 function paths(title, shown, count, none) {

@@ -42,6 +42,5 @@ function showKeys() {
     content: element('dl.keys', {}, ...Object.entries(KEYS).map(([key, meaning]) =>
       [element('dt', {}, ...key.split(' ').map(each => element('kbd', {}, each))), element('dd', {}, meaning)]).flat()),
     action: 'Close',
-    submit() {},
   });
 }

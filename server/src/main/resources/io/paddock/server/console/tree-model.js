@@ -44,8 +44,10 @@ export class TreeModel extends EventTarget {
     }
   }
 
+  /** Hides the children, and forgets them, so that opening the znode again shows its current ones. */
   close(node) {
     node.isOpen = false;
+    node.children = [newGap(node, '')];
     this.changed();
   }
 

@@ -7,8 +7,11 @@ const INDENT_REM = 1.1;
 
 /** Shows the rows of a tree. Only the visible ones are in the page, so a million cost no more than a hundred. */
 export class TreeView {
-  /** @param select runs with the path of a znode that the user has chosen by keyboard */
-  constructor(model, select) {
+  /**
+   * @param select runs with the path of a znode that the user has chosen by keyboard
+   * @param signal ends this view
+   */
+  constructor(model, select, signal) {
     this.model = model;
     this.select = select;
     this.selected = '/';
@@ -20,8 +23,10 @@ export class TreeView {
       onscroll: () => this.draw(),
       onkeydown: event => this.press(event),
     }, this.space);
-    model.addEventListener('change', () => this.draw());
-    new ResizeObserver(() => this.draw()).observe(this.list);
+    model.addEventListener('change', () => this.draw(), {signal});
+    const resizing = new ResizeObserver(() => this.draw());
+    resizing.observe(this.list);
+    signal.addEventListener('abort', () => resizing.disconnect());
   }
 
   rowHeight() {

@@ -16,70 +16,83 @@ const WATCHERS_MAX = 5;
 /** Shows one znode: its data, stat and ACL, and the buttons that change it. */
 export class ZnodeView {
   /**
-   * @param loaded runs with the path of the shown znode whenever it was loaded
+   * @param loaded runs with the path of the shown znode once it was loaded
    * @param created runs with the path of a new znode
    * @param deleted runs with the path of a deleted one
    * @param updated runs with the path of a znode whose children have changed
+   * @param signal ends this view
    */
-  constructor({loaded, created, deleted, updated}) {
+  constructor({loaded, created, deleted, updated}, signal) {
     Object.assign(this, {loaded, created, deleted, updated});
     this.place = element('section.znode', {'aria-label': 'Znode'});
     this.loading = new AbortController();
-    login.addEventListener('change', () => this.path && this.show(this.path));
+    login.addEventListener('change', () => this.show(this.path), {signal});
+    signal.addEventListener('abort', () => this.loading.abort());
   }
 
   /** Loads and shows a znode, and follows its changes until another one is shown. */
   show(path) {
-    this.close();
+    this.loading.abort();
+    this.loading = new AbortController();
     const {signal} = this.loading;
     if (this.path !== path) {
       this.format = undefined;
+      this.watches = element('dd', {}, '…');
     }
     this.path = path;
     this.shown = undefined;
     poll(() => (this.shown ? this.follow(signal) : this.load(signal)), POLL_MS, signal, failure => {
       this.shown = undefined;
-      fill(this.place, this.head(path), element('p.error', {role: 'alert'}, `This cannot be shown: ${failure.message}.`));
+      fill(this.place, this.head(path), element('p.error', {role: 'alert'}, failure.message));
     });
-  }
-
-  /** Stops following the znode. */
-  close() {
-    this.loading.abort();
-    this.loading = new AbortController();
   }
 
   async load(signal) {
     const path = this.path;
-    const [loaded, acl, watchers] = await Promise.all([
+    const [loaded, acl] = await Promise.all([
       read(znode(path), {signal}),
       read(`acls${encoded(path)}`, {signal}).catch(failure => ({failure})),
-      read(`watches${encoded(path)}`, {signal}),
     ]);
     if (!signal.aborted) {
+      const isFirst = !this.shown;
       this.shown = loaded;
-      this.draw(loaded, acl, watchers);
-      this.loaded(path);
+      this.draw(loaded, acl);
+      this.showWatches(signal);
+      if (isFirst) {
+        this.loaded(path);
+      }
     }
   }
 
   async follow(signal) {
     const {stat} = await read(znode(this.path, {encoding: 'none'}), {signal});
     const before = this.shown.stat;
-    if (['mzxid', 'czxid', 'pzxid', 'aversion'].some(field => stat[field] !== before[field])) {
+    if (['mzxid', 'czxid', 'aversion'].some(field => stat[field] !== before[field])) {
       await this.load(signal);
+    } else if (stat.pzxid !== before.pzxid) {
+      this.shown.stat = stat;
+      fill(this.facts, ...facts(stat, this.watches));
     }
     if (stat.pzxid !== before.pzxid) {
       await this.updated(this.path);
     }
   }
 
-  draw(loaded, acl, watchers) {
-    this.format ??= bestFormat(loaded);
+  /** Follows later, because it needs the answers of all servers. */
+  async showWatches(signal) {
+    const place = this.watches;
+    try {
+      fill(place, ...watches(await read(`watches${encoded(this.path)}`, {signal})));
+    } catch (failure) {
+      fill(place, signal.aborted ? '…' : failure.message);
+    }
+  }
+
+  draw(loaded, acl) {
     const data = element('pre.data', {tabindex: '0', 'aria-label': 'Data'});
-    const tabs = Object.keys(FORMATS).map(name => button(name, () => choose(name), {'data-format': name}));
+    const tabs = Object.keys(FORMATS).map(name => button(name, () => choose(this.format = name), {'data-format': name}));
     const choose = async name => {
-      this.format = name;
+      data.classList.toggle('hex', name === 'Hex');
       tabs.forEach(tab => tab.setAttribute('aria-pressed', String(tab.dataset.format === name)));
       try {
         const text = await FORMATS[name](loaded);
@@ -90,7 +103,8 @@ export class ZnodeView {
         fill(data, unsuitable.message);
       }
     };
-    choose(this.format);
+    choose(this.format ?? bestFormat(loaded));
+    this.facts = element('dl', {}, ...facts(loaded.stat, this.watches));
     fill(this.place,
       this.head(loaded.path),
       this.actions(loaded),
@@ -99,7 +113,7 @@ export class ZnodeView {
         element('span.size', {}, size(loaded.stat.dataLength)),
         loaded.stat.dataLength > 0 && button('Download', () => download(loaded), {class: 'link'})),
       data,
-      element('div.facts', {}, facts(loaded.stat, watchers), access(acl)));
+      element('div.facts', {}, this.facts, access(acl)));
   }
 
   head(path) {
@@ -144,14 +158,20 @@ function kind(stat) {
   return [ttl ? `Persistent, with a time to live of ${parseInt(ttl[1], 16).toLocaleString()} ms` : 'Persistent'];
 }
 
-/** Each server knows only the watches of its own clients. */
-function watches({sessions, sessionCount}) {
-  return sessionCount === 0
-    ? ['None through this server']
-    : [`${sessionCount.toLocaleString()} through this server: `, ...sessions.slice(0, WATCHERS_MAX).flatMap(session =>
-      [element('a', {href: `#/sessions/${session}`}, session), ' ']), sessionCount > WATCHERS_MAX && '…'];
+function watches({sessions, sessionCount, silentServers}) {
+  const silent = silentServers.length > 0 && element('div.hint', {}, `Without server ${silentServers.join(', ')}, which does not answer`);
+  if (sessionCount === 0) {
+    return ['None', silent];
+  }
+  return [
+    `${sessionCount.toLocaleString()} by `,
+    ...sessions.slice(0, WATCHERS_MAX).flatMap(session => [element('a', {href: `#/sessions/${session}`}, session), ' ']),
+    sessionCount > WATCHERS_MAX && '…',
+    silent,
+  ];
 }
 
+/** @param watchers the element with the watches */
 function facts(stat, watchers) {
   const rows = {
     Kind: kind(stat),
@@ -159,15 +179,16 @@ function facts(stat, watchers) {
     Changed: [time(stat.mtime), element('code', {title: 'mzxid'}, stat.mzxid)],
     Created: [time(stat.ctime), element('code', {title: 'czxid'}, stat.czxid)],
     Children: [stat.numChildren.toLocaleString()],
-    Watches: watches(watchers),
   };
-  return element('dl', {}, ...Object.entries(rows).map(([name, value]) =>
-    [element('dt', {}, name), element('dd', {}, ...value)]).flat());
+  return [
+    ...Object.entries(rows).flatMap(([name, value]) => [element('dt', {}, name), element('dd', {}, ...value)]),
+    element('dt', {}, 'Watches'), watchers,
+  ];
 }
 
 function access({acl, failure}) {
   if (failure) {
-    return element('p.hint', {}, `The ACL cannot be shown: ${failure.message}.`);
+    return element('p.hint', {}, 'The ACL cannot be shown. ', failure.message);
   }
   return element('table.acl', {},
     element('caption', {}, 'Access'),

@@ -13,11 +13,13 @@ const model = new TreeModel();
 
 /** Shows the tree next to one znode. Returns how to go to another one and how to end. */
 export function showZnodes(place, address) {
+  const ending = new AbortController();
+  const {signal} = ending;
   let resting;
   const tree = new TreeView(model, path => {
     clearTimeout(resting);
     resting = setTimeout(() => show(path), REST_MS);
-  });
+  }, signal);
   const show = path => {
     location.hash = linkTo(path);
   };
@@ -30,16 +32,15 @@ export function showZnodes(place, address) {
       show(parentOf(path));
     },
     updated: path => model.update(path),
-  });
+  }, signal);
   const search = searchField(tree.list);
   const layout = element('div.znodes', {},
     element('section.side', {}, search.input, tree.list, search.results), details.place);
   place.append(layout);
-  const reload = () => model.reset();
-  login.addEventListener('change', reload);
+  login.addEventListener('change', () => model.reset(), {signal});
 
   async function go(path) {
-    const shown = path === '' ? '/' : path;
+    const shown = path.replace(/\/+$/, '') || '/';
     layout.classList.toggle('detail', path !== '');
     tree.mark(shown);
     details.show(shown);
@@ -58,8 +59,8 @@ export function showZnodes(place, address) {
   return {
     go,
     end() {
-      details.close();
-      login.removeEventListener('change', reload);
+      clearTimeout(resting);
+      ending.abort();
     },
   };
 }

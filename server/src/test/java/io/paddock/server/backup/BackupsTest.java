@@ -132,6 +132,26 @@ final class BackupsTest {
         assertThat(backups.ageSeconds()).isZero();
     }
 
+    @Test
+    void backupsFromTheTimeOfAWrongClockNeitherStopTheScheduleNorOutliveNewerOnes() throws IOException {
+        Files.createDirectories(data.resolve("backups"));
+        Files.createFile(data.resolve("backups/server-1-20361224T080000Z-0x1.snapshot"));
+        Files.createFile(data.resolve("backups/server-1-20361225T080000Z-0x2.snapshot"));
+
+        Backups backups = start(2);
+        backups.runIfDue();
+        assertThat(files())
+                .containsExactly(
+                        "server-1-20261224T080000Z-0x100000017.snapshot", "server-1-20361225T080000Z-0x2.snapshot");
+
+        seconds += TimeUnit.HOURS.toSeconds(24);
+        backups.runIfDue();
+        assertThat(files())
+                .containsExactly(
+                        "server-1-20261224T080000Z-0x100000017.snapshot",
+                        "server-1-20261225T080000Z-0x100000017.snapshot");
+    }
+
     /** The server itself could not go on with a full disk. */
     @Test
     void aBackupThatWouldFillTheDiskLeavesTheOldOnesAndIsTriedAgain() {
@@ -153,11 +173,18 @@ final class BackupsTest {
     }
 
     @Test
+    void aFolderThatCannotBeMadeIsNamedAtTheStart() throws IOException {
+        Files.createFile(data.resolve("backups"));
+
+        assertThat(start(1).lastFailure()).contains(data.resolve("backups").toString());
+    }
+
+    @Test
     void aServerOutOfServiceSavesNoBackup() {
         isServing = false;
 
         start(1).runIfDue();
 
-        assertThat(data.resolve("backups")).doesNotExist();
+        assertThat(files()).isEmpty();
     }
 }

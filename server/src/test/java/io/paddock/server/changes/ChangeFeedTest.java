@@ -278,6 +278,28 @@ class ChangeFeedTest {
         new Client("/", List.of(), Cursor.after(1), false).awaitAll();
     }
 
+    /** A Java client closes its connection if a reply has more than a megabyte. */
+    @Test
+    void aPageOfChangesWithLongPathsIsShort() throws Exception {
+        for (int i = 0; i < 400; i++) {
+            set("/" + "x".repeat(2000) + i, Acl.OPEN, 10);
+        }
+        Cursor last = Cursor.after(400);
+
+        List<Cursor> found = new ArrayList<>();
+        Cursor begin = Cursor.after(0);
+        while (begin.isBefore(last)) {
+            ChangePage page = feed.read(new Subscription("/", List.of(), begin)).orElseThrow();
+            assertThat(page.changes())
+                    .hasSizeLessThan(200)
+                    .allMatch(change -> change.data().length() == 0);
+            page.changes().forEach(change -> found.add(change.at()));
+            begin = page.end();
+        }
+
+        assertThat(found).isEqualTo(history.stream().map(TreeChange::at).toList());
+    }
+
     @Test
     void thereIsAPlaceForEachReaderUpToTheLimit() throws InterruptedException {
         List<Runnable> ended = new ArrayList<>();

@@ -64,6 +64,11 @@ class LeaderLinkTest {
         public byte[] status() {
             return new byte[0];
         }
+
+        @Override
+        public byte[] answer(byte[] question) {
+            return question;
+        }
     }
 
     @BeforeEach

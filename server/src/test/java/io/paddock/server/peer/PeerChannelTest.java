@@ -119,6 +119,11 @@ class PeerChannelTest {
             Wait.until("the report", () -> leader.events().contains("report 2 " + report));
             assertThat(follower.channel().status(1).toCompletableFuture().join())
                     .isEqualTo(bytes("fine"));
+            assertThat(follower.channel()
+                            .ask(1, bytes("why"))
+                            .toCompletableFuture()
+                            .join())
+                    .isEqualTo(bytes("you asked: why"));
         }
     }
 

@@ -45,7 +45,8 @@ class PeerCodecTest {
             new PeerMessage.SnapshotFileEnd(0xcafe_babe),
             new PeerMessage.SnapshotAck(),
             new PeerMessage.ChangeRequest(Bytes.of(new byte[] {7, 8})),
-            new PeerMessage.ChangeReply(Bytes.of(new byte[] {9})));
+            new PeerMessage.ChangeReply(Bytes.of(new byte[] {9})),
+            new PeerMessage.Question(Bytes.of(new byte[] {10})));
 
     @Test
     void everyKindIsCovered() {
@@ -127,7 +128,7 @@ class PeerCodecTest {
         byte[] bytes = new byte[random.nextInt(64)];
         random.nextBytes(bytes);
         if (bytes.length > 0) {
-            bytes[0] = (byte) random.nextInt(18);
+            bytes[0] = (byte) random.nextInt(20);
         }
         return Unpooled.wrappedBuffer(bytes);
     }

@@ -175,6 +175,11 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     }
 
     @Override
+    public byte[] answer(byte[] question) {
+        return ("you asked: " + new String(question, UTF_8)).getBytes(UTF_8);
+    }
+
+    @Override
     public void close() {
         channel.close();
         loops.close();

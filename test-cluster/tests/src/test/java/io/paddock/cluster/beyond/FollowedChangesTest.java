@@ -37,7 +37,7 @@ final class FollowedChangesTest {
             create(zookeeper, "/chroot");
             create(zookeeper, "/chroot/app");
             Path output = folder.resolve("output");
-            Process shell = new ShellProgram(folder, ensemble.connectString() + "/chroot")
+            Process shell = new ShellProgram(ensemble.connectString() + "/chroot")
                     .start(output, "--timeout=2000", "watch", "-f", "-n", "6", "/app");
             try {
                 await(output, "Watching /app");

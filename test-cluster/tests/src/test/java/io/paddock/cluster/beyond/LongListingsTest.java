@@ -112,21 +112,25 @@ final class LongListingsTest {
     @Test
     void theShellListsMoreThanItsClientCanReceiveAtOnce(@TempDir Path folder) throws IOException {
         Path config = Files.writeString(folder.resolve("client.cfg"), "jute.maxbuffer=100000\n");
-        ShellProgram shell = new ShellProgram(folder, ensemble.connectString());
+        ShellProgram shell = new ShellProgram(ensemble.connectString());
 
         String all = shell.run("--client-configuration", config.toString(), "ls", "/big");
 
         assertThat(all).startsWith("[" + NAME + "0, " + NAME + "1, ").endsWith(NAME + "999]\n");
         assertThat(all.split(", ", -1)).hasSize(CHILDREN);
+        assertThat(shell.run("--client-configuration", config.toString(), "ls", "-R", "/big")
+                        .lines())
+                .startsWith("/big", "/big/" + NAME + "0")
+                .hasSize(CHILDREN + 1);
     }
 
     @Test
-    void theShellDeletesASubtreeInOneTransaction(@TempDir Path folder) throws Exception {
+    void theShellDeletesASubtreeInOneTransaction() throws Exception {
         create("/old");
         BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
         creator.zookeeper().addWatch("/old", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
 
-        String answer = new ShellProgram(folder, ensemble.connectString()).run("--output=json", "rm", "-r", "/old");
+        String answer = new ShellProgram(ensemble.connectString()).run("--output=json", "rm", "-r", "/old");
 
         assertThat(answer).isEqualTo("{\"deleted\":\"/old\",\"count\":" + (CHILDREN + 1) + "}\n");
         Deadline.in(PATIENCE).await("an event for each znode", () -> events.size() > CHILDREN);

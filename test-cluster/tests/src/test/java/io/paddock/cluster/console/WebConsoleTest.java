@@ -174,6 +174,31 @@ final class WebConsoleTest {
     }
 
     @Test
+    void anAddressMayBeTypedWithoutEncoding() throws Exception {
+        create("/100%", "all of it");
+
+        browser.go("#/znodes/100%");
+
+        browser.find(".data", "all of it");
+    }
+
+    @Test
+    void aViewThatTheUserHasLeftLoadsNothing() throws Exception {
+        browser.find(".path", "/");
+        browser.go("#/ensemble");
+        browser.find("[data-server='1']", "Heap");
+        browser.run("performance.clearResourceTimings()");
+
+        logIn();
+
+        browser.find(".backups button", "Save a backup");
+        assertThat(browser.run("return performance.getEntriesByType('resource').map(each => each.name).join()"))
+                .asString()
+                .contains("/v1/backups")
+                .doesNotContain("/v1/acls");
+    }
+
+    @Test
     void manyChildrenLoadWhileTheUserScrolls() throws Exception {
         List<Op> steps = new ArrayList<>();
         steps.add(Op.create("/many", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
@@ -203,13 +228,17 @@ final class WebConsoleTest {
     @Test
     void anOperatorEndsASessionAndSavesABackup() throws Exception {
         create("/workers", "");
-        try (OfficialClient worker = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
+        // The console asks this server for the watches of its clients.
+        try (OfficialClient worker = OfficialClient.connect(ensemble.server(2).connectString(), TIMEOUT_MS)) {
             String session = "0x" + Long.toHexString(worker.zookeeper().getSessionId());
             worker.zookeeper().create("/workers/one", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            worker.zookeeper().exists("/workers/one", true);
             zookeeper().sync("/");
             logIn();
             browser.go("#/znodes/workers/one");
+            browser.find("dd", "1 by " + session);
             browser.click("dd a", session);
+            browser.find(".session p", "connected to server 2");
             browser.find(".paths", "/workers/one");
             browser.click(".actions button", "End session");
             browser.click("dialog button", "End session");
