@@ -1,8 +1,11 @@
 package io.paddock.shell;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Command lines that start Java. */
 final class JavaCommand {
@@ -30,6 +33,14 @@ final class JavaCommand {
                     return withClassPath(shell.classPath(), options, "io.paddock.shell.Shell", words);
                 })
                 .orElseGet(() -> of(QUICK, "io.paddock.shell.Shell", words));
+    }
+
+    /** Runs the shell with the logging of an installation, which does not have the Log4j of these tests. */
+    static List<String> ofShellWithoutLog4j(String... words) {
+        String classPath = Stream.of(classPathOfTheTests().split(File.pathSeparator, -1))
+                .filter(entry -> !entry.contains("log4j"))
+                .collect(Collectors.joining(File.pathSeparator));
+        return withClassPath(classPath, QUICK, "io.paddock.shell.Shell", words);
     }
 
     /** Runs a class with a main method, with this class path. */

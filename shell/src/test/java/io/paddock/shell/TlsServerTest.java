@@ -3,8 +3,11 @@ package io.paddock.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.shell.outcome.ExitStatus;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A real ZooKeeper that wants TLS and a certificate of its clients. */
 class TlsServerTest {
+    private static final long TIMEOUT_S = 120;
     private static final ZooKeeperProcess SERVER = new ZooKeeperProcess();
 
     @TempDir
@@ -91,6 +95,27 @@ class TlsServerTest {
             assertThat(run(name, trusted, command.split(" ", -1))).isEqualTo(ExitStatus.NO_CONNECTION);
             assertThat(shell.transcript().text()).as(command).contains(secure, reason);
         }
+    }
+
+    /** In a process of its own, because Netty logs to the terminal there. */
+    @Test
+    void aMissingKeyStoreIsNamedWithoutAStackTrace() throws Exception {
+        Path settings = new TestKeys(folder).clientSettings("nobody", "server");
+        // Otherwise the shell finds the mistake when it asks whether the server uses TLS.
+        Files.writeString(settings, "\nzookeeper.client.secure=true\n", StandardOpenOption.APPEND);
+        Path output = folder.resolve("output");
+
+        Process program = new ProcessBuilder(JavaCommand.ofShellWithoutLog4j(
+                        "-s", secure, "--client-configuration", settings.toString(), "ls", "/"))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        assertThat(program.waitFor(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+
+        assertThat(output)
+                .content()
+                .contains("Cannot use zookeeper.ssl.keyStore.location=")
+                .doesNotContain("netty");
     }
 
     @Test

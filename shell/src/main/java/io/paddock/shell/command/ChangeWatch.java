@@ -10,10 +10,13 @@ import org.apache.zookeeper.ZooKeeper;
 
 /** Detects changes in a subtree while a command reads it. Events arrive before the replies to later reads. */
 final class ChangeWatch implements AutoCloseable {
+    private static final int ATTEMPTS_MAX = 5;
+
     private final ZooKeeper zooKeeper;
     private final String path;
     private final AtomicBoolean hasChanged = new AtomicBoolean();
     private final Watcher watcher;
+    private boolean isSet;
 
     private ChangeWatch(ZooKeeper zooKeeper, String path) {
         this.zooKeeper = zooKeeper;
@@ -32,10 +35,25 @@ final class ChangeWatch implements AutoCloseable {
         ChangeWatch watch = new ChangeWatch(zooKeeper, path);
         try {
             zooKeeper.addWatch(path, watch.watcher, AddWatchMode.PERSISTENT_RECURSIVE);
+            watch.isSet = true;
         } catch (KeeperException.UnimplementedException old) {
             watch.hasChanged.set(true);
+            awaitNewConnection(zooKeeper);
         }
         return watch;
+    }
+
+    /** ZooKeeper 3.4 closes the connection after a request that it does not know. */
+    private static void awaitNewConnection(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
+        for (int i = 1; i < ATTEMPTS_MAX; i++) {
+            try {
+                zooKeeper.exists("/", false);
+                return;
+            } catch (KeeperException.ConnectionLossException closed) {
+                // The next request waits for the new connection.
+            }
+        }
+        zooKeeper.exists("/", false);
     }
 
     boolean hasChanged() {
@@ -45,6 +63,8 @@ final class ChangeWatch implements AutoCloseable {
     /** Does not wait for the server, because the end of the session removes the watch too. */
     @Override
     public void close() {
-        zooKeeper.removeWatches(path, watcher, Watcher.WatcherType.Any, true, (rc, p, ctx) -> {}, null);
+        if (isSet) {
+            zooKeeper.removeWatches(path, watcher, Watcher.WatcherType.Any, true, (rc, p, ctx) -> {}, null);
+        }
     }
 }

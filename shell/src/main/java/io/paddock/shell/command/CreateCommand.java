@@ -6,6 +6,7 @@ import io.paddock.shell.output.StatText;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Parents;
 import java.util.List;
+import java.util.Objects;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -46,9 +47,12 @@ final class CreateCommand implements ShellCommand {
         if (call.has("-p")) {
             Parents.create(call.zooKeeper(), path, acl);
         }
-        Stat stat = new Stat();
-        String created = call.zooKeeper().create(path, data, acl, mode, stat, ttlMs);
+        // ZooKeeper 3.4 knows only the request without a stat.
+        String created = mode.isTTL()
+                ? call.zooKeeper().create(path, data, acl, mode, new Stat(), ttlMs)
+                : call.zooKeeper().create(path, data, acl, mode);
         if (call.output().isJson()) {
+            Stat stat = Objects.requireNonNullElseGet(call.zooKeeper().exists(created, false), Stat::new);
             call.output().json(Json.object("created", Json.string(created)).and("stat", StatText.json(stat)));
         } else {
             call.output().line("Created " + created);

@@ -1,5 +1,6 @@
 package io.paddock.shell.command;
 
+import io.paddock.shell.session.OtherSession;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,18 +21,39 @@ final class EnsembleServers {
         List<ServerStatus> servers = new ArrayList<>();
         named.forEach(address -> servers.add(ServerStatus.ask(call.session(), address)));
         if (servers.stream().anyMatch(ServerStatus::isServing)) {
-            MemberAddresses members = MemberAddresses.of(configuration(call), List.copyOf(named));
+            MemberAddresses members = MemberAddresses.of(configuration(call, servers), List.copyOf(named));
+            if (!members.hiddenHosts().isEmpty()) {
+                members = members.with(reported(call), List.copyOf(named));
+            }
             members.known().forEach(address -> servers.add(ServerStatus.ask(call.session(), address)));
             remarkOnHidden(call, members.hiddenHosts(), named.size());
         }
         return List.copyOf(servers);
     }
 
-    private static String configuration(Invocation call) throws InterruptedException {
+    private static String configuration(Invocation call, List<ServerStatus> servers) throws InterruptedException {
         try {
             return new String(call.zooKeeper().getConfig(false, new Stat()), StandardCharsets.UTF_8);
+        } catch (KeeperException.NoNodeException e) {
+            // A user who names several servers probably names all.
+            if (servers.size() == 1 && !servers.get(0).isStandalone()) {
+                call.output()
+                        .remark(
+                                "This server belongs to an ensemble and does not publish its members, like ZooKeeper 3.4."
+                                        + " Name all servers: -s HOST:PORT,HOST:PORT,...");
+            }
+            return "";
         } catch (KeeperException e) {
-            call.output().remark("The members of the ensemble are not told: " + e.getMessage());
+            call.output().remark("The other members of the ensemble cannot be found: " + e.getMessage());
+            return "";
+        }
+    }
+
+    /** Returns what the server knows about the addresses of the others, or nothing if it is not Paddock. */
+    private static String reported(Invocation call) throws InterruptedException {
+        try (OtherSession server = call.session().openWithoutRoot()) {
+            return new String(OperatorRequest.read(server, "servers"), StandardCharsets.UTF_8);
+        } catch (KeeperException e) {
             return "";
         }
     }

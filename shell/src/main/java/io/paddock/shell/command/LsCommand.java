@@ -83,12 +83,14 @@ final class LsCommand implements ShellCommand {
     private static void listSubtree(Invocation call, String root, boolean isWatching)
             throws KeeperException, InterruptedException {
         call.zooKeeper().getData(root, isWatching, new Stat());
+        // Only a reply with all names can set a watch.
+        Optional<ServerExtension> pages = isWatching ? Optional.empty() : ServerExtension.withPages(call.zooKeeper());
         List<String> listed = new ArrayList<>();
         list(call, root, isWatching, listed);
         Deque<String> open = new ArrayDeque<>(List.of(root));
         while (!open.isEmpty()) {
             String parent = open.pop();
-            List<String> children = children(call, parent, isWatching);
+            List<String> children = children(call, parent, isWatching, pages);
             children.forEach(child -> list(call, child, isWatching, listed));
             Collections.reverse(children);
             children.forEach(open::push);
@@ -110,11 +112,14 @@ final class LsCommand implements ShellCommand {
     }
 
     /** Returns the sorted paths of the children, or none if the znode was deleted in the meantime. */
-    private static List<String> children(Invocation call, String parent, boolean isWatching)
+    private static List<String> children(
+            Invocation call, String parent, boolean isWatching, Optional<ServerExtension> pages)
             throws KeeperException, InterruptedException {
         List<String> paths = new ArrayList<>();
         try {
-            List<String> names = call.zooKeeper().getChildren(parent, isWatching);
+            List<String> names = pages.isPresent()
+                    ? pages.get().children(parent)
+                    : call.zooKeeper().getChildren(parent, isWatching);
             names.stream().sorted().forEach(name -> paths.add(ZnodePaths.child(parent, name)));
         } catch (KeeperException.NoNodeException removed) {
             // The znode has no children to list.

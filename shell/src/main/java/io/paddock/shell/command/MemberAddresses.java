@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The client addresses of the ensemble's members, from its configuration and from the user.
@@ -52,6 +53,35 @@ record MemberAddresses(List<InetSocketAddress> known, List<String> hiddenHosts) 
                 .filter(host -> named.stream().noneMatch(one -> isSameMachine(one.getHostString(), host)))
                 .forEach(host -> known.add(address(host, port)));
         return new MemberAddresses(known, List.of());
+    }
+
+    /**
+     * Adds the addresses that a server has reported.
+     *
+     * @param reported a line {@code ID=HOST:PORT} for each member, without an address if that is unknown
+     * @param named the addresses that the user has given
+     */
+    MemberAddresses with(String reported, List<InetSocketAddress> named) {
+        List<InetSocketAddress> all = new ArrayList<>(known);
+        boolean isComplete = !reported.isEmpty();
+        for (String line : reported.lines().toList()) {
+            String member = line.substring(line.indexOf('=') + 1);
+            int colon = member.lastIndexOf(':');
+            if (colon < 0) {
+                isComplete = false;
+                continue;
+            }
+            InetSocketAddress address =
+                    address(member.substring(0, colon), Integer.parseInt(member.substring(colon + 1)));
+            if (Stream.concat(named.stream(), all.stream()).noneMatch(one -> isSame(one, address))) {
+                all.add(address);
+            }
+        }
+        return new MemberAddresses(all, isComplete ? List.of() : hiddenHosts);
+    }
+
+    private static boolean isSame(InetSocketAddress one, InetSocketAddress other) {
+        return one.getPort() == other.getPort() && isSameMachine(one.getHostString(), other.getHostString());
     }
 
     private static InetSocketAddress address(String host, int port) {

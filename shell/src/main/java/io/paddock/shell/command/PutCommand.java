@@ -3,6 +3,7 @@ package io.paddock.shell.command;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.tree.Parents;
+import java.util.Objects;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -35,11 +36,14 @@ final class PutCommand implements ShellCommand {
                 stat = zooKeeper.setData(path, data, -1);
                 isDone = true;
             } catch (KeeperException.NoNodeException notThere) {
-                isCreated = create(call, path, data, stat);
+                isCreated = create(call, path, data);
                 isDone = isCreated;
             }
         }
         if (call.output().isJson()) {
+            if (isCreated) {
+                stat = Objects.requireNonNullElse(zooKeeper.exists(path, false), stat);
+            }
             call.output()
                     .json(Json.object("path", Json.string(path))
                             .and("created", Json.bool(isCreated))
@@ -50,13 +54,13 @@ final class PutCommand implements ShellCommand {
     }
 
     /** Returns false if another client has created the znode in the meantime, so that its data must be set. */
-    private static boolean create(Invocation call, String path, byte[] data, Stat stat)
+    private static boolean create(Invocation call, String path, byte[] data)
             throws KeeperException, InterruptedException {
         if (call.has("-p")) {
             Parents.create(call.zooKeeper(), path, ZooDefs.Ids.OPEN_ACL_UNSAFE);
         }
         try {
-            call.zooKeeper().create(path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, stat);
+            call.zooKeeper().create(path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             return true;
         } catch (KeeperException.NodeExistsException quicker) {
             return false;

@@ -49,6 +49,10 @@ record ServerStatus(InetSocketAddress address, Map<String, String> figures, Stri
         return figures.getOrDefault("Mode", "down");
     }
 
+    boolean isStandalone() {
+        return role().equals("standalone");
+    }
+
     String zxid() {
         return figures.getOrDefault("Zxid", NONE);
     }
@@ -74,6 +78,11 @@ record ServerStatus(InetSocketAddress address, Map<String, String> figures, Stri
     /** Returns the release without the time of its build. */
     String version() {
         return figures.getOrDefault("Zookeeper version", NONE).replaceFirst(",.*", "");
+    }
+
+    /** Returns the format of the data that the server writes, which ZooKeeper and the first release do not report. */
+    String format() {
+        return figures.getOrDefault("zk_format", NONE);
     }
 
     /** Returns whether the server serves clients but does not allow {@code mntr}. */

@@ -9,13 +9,13 @@ import java.util.stream.IntStream;
 /** Prints a table of all servers. */
 final class StatusCommand implements ShellCommand {
     private static final String ROW = "%-24s %-11s %6s %-18s %-14s %8s %8s";
-    private static final String LONG_ROW = " %6s %8s %8s  %s";
+    private static final String LONG_ROW = " %6s %8s %8s  %-28s %s";
 
     @Override
     public Syntax syntax() {
         return Syntax.named("status", "Prints a table of all servers: role, term, zxid, latency, sessions.")
                 .flag(
-                        "also the lag, the size of the store, free disk space and the version; always at a terminal",
+                        "also the lag, the size of the store, free disk space, version and format; always at a terminal",
                         "-l")
                 .example("status", "ends with 3 when a server does not answer")
                 .example("status -l", "LAG is in transactions, behind the newest server");
@@ -53,7 +53,8 @@ final class StatusCommand implements ShellCommand {
                                     .and("lag", Json.string(lags.get(at).toString()))
                                     .and("storeBytes", Json.string(server.storeBytes()))
                                     .and("freeBytes", Json.string(server.freeBytes()))
-                                    .and("version", Json.string(server.version()));
+                                    .and("version", Json.string(server.version()))
+                                    .and("format", Json.string(server.format()));
                 })
                 .toList();
     }
@@ -61,7 +62,8 @@ final class StatusCommand implements ShellCommand {
     private static void print(Invocation call, List<ServerStatus> servers, List<Lag> lags) {
         boolean isLong = !lags.isEmpty();
         String title = String.format(ROW, "SERVER", "ROLE", "TERM", "ZXID", "LATENCY (ms)", "SESSIONS", "ZNODES");
-        call.output().line(title + (isLong ? String.format(LONG_ROW, "LAG", "STORE", "FREE", "VERSION") : ""));
+        call.output()
+                .line(title + (isLong ? String.format(LONG_ROW, "LAG", "STORE", "FREE", "VERSION", "FORMAT") : ""));
         for (int at = 0; at < servers.size(); at++) {
             ServerStatus server = servers.get(at);
             String row = String.format(
@@ -79,7 +81,8 @@ final class StatusCommand implements ShellCommand {
                             lags.get(at),
                             Sizes.readable(server.storeBytes()),
                             Sizes.readable(server.freeBytes()),
-                            server.version())
+                            server.version(),
+                            server.format())
                     : "";
             call.output().line((row + more).stripTrailing());
             if (!server.isServing()) {

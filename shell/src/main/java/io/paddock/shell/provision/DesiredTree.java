@@ -123,7 +123,8 @@ public final class DesiredTree {
         }
 
         String substitute(String text, String where) {
-            if (!isSubstituting) {
+            // The search for the pattern takes long in a large text.
+            if (!isSubstituting || !text.contains("${")) {
                 return text;
             }
             return VARIABLE.matcher(text).replaceAll(found -> {

@@ -87,6 +87,10 @@ public final class SourceReader {
         if (lower.endsWith(".yaml") || lower.endsWith(".yml")) {
             return YamlSource.parse(name, refusingEmpty(name, TextFile.read(file)));
         }
+        if (lower.endsWith(".snapshot")) {
+            throw ShellFailure.usage(
+                    name + ": 'snapshot restore' reads a snapshot, 'export --from' turns it into a source");
+        }
         throw ShellFailure.usage(name + ": a source is a directory, or a file .yaml, .yml, .json or .properties");
     }
 

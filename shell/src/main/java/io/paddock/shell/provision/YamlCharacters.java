@@ -19,7 +19,12 @@ final class YamlCharacters extends StreamReader {
     /** The text must contain only characters that YAML allows. */
     YamlCharacters(String text) {
         super("");
-        codePoints = text.codePoints().toArray();
+        codePoints = new int[text.codePointCount(0, text.length())];
+        // A stream would take several times as long for a large text.
+        for (int at = 0, i = 0; i < codePoints.length; i++) {
+            codePoints[i] = text.codePointAt(at);
+            at += Character.charCount(codePoints[i]);
+        }
     }
 
     @Override

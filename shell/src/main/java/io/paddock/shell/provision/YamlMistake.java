@@ -34,16 +34,18 @@ final class YamlMistake {
     void refuseUnprintable() {
         int line = 1;
         int lineStart = 0;
-        for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
+        int at = 0;
+        while (at < text.length()) {
             int c = text.codePointAt(at);
             if (c == '\n') {
                 line++;
                 lineStart = at + 1;
-            } else if (!StreamReader.isPrintable(c)) {
+            } else if ((c < ' ' || c > '~') && !StreamReader.isPrintable(c)) {
                 throw SourceNode.failure(
                         file + ":" + line + ":" + (at - lineStart + 1),
                         String.format("not YAML: U+%04X is a control character; give such data as $base64", c));
             }
+            at += Character.charCount(c);
         }
     }
 

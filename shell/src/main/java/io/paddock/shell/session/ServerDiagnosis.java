@@ -63,12 +63,25 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
 
     /** Asks one server, which has so long for each step. */
     static ServerDiagnosis of(SessionSettings settings, InetSocketAddress address, int timeoutMs) {
+        // A server logs attempts with TLS on a plain port as mistakes of its clients.
+        if (settings.encryption() != Encryption.TLS && answersPlainText(settings, address, timeoutMs)) {
+            return withoutTls(settings);
+        }
         try (Socket plain = ServerSockets.connect(address, timeoutMs)) {
             return overTls(settings, plain, address);
         } catch (IOException e) {
             boolean isUnknown = new InetSocketAddress(address.getHostString(), address.getPort()).isUnresolved();
             String reason = isUnknown ? "is not a known host" : "cannot be reached (" + e.getMessage() + ")";
             return new ServerDiagnosis(reason, Encryption.UNKNOWN, false);
+        }
+    }
+
+    private static boolean answersPlainText(SessionSettings settings, InetSocketAddress address, int timeoutMs) {
+        try {
+            return !ServerSockets.ask(settings, address, "ruok", false, timeoutMs)
+                    .isEmpty();
+        } catch (IOException silent) {
+            return false;
         }
     }
 

@@ -95,17 +95,26 @@ public final class ServerExtension {
      */
     public static Optional<List<String>> longListing(ZooKeeper client, String path, Stat stat)
             throws KeeperException, InterruptedException {
-        int bytesMax = client.getClientConfig()
-                .getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
-        if ((long) stat.getNumChildren() * NAME_BYTES <= bytesMax) {
+        if ((long) stat.getNumChildren() * NAME_BYTES <= replyBytesMax(client)) {
             return Optional.empty();
         }
-        Optional<ServerExtension> extension = of(client, PAGE_BYTES);
-        return extension.isPresent() ? Optional.of(extension.get().children(path, bytesMax / 2)) : Optional.empty();
+        Optional<ServerExtension> extension = withPages(client);
+        return extension.isPresent() ? Optional.of(extension.get().children(path)) : Optional.empty();
     }
 
-    private List<String> children(String path, int bytesMax) throws KeeperException, InterruptedException {
-        int pageBytes = Math.min(bytesMax, Integer.parseInt(features.get(PAGE_BYTES)));
+    private static int replyBytesMax(ZooKeeper client) {
+        return client.getClientConfig()
+                .getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
+    }
+
+    /** Returns what the server offers if that includes {@link #children}. */
+    public static Optional<ServerExtension> withPages(ZooKeeper client) throws KeeperException, InterruptedException {
+        return of(client, PAGE_BYTES);
+    }
+
+    /** Returns the names of all children, which are read in pages. */
+    public List<String> children(String path) throws KeeperException, InterruptedException {
+        int pageBytes = Math.min(replyBytesMax(client) / 2, Integer.parseInt(features.get(PAGE_BYTES)));
         String parent = client.serverPath(path);
         List<String> names = new ArrayList<>();
         List<String> page;

@@ -1,5 +1,6 @@
 package io.paddock.shell.session;
 
+import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -116,9 +117,13 @@ final class ServerSockets {
         }
         boolean isTrust = e.getCause() instanceof X509Exception.TrustManagerException;
         String key = isTrust ? tls.getSslTruststoreLocationProperty() : tls.getSslKeystoreLocationProperty();
-        String reason = cause instanceof InvalidAlgorithmParameterException
-                ? "it holds no trusted certificate; add one with keytool -importcert"
-                : String.valueOf(cause.getMessage());
-        return "Cannot use " + key + "=" + config.getProperty(key) + ": " + reason;
+        return "Cannot use " + key + "=" + config.getProperty(key) + ": " + reason(cause);
+    }
+
+    private static String reason(Throwable cause) {
+        if (cause instanceof InvalidAlgorithmParameterException) {
+            return "it holds no trusted certificate; add one with keytool -importcert";
+        }
+        return cause instanceof IOException ofFile ? FileFailures.reason(ofFile) : String.valueOf(cause.getMessage());
     }
 }

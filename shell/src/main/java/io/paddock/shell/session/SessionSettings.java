@@ -2,6 +2,8 @@ package io.paddock.shell.session;
 
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
 
@@ -28,6 +30,11 @@ public record SessionSettings(
     private static final String ANSWER_BYTES_MAX = Integer.toString(128 << 20);
 
     private static final String TLS_SOCKET = "org.apache.zookeeper.ClientCnxnSocketNetty";
+
+    /** Netty would log a stack trace for each attempt that fails. The shell reports the reason itself. */
+    private static final class NettyLog {
+        static final Logger LOGGER = Logger.getLogger("io.netty");
+    }
 
     /** Checks the bounds. */
     public SessionSettings {
@@ -91,6 +98,7 @@ public record SessionSettings(
         ZKClientConfig config = new ZKClientConfig();
         clientProperties.forEach(config::setProperty);
         if (encryption == Encryption.TLS) {
+            NettyLog.LOGGER.setLevel(Level.OFF);
             config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
             config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, TLS_SOCKET);
         }

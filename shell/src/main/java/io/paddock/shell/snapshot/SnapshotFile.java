@@ -26,6 +26,9 @@ import org.apache.zookeeper.data.StatPersisted;
 
 /** Reads snapshots that {@link SnapshotWriter} wrote. */
 public final class SnapshotFile {
+    /** The first bytes of ZooKeeper's file. */
+    private static final String SNAPSHOT_OF_ZOOKEEPER = "ZKSN";
+
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int LINE_BYTES_MAX = 1_000;
     private static final int LINES_MAX = 100;
@@ -101,8 +104,25 @@ public final class SnapshotFile {
         try {
             return new GZIPInputStream(raw, BUFFER_BYTES);
         } catch (ZipException | EOFException e) {
-            throw foreign();
+            throw notCompressed();
         }
+    }
+
+    private ShellFailure notCompressed() throws IOException {
+        String begin;
+        try (InputStream in = open()) {
+            begin = new String(in.readNBytes(SnapshotWriter.FIRST_LINE.length()), StandardCharsets.ISO_8859_1);
+        }
+        if (begin.equals(SnapshotWriter.FIRST_LINE)) {
+            return ShellFailure.refused(
+                    "Cannot read " + path + ": another program has decompressed it; compress it again with gzip");
+        }
+        if (begin.startsWith(SNAPSHOT_OF_ZOOKEEPER)) {
+            return ShellFailure.refused(
+                    "Cannot read " + path + ": it is a snapshot of ZooKeeper, which a new server takes"
+                            + " over from its dataDir (docs/migrate.md)");
+        }
+        return foreign();
     }
 
     private ShellFailure foreign() {

@@ -39,6 +39,21 @@ class MemberAddressesTest {
                 .isEmpty();
     }
 
+    @Test
+    void serversOfOneMachineAreFoundWhenTheServerKnowsTheirAddresses() {
+        List<InetSocketAddress> named = List.of(address("localhost", 1));
+        MemberAddresses members = MemberAddresses.of(WITHOUT_PORTS.replaceAll("10\\.0\\.0\\.\\d", "127.0.0.1"), named);
+
+        MemberAddresses all = members.with("1=127.0.0.1:1\n2=127.0.0.1:2\n3=127.0.0.1:3\n", named);
+        MemberAddresses some = members.with("1=127.0.0.1:1\n2=127.0.0.1:2\n3=\n", named);
+
+        assertThat(all.known()).containsExactly(address("127.0.0.1", 2), address("127.0.0.1", 3));
+        assertThat(all.hiddenHosts()).isEmpty();
+        assertThat(some.known()).containsExactly(address("127.0.0.1", 2));
+        assertThat(some.hiddenHosts()).hasSize(3);
+        assertThat(members.with("", named)).isEqualTo(members);
+    }
+
     private static InetSocketAddress address(String host, int port) {
         return InetSocketAddress.createUnresolved(host, port);
     }

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.ZooDefs;
@@ -111,7 +113,15 @@ class SnapshotFileTest {
             out.write("paddock-snapshot 2\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
         }
 
+        Path decompressed = folder.resolve("decompressed.snapshot");
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            Files.copy(in, decompressed);
+        }
+        Path zooKeepers = Files.writeString(folder.resolve("snapshot.100000007"), "ZKSN\0\0\0\2");
+
         assertThatThrownBy(() -> read(text)).hasMessageContaining("it is not a snapshot of Paddock");
+        assertThatThrownBy(() -> read(decompressed)).hasMessageContaining("compress it again with gzip");
+        assertThatThrownBy(() -> read(zooKeepers)).hasMessageContaining("it is a snapshot of ZooKeeper");
         assertThatThrownBy(() -> read(later)).hasMessageContaining("a later release wrote it");
         assertThatThrownBy(() -> read(folder.resolve("none"))).hasMessageContaining("no such file");
     }
