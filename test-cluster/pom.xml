@@ -13,8 +13,9 @@
 
   <modules>
     <module>kit</module>
-    <!-- By far the longest, so the others are built beside it. -->
+    <!-- By far the longest. The other modules are built at the same time. -->
     <module>tests</module>
+    <module>shell</module>
     <module>compare</module>
     <module>bench</module>
     <module>faults</module>
@@ -50,4 +51,19 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Servers start from archives of their classes. The first server that starts creates them here, for all modules. -->
+            <cluster.archives>${project.basedir}/../target/archives</cluster.archives>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

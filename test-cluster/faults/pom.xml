@@ -54,16 +54,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Servers start from archives of their classes; the first server that starts makes them here. -->
-            <cluster.archives>${project.build.directory}/archives</cluster.archives>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -81,4 +71,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Used by bin/check: an artificial dependency, so that the system tests, which take longest, start before this module. -->
+      <id>system-tests-first</id>
+      <activation>
+        <property>
+          <name>system-tests-first</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.paddock</groupId>
+          <artifactId>paddock-dist</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

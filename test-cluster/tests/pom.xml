@@ -47,27 +47,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Run against Paddock here; in their own module against ZooKeeper. -->
-      <groupId>io.paddock</groupId>
-      <artifactId>paddock-shell</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-nop</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <!-- What the shell's tests need of zkCli. -->
-      <groupId>commons-cli</groupId>
-      <artifactId>commons-cli</artifactId>
-      <version>1.9.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
@@ -132,34 +111,23 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Servers start from archives of their classes, which are made here when the first one starts. -->
-            <cluster.archives>${project.build.directory}/archives</cluster.archives>
-          </systemPropertyVariables>
-        </configuration>
         <executions>
           <execution>
-            <!-- The shell's tests against Paddock: PaddockUnderTest starts the server. -->
-            <id>shell-on-paddock</id>
-            <phase>integration-test</phase>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>alone</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- After the others, because it must end within two minutes. -->
+            <id>alone</id>
+            <phase>test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <dependenciesToScan>
-                <dependency>io.paddock:paddock-shell:test-jar:tests</dependency>
-              </dependenciesToScan>
-              <includes>
-                <include>io/paddock/shell/**</include>
-              </includes>
-              <excludes>
-                <exclude>**/*$*</exclude>
-                <!-- About the terminal, whatever the server. -->
-                <exclude>io/paddock/shell/InteractiveTest*</exclude>
-              </excludes>
-              <groups>server</groups>
-              <workingDirectory>${project.basedir}/../../shell</workingDirectory>
+              <groups>alone</groups>
+              <forkCount>1</forkCount>
             </configuration>
           </execution>
         </executions>

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Records a class archive. It starts two servers, sends requests to the first and stops it. On exit, that JVM writes
@@ -23,17 +24,33 @@ final class ClassRecording {
 
     private ClassRecording() {}
 
-    /** Creates the class archive for a kind of server. */
-    static void record(ServerKind kind, Path archive) throws IOException, InterruptedException {
+    /** Creates the class archive for a kind of server, in this build or in a release. */
+    static void record(ServerKind kind, Optional<ReleasedBuild> release, Path archive)
+            throws IOException, InterruptedException {
         EnsembleSettings settings = EnsembleSettings.of(kind, 2).withTickTimeMs(TICK_TIME_MS);
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
+            ensemble.servers().forEach(server -> server.install(release));
             ServerProcess recorded = ensemble.server(1);
             recorded.startWithoutArchive(List.of("-XX:ArchiveClassesAtExit=" + archive));
             ensemble.server(2).startWithoutArchive(List.of());
             ensemble.awaitServing();
             serve(recorded);
+            if (kind == ServerKind.PADDOCK) {
+                moveLeadership(ensemble);
+            }
             recorded.stop(WRITE_PATIENCE);
         }
+    }
+
+    /** Makes the other server the leader, so that each server has loaded the classes of both roles. */
+    private static void moveLeadership(LocalEnsemble ensemble) throws IOException, InterruptedException {
+        ServerProcess leader = ensemble.awaitLeader(PATIENCE);
+        try (RawClient client = RawClient.openSession(leader.address(), SESSION_TIMEOUT_MS)) {
+            client.call(Requests.setData(1, "/zookeeper/paddock/leader", ""), Deadline.in(PATIENCE));
+        } catch (IOException lost) {
+            // A server that loses the leadership may close its connections before it replies.
+        }
+        ensemble.awaitLeader(PATIENCE);
     }
 
     private static void serve(ServerProcess server) throws IOException, InterruptedException {

@@ -24,8 +24,12 @@ public record EnsembleSettings(
         List<String> jvmArguments) {
     private static final int TICK_TIME_MS = 2000;
     /** Most servers run for seconds only, so a quick start matters more than optimised code. */
-    private static final List<String> QUICK_START =
-            List.of("-Xshare:auto", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    private static final List<String> QUICK_START = List.of(
+            "-Xshare:auto",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:CompileThresholdScaling=5",
+            "-XX:+UseSerialGC",
+            "-Dio.netty.jfr.enabled=false");
 
     /** Checks the numbers and copies the collections. */
     public EnsembleSettings {

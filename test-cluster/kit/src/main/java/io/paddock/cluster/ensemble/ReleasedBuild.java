@@ -20,15 +20,21 @@ import java.util.stream.Stream;
  *
  * @param name the commit, or the name of the installation folder
  * @param classPath the server's jar and all its libraries
+ * @param jvmArguments arguments that make its servers start faster
  */
-public record ReleasedBuild(String name, String classPath) {
+public record ReleasedBuild(String name, String classPath, List<String> jvmArguments) {
 
     /** The first release with users' data: log format 1, peer protocol 1, store format 2. */
     public static final String FIRST = "dacba5e";
 
     private static final String ERROR_PRONE = "<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>";
 
-    /** Returns the server of this commit, and builds it if necessary. */
+    /** A build without arguments for its JVMs. */
+    public ReleasedBuild(String name, String classPath) {
+        this(name, classPath, List.of());
+    }
+
+    /** Returns the server of this commit. Builds it and creates its class archive if necessary. */
     public static ReleasedBuild of(String commit) throws IOException, InterruptedException {
         Path checkout = checkout();
         Path releases = Files.createDirectories(checkout.resolve("target").resolve("releases"));
@@ -40,7 +46,8 @@ public record ReleasedBuild(String name, String classPath) {
                 build(checkout, commit, home);
             }
         }
-        return new ReleasedBuild(commit, classPath(home.resolve("server").resolve("target")));
+        String path = classPath(home.resolve("server").resolve("target"));
+        return new ReleasedBuild(commit, path, ServerArchives.options(new ReleasedBuild(commit, path)));
     }
 
     /**
@@ -65,11 +72,15 @@ public record ReleasedBuild(String name, String classPath) {
         return folder.resolve(name.substring(0, name.length() - ".tar.gz".length()));
     }
 
-    /** Returns the server of an installation. */
+    /** Returns the server of an installation, which has the native libraries in a folder. */
     public static ReleasedBuild installedIn(Path installation) throws IOException {
-        return new ReleasedBuild(
-                installation.getFileName().toString(),
-                classPath(installation.resolve("lib").resolve("server")));
+        Path server = installation.resolve("lib").resolve("server");
+        try (Stream<Path> libraries = Files.list(server.resolve("native"))) {
+            return new ReleasedBuild(
+                    installation.getFileName().toString(),
+                    classPath(server),
+                    libraries.map(folder -> "-Djava.library.path=" + folder).toList());
+        }
     }
 
     /** Returns the git checkout that contains the working directory. */

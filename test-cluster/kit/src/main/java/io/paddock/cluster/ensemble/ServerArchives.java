@@ -1,5 +1,6 @@
 package io.paddock.cluster.ensemble;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,19 +32,45 @@ final class ServerArchives {
 
     private static Map<ServerKind, ClassArchive> in(Path folder) {
         return Arrays.stream(ServerKind.values())
-                .collect(Collectors.toUnmodifiableMap(
-                        Function.identity(),
-                        kind -> new ClassArchive(
-                                folder,
-                                kind.name().toLowerCase(Locale.ROOT),
-                                kind.entries(),
-                                file -> ClassRecording.record(kind, file))));
+                .collect(Collectors.toUnmodifiableMap(Function.identity(), kind -> archive(folder, kind)));
+    }
+
+    private static ClassArchive archive(Path folder, ServerKind kind) {
+        List<Path> entries = kind.entries();
+        return new ClassArchive(
+                folder, name(kind, entries), entries, file -> ClassRecording.record(kind, Optional.empty(), file));
+    }
+
+    /** Modules share the folder. A server with other libraries has another name, so that it does not replace the archive. */
+    private static String name(ServerKind kind, List<Path> entries) {
+        String libraries = entries.stream().map(Path::toString).collect(Collectors.joining("\n"));
+        return kind.name().toLowerCase(Locale.ROOT) + "-" + Integer.toHexString(libraries.hashCode());
     }
 
     /** Returns the JVM arguments that make this kind of server start faster; empty if there are none. */
     static List<String> options(ServerKind kind) {
         List<String> options = new ArrayList<>(kind == ServerKind.PADDOCK ? LIBRARY : List.of());
         Optional.ofNullable(ARCHIVES.get(kind)).map(ClassArchive::options).ifPresent(options::addAll);
+        return options;
+    }
+
+    /** Returns the same for a release. */
+    static List<String> options(ReleasedBuild release) {
+        List<String> options = new ArrayList<>();
+        // The library fits only the same version of RocksDB.
+        LIBRARY.stream()
+                .filter(option -> release.classPath().contains(option.substring(option.lastIndexOf("rocksdbjni-"))))
+                .forEach(options::add);
+        List<Path> classPath = Arrays.stream(release.classPath().split(File.pathSeparator, -1))
+                .map(Path::of)
+                .toList();
+        FOLDER.map(folder -> new ClassArchive(
+                        folder,
+                        release.name(),
+                        classPath,
+                        file -> ClassRecording.record(ServerKind.PADDOCK, Optional.of(release), file)))
+                .map(ClassArchive::options)
+                .ifPresent(options::addAll);
         return options;
     }
 

@@ -15,7 +15,7 @@ public enum ServerKind {
             "io.paddock.server.Main",
             Pattern.compile(
                     "(paddock-server-|paddock-raft-|paddock-ratis-|paddock-state-machine-|rocksdbjni-|caffeine-|jctools-core-"
-                            + "|js-yaml-|jspecify-|log4j-|netty-(?!tcnative)|slf4j-api-|zookeeper-jute-).*\\.jar")),
+                            + "|js-yaml-|log4j-|netty-(?!tcnative)|slf4j-api-|zookeeper-jute-).*\\.jar")),
 
     /** Apache ZooKeeper from Maven Central, the reference for correct behaviour. */
     ZOOKEEPER(
@@ -47,12 +47,13 @@ public enum ServerKind {
         return entries().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** Returns the entries of {@link #classPath}. */
+    /** Returns the entries of {@link #classPath}, in the same order in every module, so that modules can share a class archive. */
     List<Path> entries() {
         return Arrays.stream(System.getProperty("java.class.path").split(Pattern.quote(File.pathSeparator), -1))
                 .filter(entry -> !entry.isEmpty())
                 .map(Path::of)
                 .filter(this::isPart)
+                .sorted()
                 .toList();
     }
 

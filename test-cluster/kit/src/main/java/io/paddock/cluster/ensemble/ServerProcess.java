@@ -107,9 +107,8 @@ public final class ServerProcess {
 
     /** Does the same as {@link #start}, with additional arguments for the JVM of this process only. */
     public void startWith(List<String> jvmArguments) throws IOException {
-        // The class archive fits only the classes of the current build.
-        List<String> arguments =
-                new ArrayList<>(release.isPresent() ? List.of() : ServerArchives.options(settings.kind()));
+        List<String> arguments = new ArrayList<>(
+                release.map(ReleasedBuild::jvmArguments).orElseGet(() -> ServerArchives.options(settings.kind())));
         arguments.addAll(jvmArguments);
         startWithoutArchive(arguments);
     }

@@ -20,6 +20,8 @@ import org.apache.zookeeper.ZooKeeper;
 public final class Workload implements AutoCloseable {
     private static final int READER_TIMEOUT_MS = 30_000;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** Between two rounds that nobody waits for. */
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
     private final History history = new History();
     private final List<WritingClient> clients = new ArrayList<>();
@@ -32,11 +34,17 @@ public final class Workload implements AutoCloseable {
      */
     public static Workload start(String connectString, int clients, int timeoutMs)
             throws IOException, InterruptedException, KeeperException {
+        return start(connectString, clients, timeoutMs, PAUSE);
+    }
+
+    /** Does the same, with another pause of each client between two rounds that nobody waits for. */
+    public static Workload start(String connectString, int clients, int timeoutMs, Duration pause)
+            throws IOException, InterruptedException, KeeperException {
         Workload workload = new Workload();
         makeNodes(connectString, clients);
         for (int id = 0; id < clients; id++) {
             OfficialClient client = OfficialClient.connect(connectString, timeoutMs);
-            workload.clients.add(new WritingClient(id, client, workload.history));
+            workload.clients.add(new WritingClient(id, client, workload.history, pause));
         }
         workload.clients.forEach(WritingClient::start);
         return workload;

@@ -5,6 +5,7 @@ import io.paddock.cluster.history.History;
 import io.paddock.cluster.history.Outcome;
 import io.paddock.cluster.history.WriteKind;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,8 +30,8 @@ final class WritingClient {
     private static final int EPHEMERALS_KEPT = 4;
 
     private static final long SHORT_PAUSE_NANOS = 20_000_000;
-    private static final long LONG_PAUSE_NANOS = 500_000_000;
 
+    private final long longPauseNanos;
     private final int id;
     private final OfficialClient client;
     private final ZooKeeper zookeeper;
@@ -46,7 +47,8 @@ final class WritingClient {
     private int registerVersion;
     private int pairVersion;
 
-    WritingClient(int id, OfficialClient client, History history) {
+    WritingClient(int id, OfficialClient client, History history, Duration longPause) {
+        this.longPauseNanos = longPause.toNanos();
         this.id = id;
         this.client = client;
         this.zookeeper = client.zookeeper();
@@ -120,7 +122,7 @@ final class WritingClient {
                     if (isSure) {
                         roundsDone.incrementAndGet();
                         isWriting = false;
-                        LockSupport.parkNanos(isBehind() ? SHORT_PAUSE_NANOS : LONG_PAUSE_NANOS);
+                        LockSupport.parkNanos(isBehind() ? SHORT_PAUSE_NANOS : longPauseNanos);
                     }
                 }
             }

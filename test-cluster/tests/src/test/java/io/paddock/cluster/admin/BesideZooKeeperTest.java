@@ -333,17 +333,32 @@ final class BesideZooKeeperTest {
 
     @ParameterizedTest
     @EnumSource
-    void theShellSaysOfWhichServersNobodyTellsWhereTheyServe(ServerKind kind) throws Exception {
-        LocalEnsemble ensemble = ENSEMBLES.get(kind);
+    void theShellShowsTheServersThatAreNamed(ServerKind kind) throws Exception {
+        String status = status(ENSEMBLES.get(kind).connectString());
 
-        String ofOne = status(ensemble.server(1).connectString());
-        String ofAll = status(ensemble.connectString());
+        assertThat(status).contains("leader", "follower").doesNotContain("cannot be shown");
+    }
 
-        assertThat(ofOne)
-                .contains(ensemble.server(1).connectString())
+    @Test
+    void theShellSaysWhichServersZooKeeperDoesNotTellIt() throws Exception {
+        ServerProcess named = ENSEMBLES.get(ServerKind.ZOOKEEPER).server(1);
+
+        assertThat(status(named.connectString()))
+                .contains(named.connectString())
                 .contains("2 servers of the ensemble cannot be shown: its configuration names no port for clients of"
                         + " 127.0.0.1. Name all servers: -s HOST:PORT,HOST:PORT,...");
-        assertThat(ofAll).contains("leader", "follower").doesNotContain("cannot be shown");
+    }
+
+    @Test
+    void theShellFindsAllServersOfPaddockThroughOne() throws Exception {
+        LocalEnsemble ensemble = ENSEMBLES.get(ServerKind.PADDOCK);
+
+        String status = status(ensemble.server(1).connectString());
+
+        for (int id = 1; id <= 3; id++) {
+            assertThat(status).contains(ensemble.server(id).connectString());
+        }
+        assertThat(status).doesNotContain("cannot be shown");
     }
 
     private static String status(String servers) throws IOException, InterruptedException {

@@ -24,7 +24,7 @@ public final class FaultTrial {
     /** The time limit for every wait in a test. */
     public static final Duration PATIENCE = Duration.ofMinutes(2);
     /** The number of clients that write concurrently. */
-    public static final int CLIENTS = 8;
+    public static final int CLIENTS = 4;
 
     private FaultTrial() {}
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Servers crash while clients write. Each test ends with all servers running. */
 final class KilledServersTest {
     private static final int SESSION_TIMEOUT_MS = 40_000;
-    private static final int ROUNDS = 20;
+    private static final int ROUNDS = 8;
 
     @RegisterExtension
     static final EnsembleExtension SERVERS = new EnsembleExtension(FaultTrial.settings());

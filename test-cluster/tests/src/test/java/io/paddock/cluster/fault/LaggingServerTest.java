@@ -4,15 +4,18 @@ import static io.paddock.cluster.fault.FaultTrial.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.EnsembleExtension;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.packages.Installation;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +29,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Servers that have lost their log, or that need entries the leader has already purged. Each test ends with all servers
@@ -44,6 +48,9 @@ final class LaggingServerTest {
     static final EnsembleExtension SERVERS = new EnsembleExtension(FaultTrial.settings()
             .withConfig("paddock.snapshotLogBytes", "1m")
             .withConfig("paddock.logEntriesKept", "5"));
+
+    @TempDir
+    private Path folder;
 
     @BeforeEach
     void onlyPaddockHasThese() {
@@ -121,16 +128,16 @@ final class LaggingServerTest {
             ServerProcess wiped = otherThan(ensemble.awaitLeader(FaultTrial.PATIENCE), ensemble);
             wiped.kill9();
             wiped.wipe();
-            int logged = logOf(wiped).length();
 
-            wiped.start();
-            int status = wiped.awaitExit(soon());
-            String log = logOf(wiped).substring(logged);
+            ChildCommand.Result started = Installation.unpackInto(folder)
+                    .run("bin/start-server.sh", "--daemon", wiped.config().toString());
             wiped.startWith(List.of(ALLOW_WIPED));
             wiped.awaitServing(soon());
 
-            assertThat(status).isNotZero();
-            assertThat(log).contains("paddock.allowWipedServer=true");
+            assertThat(started.status()).as(started.output()).isNotZero();
+            assertThat(started.output())
+                    .contains("Paddock did not start: server " + wiped.id() + " has lost its data")
+                    .contains("paddock.allowWipedServer=true");
             FaultTrial.assertEqualDigests(ensemble);
             assertThat(lastDataOn(wiped)).isEqualTo(lastDataOn(ensemble.awaitLeader(FaultTrial.PATIENCE)));
             wiped.stop();

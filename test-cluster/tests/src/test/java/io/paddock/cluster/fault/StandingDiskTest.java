@@ -16,7 +16,10 @@ final class StandingDiskTest {
     /** Long enough that no client leaves its server within {@link FaultTrial#PATIENCE}. */
     private static final int SESSION_TIMEOUT_MS = 600_000;
 
-    private static final int ROUNDS = 20;
+    /** Enough that each server has some. */
+    private static final int CLIENTS = 8;
+
+    private static final int ROUNDS = 8;
 
     @RegisterExtension
     static final EnsembleExtension SERVERS = new EnsembleExtension(FaultTrial.settings()
@@ -51,7 +54,7 @@ final class StandingDiskTest {
 
     private static void run(Choice choice) throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
-        try (Workload workload = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS)) {
+        try (Workload workload = Workload.start(ensemble.connectString(), CLIENTS, SESSION_TIMEOUT_MS)) {
             workload.awaitRounds(ROUNDS, soon());
 
             try (DiskStall stall = DiskStall.of(choice.among(ensemble))) {

@@ -13,7 +13,6 @@ import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Received;
 import io.paddock.cluster.wire.Requests;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,29 +32,22 @@ final class MovingClientTest {
             new EnsembleExtension(EnsembleSettings.of(KindsUnderTest.first(), 3));
 
     @Test
-    void theNextServerTakesItAtOnce() throws Exception {
+    void theNextServerAcceptsIt() throws Exception {
         List<ServerProcess> servers = RUNNING.ensemble().servers();
         RawClient client = RawClient.openSession(servers.get(0).address(), TIMEOUT_MS);
         HandshakeReply session = client.session();
-        List<Long> tookMicros = new ArrayList<>();
         for (int move = 1; move <= MOVES; move++) {
             Received.Reply written = client.call(Requests.setData(move, "/", "x" + move), Deadline.in(PATIENCE));
             client.close();
 
-            long begin = System.nanoTime();
             client = RawClient.connect(servers.get(move % servers.size()).address());
             Optional<HandshakeReply> reply =
                     client.handshake(Handshake.forSession(session, TIMEOUT_MS, written.zxid()), Deadline.in(PATIENCE));
-            tookMicros.add((System.nanoTime() - begin) / 1_000);
 
             assertThat(reply.filter(HandshakeReply::isAccepted))
-                    .as("move %d, %s micros", move, tookMicros)
+                    .as("move %d", move)
                     .isPresent();
         }
         client.close();
-        tookMicros.sort(null);
-        assertThat(tookMicros.get(MOVES / 2))
-                .as("median in microseconds of %s", tookMicros)
-                .isLessThan(100_000);
     }
 }

@@ -10,7 +10,6 @@ import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
@@ -18,15 +17,11 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The shell's commands for the operator of a running ensemble. */
 final class OperatorCommandsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 20_000;
-
-    @TempDir
-    private static Path folder;
 
     private static LocalEnsemble ensemble;
     private static ShellProgram shell;
@@ -34,7 +29,7 @@ final class OperatorCommandsTest {
     @BeforeAll
     static void startServers() throws Exception {
         ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3));
-        shell = new ShellProgram(folder, ensemble.connectString());
+        shell = new ShellProgram(ensemble.connectString());
     }
 
     @AfterAll
@@ -76,13 +71,13 @@ final class OperatorCommandsTest {
     }
 
     @Test
-    void theLongStatusShowsLagStoreFreeSpaceAndVersion() throws Exception {
+    void theLongStatusShowsLagStoreFreeSpaceVersionAndFormat() throws Exception {
         String table = shell("status", "-l");
 
-        assertThat(table.lines().findFirst().orElseThrow()).endsWith("LAG    STORE     FREE  VERSION");
+        assertThat(table.lines().findFirst().orElseThrow()).matches(".* LAG +STORE +FREE +VERSION +FORMAT");
         assertThat(table.lines().skip(1))
                 .hasSize(3)
-                .allMatch(line -> line.matches(".* \\d+ +[\\d.]+ .?B +[\\d.]+ .B  \\S+"));
+                .allMatch(line -> line.matches(".* \\d+ +[\\d.]+ .?B +[\\d.]+ .B  \\S+ +\\d"));
     }
 
     @Test
@@ -95,6 +90,14 @@ final class OperatorCommandsTest {
                 .hasSize(3)
                 .allMatch(line -> line.matches("\\S+ +\\S+ +(\\d+) +\\1"));
         assertThat(shell("upgrade", "finalize").lines()).hasSize(4);
+    }
+
+    @Test
+    void allServersAreShownWhenOneIsNamedAndTheConfigurationHasNoClientPorts() throws Exception {
+        String table = new ShellProgram(ensemble.server(2).connectString()).run("status");
+
+        assertThat(table.lines().skip(1)).as(table).hasSize(3);
+        assertThat(ensemble.servers()).allMatch(server -> table.contains(server.connectString()));
     }
 
     private static boolean writesNewestFormat(ServerProcess server) {

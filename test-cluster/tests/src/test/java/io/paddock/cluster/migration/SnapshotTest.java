@@ -52,7 +52,7 @@ final class SnapshotTest {
                 .withConfig("paddock.backupIntervalHours", "1")
                 .withConfig("paddock.backupDir", folder.toString());
         try (LocalEnsemble first = LocalEnsemble.start(scheduled)) {
-            ShellProgram shell = new ShellProgram(folder, first.connectString());
+            ShellProgram shell = new ShellProgram(first.connectString());
             readScheduled(shell);
             try (OfficialClient client = OfficialClient.connect(first.connectString(), TIMEOUT_MS)) {
                 SampleTree.fill(client.zookeeper(), "/first");
@@ -77,8 +77,8 @@ final class SnapshotTest {
         }
         assertThat(sumOfExport(file)).isZero();
         Path converted = folder.resolve("zookeeper");
-        String said = new ShellProgram(folder, "127.0.0.1:1")
-                .run("snapshot", "to-zookeeper", file.toString(), converted.toString());
+        String said =
+                new ShellProgram("127.0.0.1:1").run("snapshot", "to-zookeeper", file.toString(), converted.toString());
         assertThat(said).contains("Start ZooKeeper with dataDir=" + converted);
 
         EnsembleSettings zooKeeper =
@@ -123,8 +123,8 @@ final class SnapshotTest {
             client.zookeeper().create("/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL, stat);
             zxid = stat.getCzxid();
 
-            String said = new ShellProgram(folder, ensemble.connectString())
-                    .run("snapshot", "restore", file.toString(), "--yes");
+            String said =
+                    new ShellProgram(ensemble.connectString()).run("snapshot", "restore", file.toString(), "--yes");
 
             assertThat(said).contains("Restored ", " znodes as of ");
             ensemble.server(2).kill9();
@@ -152,7 +152,7 @@ final class SnapshotTest {
 
     /** Exports the accounts from the snapshot, without a server. */
     private int sumOfExport(Path file) throws Exception {
-        String accounts = new ShellProgram(folder, "127.0.0.1:1")
+        String accounts = new ShellProgram("127.0.0.1:1")
                 .run("export", "--from", file.toString(), "/accounts", "--format", "properties");
         List<Integer> balances = accounts.lines()
                 .filter(line -> line.matches("\\d+ ?= ?-?\\d+"))

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.client.Clients;
 import io.paddock.cluster.ensemble.FreePorts;
-import io.paddock.cluster.ensemble.ReleasedBuild;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +23,7 @@ final class PackageTest {
     @TempDir
     private static Path shared;
 
-    private static Path installation;
+    private static Installation installation;
 
     @TempDir
     private Path folder;
@@ -34,7 +32,7 @@ final class PackageTest {
 
     @BeforeAll
     static void install() throws Exception {
-        installation = ReleasedBuild.unpack(shared);
+        installation = Installation.unpackInto(shared);
     }
 
     @Test
@@ -57,7 +55,7 @@ final class PackageTest {
     @Test
     void theEntryPointOfTheContainerUnderstandsTheVariablesOfTheZooKeeperImage() throws Exception {
         Map<String, String> variables = Map.of(
-                "PADDOCK_HOME", installation.toString(),
+                "PADDOCK_HOME", installation.home().toString(),
                 "PADDOCK_HEAP", "128m",
                 "ZOO_CONF_DIR", Files.createDirectory(folder.resolve("conf")).toString(),
                 "ZOO_DATA_DIR", Files.createDirectory(folder.resolve("data")).toString(),
@@ -116,30 +114,17 @@ final class PackageTest {
     }
 
     private void makeReadOnly() throws IOException {
-        try (Stream<Path> files = Files.walk(installation)) {
+        try (Stream<Path> files = Files.walk(installation.home())) {
             for (Path file : files.toList()) {
                 assertThat(file.toFile().setWritable(false, false)).isTrue();
             }
         }
     }
 
-    /** Runs a program of the installation, which must succeed, and returns its output. */
-    private String run(String... command) throws IOException, InterruptedException {
-        Path output = folder.resolve("output-of-" + Path.of(command[0]).getFileName());
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(
-                                Stream.of(installation.resolve(command[0]).toString()),
-                                Stream.of(command).skip(1))
-                        .toList())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("PADDOCK_HEAP", "128m");
-        Process process = builder.start();
-        assertThat(process.waitFor(TIMEOUT_S, TimeUnit.SECONDS))
-                .as(String.join(" ", command))
-                .isTrue();
-        String text = Files.readString(output, StandardCharsets.UTF_8);
-        assertThat(process.exitValue()).as(text).isZero();
-        return text;
+    /** Runs a script of the installation, which must succeed, and returns its output. */
+    private static String run(String script, String... arguments) throws IOException, InterruptedException {
+        ChildCommand.Result result = installation.run(script, arguments);
+        assertThat(result.status()).as(result.output()).isZero();
+        return result.output();
     }
 }

@@ -1,26 +1,36 @@
 package io.paddock.cluster.shell;
 
-import io.paddock.shell.Shell;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Runs single commands of the shell, each in a separate process, as scripts do. */
 public final class ShellProgram {
-    private final Path silence;
-    private final String servers;
+    private static final Path DEPENDENCIES = Path.of("..", "..", "shell", "target", "runtime-class-path");
+    private static final Pattern SHELL = Pattern.compile(".*[/\\\\]paddock-shell-.*(?<!-tests)\\.jar");
 
-    /**
-     * Connects to these servers.
-     *
-     * @param folder for a configuration file
-     */
-    public ShellProgram(Path folder, String servers) throws IOException {
-        this.silence = Files.writeString(folder.resolve("log4j2.properties"), "rootLogger.level=off\n");
+    private final String servers;
+    private final String classPath;
+
+    /** Connects to these servers. */
+    public ShellProgram(String servers) throws IOException {
         this.servers = servers;
+        this.classPath = classPath();
+    }
+
+    /** Returns the jars that users have. With the class path of the tests, a command takes twice the processor time. */
+    private static String classPath() throws IOException {
+        String jar = Arrays.stream(System.getProperty("java.class.path").split(Pattern.quote(File.pathSeparator), -1))
+                .filter(entry -> SHELL.matcher(entry).matches())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("expected the shell's jar on the class path"));
+        return jar + File.pathSeparator + Files.readString(DEPENDENCIES).strip();
     }
 
     /** Returns everything that the command prints. */
@@ -38,10 +48,10 @@ public final class ShellProgram {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-                "-Dlog4j2.configurationFile=" + silence,
+                "-XX:+UseSerialGC",
                 "-cp",
-                System.getProperty("java.class.path"),
-                Shell.class.getName(),
+                classPath,
+                "io.paddock.shell.Shell",
                 "--server=" + servers));
         command.addAll(List.of(words));
         return new ProcessBuilder(command).redirectErrorStream(true);

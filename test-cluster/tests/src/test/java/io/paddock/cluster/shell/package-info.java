@@ -1,2 +1,2 @@
-/** Starts Paddock as the server for the shell's own tests. It contains no tests and no commands. */
+/** Runs the shell as a separate process. It contains no tests. */
 package io.paddock.cluster.shell;

@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.Security;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -27,11 +28,19 @@ import javax.net.ssl.TrustManagerFactory;
 final class Certificates {
     static final String PASSWORD = "changeit";
     private static final String HERE = "san=ip:127.0.0.1,dns:localhost";
+    /** By default 10000, which costs servers and tests a tenth of a second whenever they open a key store. */
+    private static final String ITERATIONS = "1";
+
+    private static final List<String> ITERATION_COUNTS = List.of(
+            "keystore.pkcs12.certPbeIterationCount",
+            "keystore.pkcs12.keyPbeIterationCount",
+            "keystore.pkcs12.macIterationCount");
 
     private final Path folder;
 
     Certificates(Path folder) {
         this.folder = folder;
+        ITERATION_COUNTS.forEach(name -> Security.setProperty(name, ITERATIONS));
     }
 
     /** Creates a key and a self-signed certificate for 127.0.0.1; {@code owner} is an X.500 name. */
@@ -112,6 +121,7 @@ final class Certificates {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
         command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
+        ITERATION_COUNTS.forEach(name -> command.add("-J-D" + name + "=" + ITERATIONS));
         command.addAll(arguments);
         command.addAll(List.of("-keystore", file(holder, "p12").toString(), "-storepass", PASSWORD));
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {

@@ -13,11 +13,14 @@ import io.paddock.cluster.workload.Workload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,16 +28,25 @@ import org.junit.jupiter.api.io.TempDir;
  * Replaces the servers of the first release one by one by those of this build's archive while clients write, and checks
  * that a server can be downgraded.
  */
+@Tag("alone")
 final class RollingUpgradeTest {
     private static final int SESSION_TIMEOUT_MS = 40_000;
     private static final int ROUNDS = 5;
+    /** The clients write all the time, but leave most of the processors to the servers that start. */
+    private static final Duration PAUSE = Duration.ofMillis(1500);
+
+    private static Optional<ReleasedBuild> first = Optional.empty();
 
     @TempDir
     private Path folder;
 
+    @BeforeAll
+    static void buildTheFirstRelease() throws Exception {
+        first = Optional.of(ReleasedBuild.of(ReleasedBuild.FIRST));
+    }
+
     @Test
     void serversOfTheFirstReleaseAreReplacedOneByOneAndOneIsPutBack() throws Exception {
-        Optional<ReleasedBuild> first = Optional.of(ReleasedBuild.of(ReleasedBuild.FIRST));
         Optional<ReleasedBuild> next = Optional.of(ReleasedBuild.installedIn(ReleasedBuild.unpack(folder)));
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(FaultTrial.settings())) {
             try {
@@ -43,7 +55,7 @@ final class RollingUpgradeTest {
                     server.start();
                 }
                 ensemble.awaitServing();
-                replaceWhileClientsWrite(ensemble, first, next);
+                replaceWhileClientsWrite(ensemble, next);
             } catch (Exception | AssertionError e) {
                 ensemble.keepFiles();
                 throw e;
@@ -51,9 +63,10 @@ final class RollingUpgradeTest {
         }
     }
 
-    private static void replaceWhileClientsWrite(
-            LocalEnsemble ensemble, Optional<ReleasedBuild> first, Optional<ReleasedBuild> next) throws Exception {
-        try (Workload workload = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS)) {
+    private static void replaceWhileClientsWrite(LocalEnsemble ensemble, Optional<ReleasedBuild> next)
+            throws Exception {
+        try (Workload workload =
+                Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS, PAUSE)) {
             workload.awaitRounds(ROUNDS, soon());
             for (ServerProcess server : ensemble.servers()) {
                 replace(server, next, workload);

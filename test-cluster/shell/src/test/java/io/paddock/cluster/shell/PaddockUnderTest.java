@@ -7,7 +7,7 @@ import io.paddock.shell.ServerSource;
 import java.util.Map;
 import java.util.Optional;
 
-/** Starts a Paddock server for the shell's tests, which this module runs a second time. */
+/** Starts a Paddock server for the shell's tests. */
 public final class PaddockUnderTest implements ServerSource {
     private static final String TICK = "tickTime";
 
