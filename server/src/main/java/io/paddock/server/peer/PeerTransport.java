@@ -142,7 +142,8 @@ final class PeerTransport {
                 Optional<ProofHandler> proof = settings.proof().isOffered()
                         ? Optional.of(ProofHandler.connecting(settings.proof(), address.host(), handshakes))
                         : Optional.empty();
-                connect(resolved, address, proof, handler, failed);
+                // On the loop, so that a failure is reported with its cause before the handler sees the channel close.
+                onLoop(() -> connect(resolved, address, proof, handler, failed));
             } catch (IOException e) {
                 failed.accept(e);
             }

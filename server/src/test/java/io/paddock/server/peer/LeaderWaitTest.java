@@ -1,10 +1,12 @@
 package io.paddock.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.raft.Wait;
 import io.paddock.server.report.LogRecorder;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -88,6 +90,17 @@ class LeaderWaitTest {
 
             assertThat(log.texts()).singleElement().asString().contains("waits for server 2 to accept it as a member");
             assertThat(two.waits() + three.waits()).isZero();
+        }
+    }
+
+    @Test
+    void aRefusedConnectionAlwaysFailsWithItsCause(@TempDir Path data) throws IOException {
+        try (TestPeer peer = TestPeer.start(1, TestPeer.addresses(2), data)) {
+            for (int attempt = 0; attempt < 2_000; attempt++) {
+                assertThatThrownBy(() ->
+                                peer.channel().status(2).toCompletableFuture().join())
+                        .hasMessageNotContaining("the connection was closed");
+            }
         }
     }
 }
