@@ -6,7 +6,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -306,7 +308,9 @@ class StartScriptsTest {
 
     /** Changes a source, and lets the start script build with this command in the place of Maven. */
     private void buildWith(String command) throws Exception {
-        Files.writeString(installation.script("../pom.xml").normalize(), "newer than the jar");
+        Path pom = Files.writeString(installation.script("../pom.xml").normalize(), "newer than the jar");
+        // Files that are written within a few milliseconds have the same time.
+        Files.setLastModifiedTime(pom, FileTime.from(Instant.now().plusSeconds(2)));
         Path maven = Files.createDirectories(folder.resolve("maven")).resolve("mvn");
         Files.writeString(maven, "#!/bin/sh\n" + command + "\n");
         Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -20,13 +20,10 @@ import java.util.List;
  * One side of a comparison: servers that are already running, or an ensemble that this process starts and can replace.
  */
 public sealed interface Contestant extends AutoCloseable {
-    /**
-     * The tick of a server in an ensemble. It is longer than that of a standalone server because servers of an ensemble
-     * drop a peer after a few silent ticks.
-     */
-    int TICK_MS = 500;
+    /** The tick of a server in an ensemble. With a shorter one than usual, a busy machine causes elections. */
+    int TICK_MS = 2_000;
 
-    /** The tick of a standalone server. */
+    /** The tick of a standalone server, which is short so that sessions expire quickly. */
     int TICK_ALONE_MS = 100;
 
     /** The longest session time-out of a standalone server. */
@@ -67,7 +64,7 @@ public sealed interface Contestant extends AutoCloseable {
         return new Fresh(settings);
     }
 
-    /** Returns the settings for comparisons: short ticks for quick expiry, a super user, and every feature enabled. */
+    /** Returns the settings for comparisons: a super user, and every feature enabled. */
     static EnsembleSettings settings(ServerKind kind, int size) {
         return EnsembleSettings.of(kind, size)
                 .withTickTimeMs(size == 1 ? TICK_ALONE_MS : TICK_MS)

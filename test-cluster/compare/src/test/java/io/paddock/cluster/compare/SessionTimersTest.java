@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class SessionTimersTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Duration TIMEOUT = Duration.ofSeconds(9);
+    private static final Duration TIMEOUT = Duration.ofSeconds(12);
     private static final String SIGN = "/sign";
     private static final int EPHEMERAL = 1;
     private static final int NO_NODE = -101;

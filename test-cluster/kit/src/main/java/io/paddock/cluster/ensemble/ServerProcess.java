@@ -95,6 +95,11 @@ public final class ServerProcess {
         release = newRelease;
     }
 
+    /** Returns the release that {@link #install} has selected. */
+    public Optional<ReleasedBuild> release() {
+        return release;
+    }
+
     /** Sets additional environment variables for the next starts. */
     public void useEnvironment(Map<String, String> variables) {
         environment = Map.copyOf(variables);

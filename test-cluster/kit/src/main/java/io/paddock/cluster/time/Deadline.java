@@ -50,7 +50,8 @@ public final class Deadline {
         }
     }
 
-    private static void pause() throws InterruptedException {
+    /** Pauses between two attempts. */
+    public static void pause() throws InterruptedException {
         LockSupport.parkNanos(POLL_NANOS);
         if (Thread.interrupted()) {
             throw new InterruptedException();

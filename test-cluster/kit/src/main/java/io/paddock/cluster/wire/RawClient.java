@@ -5,6 +5,7 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.time.DeadlinePassedException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -56,14 +57,37 @@ public final class RawClient implements AutoCloseable {
         return client;
     }
 
-    /** Opens a connection and creates a session on it. */
+    /**
+     * Creates a session. Like a real client, it connects again if the server closes the connection, as a server does
+     * during an election.
+     */
     public static RawClient openSession(InetSocketAddress server, int timeoutMs)
+            throws IOException, InterruptedException {
+        Deadline deadline = Deadline.in(PATIENCE);
+        while (true) {
+            try {
+                return openSessionOnce(server, timeoutMs);
+            } catch (EOFException closed) {
+                if (deadline.hasPassed()) {
+                    throw closed;
+                }
+                Deadline.pause();
+            }
+        }
+    }
+
+    /**
+     * Opens one connection and creates a session on it.
+     *
+     * @throws EOFException if the server closes the connection instead
+     */
+    public static RawClient openSessionOnce(InetSocketAddress server, int timeoutMs)
             throws IOException, InterruptedException {
         RawClient client = connect(server);
         Optional<HandshakeReply> reply = client.handshake(Handshake.forNewSession(timeoutMs), Deadline.in(PATIENCE));
         if (reply.filter(HandshakeReply::isAccepted).isEmpty()) {
             client.close();
-            throw new IOException("expected " + server + " to give a session but got " + reply);
+            throw new EOFException("expected " + server + " to give a session but got " + reply);
         }
         return client;
     }

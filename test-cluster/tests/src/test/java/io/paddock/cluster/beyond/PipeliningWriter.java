@@ -67,7 +67,7 @@ final class PipeliningWriter implements Runnable {
     @Override
     public void run() {
         for (int server = number; !isStopped; server++) {
-            try (RawClient client = RawClient.openSession(servers.get(server % servers.size()), TIMEOUT_MS)) {
+            try (RawClient client = RawClient.openSessionOnce(servers.get(server % servers.size()), TIMEOUT_MS)) {
                 write(client);
             } catch (IOException | DeadlinePassedException lost) {
                 // The server was killed, or has no leader. Some of the last writes may take effect.

@@ -19,7 +19,8 @@ public final class Clients {
     static Stream<EnsembleSettings> ensembles() {
         return KindsUnderTest.all().stream()
                 .map(kind -> EnsembleSettings.of(kind, 3)
-                        .withTickTimeMs(1000)
+                        .withConfig("minSessionTimeout", "2000")
+                        .withConfig("maxSessionTimeout", "20000")
                         .withConfig("extendedTypesEnabled", "true")
                         .withJvmArgument("-Dznode.container.checkIntervalMs=500"));
     }

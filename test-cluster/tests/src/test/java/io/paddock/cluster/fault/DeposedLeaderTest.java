@@ -96,7 +96,7 @@ final class DeposedLeaderTest {
             ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
             try {
                 while (clients.size() < CLIENTS) {
-                    clients.add(RawClient.openSession(leader.address(), TIMEOUT_MS));
+                    clients.add(RawClient.openSessionOnce(leader.address(), TIMEOUT_MS));
                 }
                 return leader;
             } catch (IOException refused) {
@@ -170,7 +170,7 @@ final class DeposedLeaderTest {
      */
     private static Optional<String> readOnce(ServerProcess old, List<Request> question, Deadline deadline)
             throws InterruptedException {
-        try (RawClient client = RawClient.openSession(old.address(), TIMEOUT_MS)) {
+        try (RawClient client = RawClient.openSessionOnce(old.address(), TIMEOUT_MS)) {
             client.send(question);
             Received.Reply reply = client.takeReply(2, deadline);
             return reply.error() == 0 ? Optional.of(DataReply.of(reply).data()) : Optional.empty();

@@ -46,8 +46,7 @@ final class ReconfigTest {
     @BeforeAll
     void start() throws Exception {
         for (ServerKind kind : KindsUnderTest.all()) {
-            ensembles.add(LocalEnsemble.start(
-                    Administrator.admittedTo(EnsembleSettings.of(kind, 3).withTickTimeMs(1000))));
+            ensembles.add(LocalEnsemble.start(Administrator.admittedTo(EnsembleSettings.of(kind, 3))));
         }
     }
 
@@ -295,8 +294,7 @@ final class ReconfigTest {
 
     @Test
     void aWholeListReplacesServersByOthersOneByOne() throws Exception {
-        EnsembleSettings settings = Administrator.admittedTo(
-                EnsembleSettings.of(ServerKind.PADDOCK, 3).withTickTimeMs(1000));
+        EnsembleSettings settings = Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 3));
 
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
             for (int id = 4; id <= 6; id++) {

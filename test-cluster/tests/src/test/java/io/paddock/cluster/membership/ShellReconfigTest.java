@@ -42,8 +42,7 @@ final class ShellReconfigTest {
     @ParameterizedTest
     @MethodSource("kinds")
     void everyFormOfReconfigChangesTheMembersAndPrintsThem(ServerKind kind) throws Exception {
-        EnsembleSettings settings =
-                Administrator.admittedTo(EnsembleSettings.of(kind, 3).withTickTimeMs(1000));
+        EnsembleSettings settings = Administrator.admittedTo(EnsembleSettings.of(kind, 3));
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
             ServerProcess leader = ensemble.awaitLeader(PATIENCE);
             int leaving = leader.id() == 3 ? 2 : 3;

@@ -8,11 +8,17 @@ import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.time.DeadlinePassedException;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -149,5 +155,37 @@ final class RawClientTest {
 
     private static Deadline soon() {
         return Deadline.in(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void aSessionOpensAlthoughTheServerClosesTheFirstConnection() throws Exception {
+        try (ServerSocket electing = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            electing.setSoTimeout((int) soon().remaining().toMillis());
+            FutureTask<RawClient> opening = new FutureTask<>(
+                    () -> RawClient.openSession((InetSocketAddress) electing.getLocalSocketAddress(), TIMEOUT_MS));
+            new Thread(opening, "opening").start();
+
+            try (Socket first = electing.accept()) {
+                assertThat(frame(first)).isNotEmpty();
+            }
+            try (Socket second = electing.accept();
+                    Socket real = new Socket(server().getAddress(), server().getPort())) {
+                real.getOutputStream().write(frame(second));
+                second.getOutputStream().write(frame(real));
+
+                try (RawClient client = opening.get()) {
+                    assertThat(client.session().isAccepted()).isTrue();
+                }
+            }
+        }
+    }
+
+    private static byte[] frame(Socket socket) throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        byte[] body = in.readNBytes(in.readInt());
+        return ByteBuffer.allocate(Integer.BYTES + body.length)
+                .putInt(body.length)
+                .put(body)
+                .array();
     }
 }

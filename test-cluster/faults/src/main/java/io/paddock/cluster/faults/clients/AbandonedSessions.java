@@ -33,7 +33,7 @@ public final class AbandonedSessions {
      * nothing if the server has no leader at the moment.
      */
     public static void abandon(InetSocketAddress server, String name) throws InterruptedException {
-        try (RawClient client = RawClient.openSession(server, TIMEOUT_MS)) {
+        try (RawClient client = RawClient.openSessionOnce(server, TIMEOUT_MS)) {
             client.call(Requests.create(1, ROOT + "/" + name, "", EPHEMERAL), Deadline.in(REPLY));
         } catch (IOException refused) {
             return;
