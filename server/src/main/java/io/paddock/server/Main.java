@@ -8,6 +8,7 @@ import io.paddock.server.config.ParsedConfig;
 import io.paddock.server.report.StartReport;
 import io.paddock.server.report.StartWarnings;
 import io.paddock.server.report.SystemErrors;
+import io.paddock.server.upgrade.FormatCheck.UnknownFormatException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +78,7 @@ public final class Main {
             server = Optional.of(PaddockServer.start(parsed.config(), this::halt, new Announcer()));
         } catch (ConfigException wrong) {
             end(EXIT_WRONG_CONFIG, wrong.getMessage(), wrong.getMessage());
-        } catch (IOException failed) {
+        } catch (IOException | UnknownFormatException failed) {
             cannotStart(failed);
         } catch (RuntimeException | Error failed) {
             if (!SystemErrors.isRefusal(failed)) {

@@ -5,11 +5,13 @@ import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.StartMode;
+import io.paddock.server.admin.ProductVersion;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.ListedServers;
 import io.paddock.server.io.EventLoops;
 import io.paddock.server.peer.IdentityMarker;
 import io.paddock.server.peer.PeerChannel;
+import io.paddock.server.upgrade.FormatCheck;
 import io.paddock.session.Owner;
 import java.io.IOException;
 
@@ -39,6 +41,11 @@ record Membership(
     /** This server as the requester of its own writes. */
     Owner owner() {
         return new Owner(id(), 0);
+    }
+
+    /** Checks that this release knows the format of the ensemble. */
+    FormatCheck formats() {
+        return new FormatCheck(ProductVersion.release(), peers::announceExit);
     }
 
     /**

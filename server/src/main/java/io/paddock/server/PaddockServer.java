@@ -109,6 +109,7 @@ public final class PaddockServer implements AutoCloseable {
         StartupPorts startupPorts = new StartupPorts(config, ports, threads.loops(), words);
         membership = Membership.join(config, data, keys, peerRequests, threads.loops(), fatal, startupPorts);
         published = state.await();
+        membership.formats().require(published.machine().format());
         changes = changes(data, fatal);
         ConnectionTable connections = new ConnectionTable(ConnectionPlan.limits(config));
         replication = replication(data, opener, connections, fatal);

@@ -41,6 +41,7 @@ final class Replica implements ReplicatedState {
     private final Leadership leadership;
     private final Listener listener;
     private final Optional<ChangeFeed> changes;
+    private final FormatCheck formats;
     /** Held during a checkpoint, and while the store is replaced. */
     private final Object storeInUse = new Object();
     /** Owned by the apply thread. */
@@ -81,7 +82,8 @@ final class Replica implements ReplicatedState {
             EntryApplier applier,
             Leadership leadership,
             Listener listener,
-            Optional<ChangeFeed> changes) {
+            Optional<ChangeFeed> changes,
+            FormatCheck formats) {
         this.data = data;
         this.opener = opener;
         this.restorer = restorer;
@@ -90,6 +92,7 @@ final class Replica implements ReplicatedState {
         this.leadership = leadership;
         this.listener = listener;
         this.changes = changes;
+        this.formats = formats;
     }
 
     @Override
@@ -111,7 +114,7 @@ final class Replica implements ReplicatedState {
         }
         Decision decision = applier.apply(entry, term, index);
         changes.ifPresent(feed -> feed.applied(decision, published.machine().position(), bytes.length));
-        FormatCheck.check(published.machine().format());
+        formats.require(published.machine().format());
     }
 
     /**
@@ -173,7 +176,7 @@ final class Replica implements ReplicatedState {
     private void switchTo(int next, String reason) throws IOException {
         StateStore store = opener.open(data.store(next));
         CoordinationMachine machine = CoordinationMachine.open(store);
-        FormatCheck.check(machine.format());
+        formats.require(machine.format());
         StateStore replaced = published.store();
         published.lock().lockExclusive();
         try {

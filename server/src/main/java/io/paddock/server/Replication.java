@@ -95,7 +95,8 @@ final class Replication {
                 new EntryApplier(published, batcher, wakeups, sessions, statistics, audit),
                 leadership,
                 new ReplicaEvents(this::startLeading, membership.peers(), connections, statistics, elections),
-                changes);
+                changes,
+                membership.formats());
         raft = new RaftNode(
                 membership.raft(), replica, membership.snapshots(), membership.peers(), membership.peers(), fatal);
     }

@@ -8,7 +8,6 @@ import io.paddock.server.limits.ProcessLimits;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.request.state.PublishedState;
-import io.paddock.server.upgrade.FormatCheck;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreSettings;
 import io.paddock.store.WriteBehindStore;
@@ -25,12 +24,11 @@ record StateOpener(StorageSettings settings, ServerStatistics statistics, Memory
     /**
      * The state in the newest store.
      *
-     * @throws IOException if the store cannot be read or has a format of a later release
+     * @throws IOException if the store cannot be read
      */
     PublishedState open(DataDirectory data) throws IOException {
         StateStore store = open(data.store(data.newestStore()));
         CoordinationMachine machine = CoordinationMachine.open(store);
-        FormatCheck.check(machine.format());
         return new PublishedState(store, machine, budget);
     }
 

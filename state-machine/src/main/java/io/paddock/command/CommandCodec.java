@@ -8,7 +8,7 @@ import java.util.List;
  * Encodes and decodes batches. The server that makes a batch encodes it once, and the leader copies these bytes into an
  * entry, see {@link EntryCodec}.
  *
- * <p>The first byte is the version of the format. Tests compare the bytes with golden files.
+ * <p>The first byte is the oldest {@link EnsembleFormat} that a reader must know. Tests compare the bytes with golden files.
  */
 public final class CommandCodec {
 
@@ -122,8 +122,8 @@ public final class CommandCodec {
 
     private static BatchHead readHead(ByteReader in) {
         int version = in.readByte();
-        if (version != VERSION) {
-            throw in.corrupt("a batch of version " + version + ", this software knows " + VERSION);
+        if (version < VERSION || version > EnsembleFormat.CURRENT) {
+            throw in.corrupt("a batch of version " + version + ", this software knows " + EnsembleFormat.CURRENT);
         }
         long server = in.readUnsigned();
         if (server != (int) server) {

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * <ul>
  * <li>1: the first release.
- * <li>2: the command {@link Command.DeleteTree}.
+ * <li>2: the command {@link Command.DeleteTree}, and {@link #batchRequiring}.
  * <li>3: the {@link RestoreBatch}.
  * </ul>
  *
@@ -56,6 +56,17 @@ public final class EnsembleFormat {
      */
     public static byte[] batchAskingFor(int format) {
         return batch(REQUEST_ORIGIN, format);
+    }
+
+    /**
+     * Encodes a batch without effect for an ensemble that has moved to {@code format}. A release that does not know the
+     * format exits when it applies the batch, and names both versions. The first release needs this, because it does
+     * not notice the move.
+     */
+    public static byte[] batchRequiring(int format) {
+        byte[] repeated = batchTo(format);
+        repeated[0] = (byte) format;
+        return repeated;
     }
 
     private static byte[] batch(int origin, int format) {

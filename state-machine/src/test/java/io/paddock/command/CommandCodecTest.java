@@ -198,15 +198,23 @@ class CommandCodecTest {
     }
 
     @Test
+    void theBatchThatRequiresAFormatRepeatsTheMoveToIt() {
+        byte[] batch = EnsembleFormat.batchRequiring(3);
+
+        assertThat(HexFormat.of().formatHex(batch)).isEqualTo("03ffffffff0701020000");
+        assertThat(CommandCodec.decodeBatch(batch)).isEqualTo(CommandCodec.decodeBatch(EnsembleFormat.batchTo(3)));
+    }
+
+    @Test
     void anotherVersionIsRefused() {
         byte[] batch = CommandCodec.encodeBatch(batchOf());
         byte[] entry = EntryCodec.encodeEntry(0, List.of());
-        batch[0] = 2;
+        batch[0] = 99;
         entry[0] = 2;
 
         assertThatThrownBy(() -> CommandCodec.decodeBatch(batch))
                 .isInstanceOf(CorruptEntryException.class)
-                .hasMessageContaining("version 2");
+                .hasMessageContaining("version 99");
         assertThatThrownBy(() -> EntryCodec.decodeEntry(ByteBuffer.wrap(entry)))
                 .isInstanceOf(CorruptEntryException.class)
                 .hasMessageContaining("version 2");

@@ -121,11 +121,22 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     }
 
     private void refuse(ChannelHandlerContext context, String reason) {
-        // The other server tries again every few seconds.
-        if (host.refusals().size() < REFUSALS_LOGGED_MAX && host.refusals().add(hostOf(context) + " " + reason)) {
+        if (isNew(hostOf(context) + " " + reason)) {
             LOG.warn("refused the server at {}: {}", hostOf(context), reason);
         }
         Connections.sendLast(context.channel(), new PeerMessage.Refusal(reason));
+    }
+
+    private void logExit(ChannelHandlerContext context, String reason) {
+        if (isNew(server + " " + reason)) {
+            LOG.warn("server {} exits: {}", server, reason);
+        }
+        Connections.close(context.channel());
+    }
+
+    /** The other server, or its service manager, tries again every few seconds. */
+    private boolean isNew(String refusal) {
+        return host.refusals().size() < REFUSALS_LOGGED_MAX && host.refusals().add(refusal);
     }
 
     private void serve(ChannelHandlerContext context, PeerMessage message) {
@@ -144,6 +155,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                         new PeerMessage.StatusReply(Bytes.of(host.handler().status())));
             case QUESTION -> answer(context, (PeerMessage.Question) message);
             case CHANGE_REQUEST -> change(context, (PeerMessage.ChangeRequest) message);
+            case REFUSAL -> logExit(context, ((PeerMessage.Refusal) message).reason());
             case SNAPSHOT_REQUEST -> send(context);
             case SNAPSHOT_ACK -> {
                 if (sender == null) {
@@ -154,7 +166,6 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             }
             case HELLO,
                     WELCOME,
-                    REFUSAL,
                     NOT_LEADER,
                     PONG,
                     STATUS_REPLY,

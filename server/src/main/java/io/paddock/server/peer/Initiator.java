@@ -6,7 +6,6 @@ import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.ReadTimeoutException;
 import java.io.IOException;
-import java.util.function.Consumer;
 
 /** Sends the hello on a connection that this server has opened. Owned by the event loop. */
 final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
@@ -17,7 +16,7 @@ final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
     private final PeerMessage.Hello hello;
     private final int expectedServer;
     private final Conversation conversation;
-    private final Consumer<RefusedException> refusals;
+    private final Acceptance acceptance;
     private Throwable cause = new IOException("the connection was closed");
     private boolean welcomed;
     /**
@@ -27,17 +26,13 @@ final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
 
     private boolean ended;
 
-    /** @param refusals receives the reason if the other server refuses this one, before the conversation ends */
-    Initiator(
-            PeerMessage.Hello hello,
-            int expectedServer,
-            Conversation conversation,
-            Consumer<RefusedException> refusals) {
+    /** @param acceptance receives the answer to the hello before the conversation does */
+    Initiator(PeerMessage.Hello hello, int expectedServer, Conversation conversation, Acceptance acceptance) {
         super(PeerMessage.class);
         this.hello = hello;
         this.expectedServer = expectedServer;
         this.conversation = conversation;
-        this.refusals = refusals;
+        this.acceptance = acceptance;
     }
 
     @Override
@@ -53,7 +48,7 @@ final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
             case REFUSAL -> {
                 RefusedException refusal = new RefusedException(
                         "server " + expectedServer + " refused: " + ((PeerMessage.Refusal) message).reason());
-                refusals.accept(refusal);
+                acceptance.refused(expectedServer, refusal);
                 fail(context, refusal);
             }
             case PONG -> {
@@ -79,6 +74,7 @@ final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
                             + expectedServer + " but found server " + welcome.server()));
         } else {
             welcomed = true;
+            acceptance.welcomed();
             conversation.welcomed(context.channel(), welcome);
         }
     }

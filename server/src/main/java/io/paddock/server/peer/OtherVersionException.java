@@ -8,10 +8,13 @@ import io.netty.handler.codec.CorruptedFrameException;
  */
 final class OtherVersionException extends CorruptedFrameException {
 
+    /** The refused server recognises the reason by this text, so it must stay the same in all releases. */
+    static final String SUBJECT = " of the messages between servers";
+
     private static final long serialVersionUID = 1;
 
     OtherVersionException(int version) {
-        super("its release uses version " + version + " of the messages between servers, and this release version "
-                + PeerCodec.VERSION + ". Upgrade the older server");
+        super("the connecting server uses version " + version + SUBJECT + ", and the listening server version "
+                + PeerCodec.VERSION + ". Install the same release on both");
     }
 }

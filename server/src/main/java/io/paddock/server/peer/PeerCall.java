@@ -36,6 +36,11 @@ final class PeerCall implements Conversation {
         return new PeerCall(Optional.of(new PeerMessage.ChangeRequest(request)));
     }
 
+    /** Reports why this server exits. The other server closes the connection instead of answering. */
+    static PeerCall exitNotice(String reason) {
+        return new PeerCall(Optional.of(new PeerMessage.Refusal(reason)));
+    }
+
     CompletableFuture<PeerMessage.Welcome> welcome() {
         return welcome;
     }

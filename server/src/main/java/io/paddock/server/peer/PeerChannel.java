@@ -12,6 +12,7 @@ import io.paddock.server.io.EventLoops;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
     private final LeaderLink link;
     private final Introductions introductions;
     private final LeaderWait leaderWait;
+    private final Acceptance acceptance;
     private volatile Map<Integer, PeerAddress> addresses;
     private volatile boolean forgivesLoss;
 
@@ -76,6 +78,7 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
         this.handler = handler;
         this.fatal = fatal;
         this.addresses = settings.others();
+        this.acceptance = new Acceptance(() -> addresses.size() + 1, fatal);
         this.transport = new PeerTransport(settings, loops.first());
         this.memory = new SerialExecutor(transport::blocking);
         this.link = new LeaderLink(
@@ -252,6 +255,19 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
         return call.answer().orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS).thenApply(Bytes::array);
     }
 
+    /** Lets the other servers log why this one exits. Blocks until they have, for a few seconds at most. */
+    public void announceExit(String reason) {
+        List<CompletableFuture<Bytes>> calls = new ArrayList<>();
+        for (int server : addresses.keySet()) {
+            PeerCall call = PeerCall.exitNotice(reason);
+            dial(server, PeerMessage.Purpose.PROBE, call);
+            calls.add(call.answer()
+                    .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .exceptionally(closed -> Bytes.EMPTY));
+        }
+        calls.forEach(CompletableFuture::join);
+    }
+
     /** Requests a change of the members from the leader, see {@link PeerHandler#onChangeRequest}. */
     public CompletionStage<byte[]> requestChange(int leader, byte[] request) {
         PeerCall call = PeerCall.changeRequest(Bytes.of(request));
@@ -315,14 +331,8 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
                 identity.cluster(), identity.server(), identity.incarnation(), identity.previousIncarnation(), purpose);
         transport.connect(
                 address,
-                new Initiator(hello, server, conversation, this::refused),
+                new Initiator(hello, server, conversation, acceptance),
                 failure -> transport.onLoop(() -> conversation.ended(failure)));
-    }
-
-    private void refused(RefusedException refusal) {
-        if (refusal.isForSameId()) {
-            fatal.halt("two servers have the same id", refusal);
-        }
     }
 
     private void checkMemory(PeerMessage.Welcome welcome) {

@@ -24,4 +24,9 @@ final class RefusedException extends IOException {
     boolean isForSameId() {
         return getMessage().contains(SAME_ID);
     }
+
+    /** Returns whether the other server uses another version of the messages between servers. */
+    boolean isForVersion() {
+        return getMessage().contains(OtherVersionException.SUBJECT);
+    }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -72,11 +73,6 @@ public final class FormatAgreement {
         return own.line();
     }
 
-    /** The releases of the members, as far as this server asked for them, which only a leader does. Any thread. */
-    public SortedMap<Integer, Release> releases() {
-        return new TreeMap<>(releases);
-    }
-
     /** Asks for the newest format that this release knows. False when the request is not in the log yet: then ask again. Any thread. */
     public boolean finalizeUpgrade() {
         int asked = machine.get().formatAskedFor();
@@ -121,8 +117,12 @@ public final class FormatAgreement {
             askedNanos = now;
             ask(members);
         }
-        if (releases.keySet().containsAll(members)) {
-            compare(members, state, needsNoOperator);
+        // A copy, because answers arrive at any time.
+        SortedMap<Integer, Release> known = new TreeMap<>(releases);
+        known.keySet().retainAll(members);
+        below(known, state.format()).forEach(id -> stop(id, known.remove(id), state.format()));
+        if (known.keySet().containsAll(members)) {
+            compare(known, state, needsNoOperator);
         }
     }
 
@@ -131,26 +131,34 @@ public final class FormatAgreement {
         releases.put(self, own);
         for (int member : members) {
             if (member != self) {
-                CompletionStage<?> unused = statusOf.apply(member).whenComplete((status, failure) -> {
-                    if (failure == null) {
-                        releases.put(member, Release.in(new String(status, StandardCharsets.UTF_8)));
-                    } else {
-                        // It may come back as another release.
-                        releases.remove(member);
-                    }
-                });
+                CompletionStage<?> unused = statusOf.apply(member)
+                        .thenApply(status -> Release.in(new String(status, StandardCharsets.UTF_8)))
+                        // A server that does not answer may come back as another release.
+                        .exceptionally(failure -> Optional.empty())
+                        .thenAccept(release -> releases.compute(member, (id, before) -> release.orElse(null)));
             }
         }
     }
 
-    private void compare(Collection<Integer> members, CoordinationMachine state, boolean needsNoOperator) {
+    /** Makes a server exit that is too old for this ensemble. It would misread later entries. */
+    private void stop(int server, Release release, int format) {
+        if (proposer.test(EnsembleFormat.batchRequiring(format))) {
+            releases.remove(server);
+            LOG.warn(
+                    "server {} must exit, because its release {} knows only format {} and this ensemble writes format"
+                            + " {}: install release {} or newer there",
+                    server,
+                    release.version(),
+                    release.format(),
+                    format,
+                    own.version());
+        }
+    }
+
+    private void compare(SortedMap<Integer, Release> members, CoordinationMachine state, boolean needsNoOperator) {
         int format = state.format();
-        int common =
-                members.stream().mapToInt(id -> releases.get(id).format()).min().orElse(format);
-        if (common < format) {
-            advise("servers " + below(members, format) + " run a release that does not know format " + format
-                    + ", which this ensemble writes: install release " + own.version() + " or newer there");
-        } else if (format < state.formatAskedFor() && common > format) {
+        int common = members.values().stream().mapToInt(Release::format).min().orElse(format);
+        if (format < state.formatAskedFor() && common > format) {
             if (proposer.test(EnsembleFormat.batchTo(format + 1))) {
                 LOG.info("all servers know format {}: the ensemble moves to it", format + 1);
             }
@@ -166,14 +174,13 @@ public final class FormatAgreement {
         }
     }
 
-    private List<Integer> below(Collection<Integer> members, int format) {
-        return members.stream()
-                .filter(id -> releases.get(id).format() < format)
-                .sorted()
+    private static List<Integer> below(SortedMap<Integer, Release> members, int format) {
+        return members.keySet().stream()
+                .filter(id -> members.get(id).format() < format)
                 .toList();
     }
 
-    /** Once, until something else is to be said. */
+    /** Logs the advice unless it was the last one. */
     private void advise(String advice) {
         if (!advice.equals(lastAdvice)) {
             lastAdvice = advice;

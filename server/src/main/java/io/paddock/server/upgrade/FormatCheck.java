@@ -1,22 +1,27 @@
 package io.paddock.server.upgrade;
 
 import io.paddock.command.EnsembleFormat;
+import java.util.function.Consumer;
 
-/** Keeps a release away from data that it does not understand. */
-public final class FormatCheck {
-
-    private FormatCheck() {}
+/**
+ * Keeps a release away from data that it does not understand.
+ *
+ * @param release the version of this release
+ * @param others reports to the other servers why this one exits
+ */
+public record FormatCheck(String release, Consumer<String> others) {
 
     /**
-     * Returns when this release knows the format that the ensemble agreed on.
+     * Returns if this release knows the format that the ensemble agreed on.
      *
-     * @throws UnknownFormatException when it does not
+     * @throws UnknownFormatException if it does not
      */
-    public static void check(int format) {
+    public void require(int format) {
         if (format > EnsembleFormat.CURRENT) {
-            throw new UnknownFormatException(
-                    "the ensemble writes format " + format + ", and this release knows formats " + EnsembleFormat.FIRST
-                            + " to " + EnsembleFormat.CURRENT + ": install a newer release");
+            String reason = "the ensemble writes format " + format + ", and release " + release + " knows formats "
+                    + EnsembleFormat.FIRST + " to " + EnsembleFormat.CURRENT + ": install a newer release";
+            others.accept(reason);
+            throw new UnknownFormatException(reason);
         }
     }
 

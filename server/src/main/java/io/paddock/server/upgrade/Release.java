@@ -1,18 +1,19 @@
 package io.paddock.server.upgrade;
 
 import io.paddock.command.EnsembleFormat;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a server says of its release in the status that servers exchange.
+ * The release that a server reports in the status that servers exchange.
  *
  * @param version its version, for people
  * @param format the newest {@link EnsembleFormat} that it reads and writes
  */
 public record Release(String version, int format) {
 
-    /** The first release says nothing of itself. */
+    /** The first release reports only the status of Raft. */
     static final Release FIRST = new Release("0.1.0", EnsembleFormat.FIRST);
 
     private static final Pattern LINE = Pattern.compile("(?m)^release=(\\S{1,100}) format=(\\d{1,9})$");
@@ -22,9 +23,12 @@ public record Release(String version, int format) {
         return "release=" + version + " format=" + format;
     }
 
-    /** The release in a status, which is anything that another server sent. */
-    static Release in(String status) {
+    /** Returns the release in the status of another server, or nothing if that server is still starting. */
+    static Optional<Release> in(String status) {
         Matcher line = LINE.matcher(status);
-        return line.find() ? new Release(line.group(1), Integer.parseInt(line.group(2))) : FIRST;
+        if (line.find()) {
+            return Optional.of(new Release(line.group(1), Integer.parseInt(line.group(2))));
+        }
+        return status.startsWith("RaftStatus[") ? Optional.of(FIRST) : Optional.empty();
     }
 }

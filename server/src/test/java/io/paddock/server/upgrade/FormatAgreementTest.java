@@ -18,6 +18,7 @@ import io.paddock.store.WriteBehindStore;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,11 +34,13 @@ class FormatAgreementTest {
 
     private static final List<Integer> MEMBERS = List.of(1, 2, 3);
     private static final int ROUNDS = 5;
+    private static final String FIRST_RELEASE = "RaftStatus[role=FOLLOWER]";
 
     @TempDir
     private Path folder;
 
     private final Map<Integer, String> statuses = new TreeMap<>();
+    private final List<byte[]> proposed = new ArrayList<>();
     private WriteBehindStore store;
     private CoordinationMachine machine;
     private long index;
@@ -56,6 +59,7 @@ class FormatAgreementTest {
     }
 
     private boolean apply(byte[] batch) {
+        proposed.add(batch);
         byte[] entry = EntryCodec.encodeEntry(1_000, List.of(batch));
         Decision decision = machine.decide(EntryCodec.decodeEntry(ByteBuffer.wrap(entry)), 1, index++);
         decision.batches().forEach(decided -> decided.steps().forEach(machine::publish));
@@ -117,7 +121,7 @@ class FormatAgreementTest {
     @Test
     void noFormatIsUsedThatAMemberDoesNotKnow() {
         applyTransaction();
-        statuses.putAll(Map.of(2, "release=test format=3", 3, "the first release says nothing"));
+        statuses.putAll(Map.of(2, "release=test format=3", 3, FIRST_RELEASE));
 
         runFor(agreement(true));
 
@@ -136,8 +140,27 @@ class FormatAgreementTest {
     }
 
     @Test
-    void aReleaseThatIsTooOldForItsDataSaysSo() {
-        assertThatThrownBy(() -> FormatCheck.check(EnsembleFormat.CURRENT + 1))
-                .hasMessageContaining("install a newer release");
+    void aMemberThatIsTooOldIsStoppedAlsoWhileAnotherIsDown() {
+        apply(EnsembleFormat.batchTo(2));
+        proposed.clear();
+        statuses.put(2, FIRST_RELEASE);
+
+        runFor(agreement(false));
+
+        assertThat(proposed).containsExactly(EnsembleFormat.batchRequiring(2));
+        assertThat(machine.format()).isEqualTo(2);
+    }
+
+    @Test
+    void aReleaseThatIsTooOldForItsDataReportsThatToTheOtherServers() {
+        List<String> reported = new ArrayList<>();
+        FormatCheck check = new FormatCheck("0.7.0", reported::add);
+        String reason = "the ensemble writes format 99, and release 0.7.0 knows formats 1 to " + EnsembleFormat.CURRENT
+                + ": install a newer release";
+
+        check.require(EnsembleFormat.CURRENT);
+        assertThatThrownBy(() -> check.require(99)).hasMessage(reason);
+
+        assertThat(reported).containsExactly(reason);
     }
 }

@@ -12,12 +12,18 @@ class ReleaseTest {
     void aStatusNamesTheRelease() {
         Release release = new Release("0.2.0", 3);
 
-        assertThat(Release.in("RaftStatus[role=LEADER]\n" + release.line())).isEqualTo(release);
+        assertThat(Release.in("RaftStatus[role=LEADER]\n" + release.line())).contains(release);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "RaftStatus[role=LEADER]", "release= format=2", "release=1 format=99999999999"})
+    @ValueSource(strings = {"", "release= format=2", "release=1 format=99999999999"})
     void aStatusWithoutThatLineIsOfTheFirstRelease(String status) {
-        assertThat(Release.in(status)).isEqualTo(Release.FIRST);
+        assertThat(Release.in("RaftStatus[role=LEADER]\n" + status)).contains(Release.FIRST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "clock 1798113600000\n"})
+    void aStartingServerIsNotTakenForTheFirstRelease(String status) {
+        assertThat(Release.in(status)).isEmpty();
     }
 }

@@ -76,6 +76,8 @@ final class RollingUpgradeTest {
 
             assertThat(ensemble.servers()).allMatch(server -> format(server).equals("1"));
             finalizeUpgrade(ensemble);
+            rollBackTooLate(ensemble, next);
+            deleteTree(ensemble);
             workload.awaitRounds(ROUNDS, soon());
 
             FaultTrial.assertNothingLost(ensemble, workload);
@@ -99,9 +101,34 @@ final class RollingUpgradeTest {
                             "every server writes format 3",
                             () -> ensemble.servers().stream()
                                     .allMatch(server -> format(server).equals("3")));
-            zookeeper.delete("/zookeeper/paddock/tree/tree", -1);
+        }
+    }
 
-            assertThat(zookeeper.exists("/tree", false)).isNull();
+    /** A server of the first release exits, and both sides log the versions. Its data stays usable. */
+    private static void rollBackTooLate(LocalEnsemble ensemble, Optional<ReleasedBuild> next) throws Exception {
+        ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+        ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
+        follower.stop();
+        follower.install(first);
+        follower.start();
+
+        assertThat(follower.awaitExit(soon())).isNotZero();
+        assertThat(follower.log()).content().contains("version 3, this software knows 1");
+        assertThat(ensemble.servers())
+                .anySatisfy(server -> assertThat(server.log())
+                        .content()
+                        .contains("knows only format 1 and this ensemble writes format 3"));
+
+        follower.install(next);
+        follower.start();
+        follower.awaitServing(soon());
+    }
+
+    private static void deleteTree(LocalEnsemble ensemble) throws Exception {
+        try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {
+            client.zookeeper().delete("/zookeeper/paddock/tree/tree", -1);
+
+            assertThat(client.zookeeper().exists("/tree", false)).isNull();
         }
     }
 
