@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The leader dies right after a client's write; another server continues the client's session. */
 final class DeadLeaderTest {
@@ -30,6 +31,7 @@ final class DeadLeaderTest {
     private static final int TIMEOUT_MS = 30_000;
     private static final String PYTHON = "/usr/bin/python3";
     private static final Path SCRIPT = Path.of("src", "test", "resources", "kazoo", "moving.py");
+    private static final Path GO_SOURCE = Path.of("src", "test", "resources", "go", "moving.go");
 
     @RegisterExtension
     private static final EnsembleExtension RUNNING =
@@ -91,11 +93,37 @@ final class DeadLeaderTest {
     @Test
     void kazooGoesOn() throws Exception {
         Clients.require("kazoo (Debian's python3-kazoo)", List.of(PYTHON, "-c", "import kazoo.client"));
+
+        assertGoesOn(PYTHON, SCRIPT.toString());
+    }
+
+    @Test
+    void goZookeeperGoesOn(@TempDir Path folder) throws Exception {
+        String program = folder.resolve("moving").toString();
+        Clients.require(
+                "go-zookeeper (Debian's golang-go and golang-github-samuel-go-zookeeper-dev)",
+                List.of(
+                        "env",
+                        "GO111MODULE=off",
+                        "GOPATH=/usr/share/gocode",
+                        "GOCACHE=" + folder.resolve("cache"),
+                        "go",
+                        "build",
+                        "-o",
+                        program,
+                        GO_SOURCE.toString()));
+
+        assertGoesOn(program);
+    }
+
+    /** Runs a client program, which gets the addresses of the servers with the leader first. */
+    private void assertGoesOn(String... program) throws Exception {
         String hosts = Stream.concat(Stream.of(leader), RUNNING.ensemble().servers().stream())
                 .map(ServerProcess::connectString)
                 .distinct()
                 .collect(Collectors.joining(","));
-        try (ChildDialogue client = ChildDialogue.with(List.of(PYTHON, SCRIPT.toString(), hosts))) {
+        try (ChildDialogue client = ChildDialogue.with(
+                Stream.concat(Stream.of(program), Stream.of(hosts)).toList())) {
             client.hear("ready");
 
             leader.kill9();
