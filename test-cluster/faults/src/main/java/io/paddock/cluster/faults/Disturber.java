@@ -3,6 +3,7 @@ package io.paddock.cluster.faults;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.clients.OneRequest;
 import io.paddock.cluster.faults.machine.BitFlip;
+import io.paddock.cluster.faults.machine.FaultyMachine;
 import io.paddock.cluster.faults.machine.FaultyMachine.Disk;
 import io.paddock.cluster.faults.network.Network;
 import io.paddock.cluster.faults.network.Way;
@@ -17,11 +18,13 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 
-/** Causes faults and ends them. Each fault runs in its own thread. Immutable. */
+/** Causes faults and ends them. Each fault runs in its own thread. Thread-safe. */
 final class Disturber {
     private static final int FLAP_MS_MAX = 900;
     private static final int DELAY_MS_MAX = 150;
     private static final int CLOCK_MS_MAX = 60 * 60 * 1_000;
+    private static final int CLOCK_STEP_MS = 10;
+    private static final int LOSS_PERCENT_MAX = 20;
     private static final Duration START = Duration.ofMinutes(2);
     private static final Duration TRANSFER = Duration.ofSeconds(10);
 
@@ -44,6 +47,7 @@ final class Disturber {
             case SLOW_DISK -> delayDisk(Disk.IS_SLOW, fault);
             case STALLED_DISK -> delayDisk(Disk.STALLS, fault);
             case CLOCK -> moveClock(fault);
+            case FAST_CLOCK -> speedUpClock(fault);
             case RESTART -> restart(fault);
             case PAUSE, LONG_PAUSE -> pause(fault);
             case ISOLATE -> {
@@ -63,6 +67,7 @@ final class Disturber {
             case ONE_WAY -> cutOneWay(fault);
             case FLAPPING -> flap(fault);
             case DELAY -> delay(fault);
+            case LOSS -> losePackets(fault);
             case DROP -> drop(fault);
             case CLIENT_PAUSE -> cut(Network.between(List.of(Network.CLIENTS), servers.ids()), fault.lastingMs());
             case CLIENT_DROP -> dropClients(fault);
@@ -89,6 +94,7 @@ final class Disturber {
         }
         last(fault.lastingMs());
         for (int id : ids) {
+            servers.checkVote(id);
             servers.start(id, List.of());
         }
         servers.release(ids);
@@ -123,6 +129,16 @@ final class Disturber {
         servers.machine(id).setClockOffset(new Random(fault.choice()).nextInt(2 * CLOCK_MS_MAX) - CLOCK_MS_MAX);
         last(fault.lastingMs());
         servers.machine(id).setClockOffset(0);
+    }
+
+    private void speedUpClock(Fault fault) throws InterruptedException {
+        FaultyMachine machine = servers.machine(servers.order(fault.choice()).get(0));
+        int gainMs = 1 + new Random(fault.choice()).nextInt(2 * CLOCK_STEP_MS);
+        Deadline end = Deadline.in(Duration.ofMillis(fault.lastingMs()));
+        while (!end.hasPassed()) {
+            machine.advanceClocks(gainMs);
+            last(CLOCK_STEP_MS);
+        }
     }
 
     private void restart(Fault fault) throws IOException, InterruptedException {
@@ -198,6 +214,17 @@ final class Disturber {
         }
     }
 
+    private void losePackets(Fault fault) throws InterruptedException {
+        List<Way> ways = Network.between(servers.ids(), servers.ids());
+        int percent = 1 + fault.choice() % LOSS_PERCENT_MAX;
+        network.addLoss(ways, percent);
+        try {
+            last(fault.lastingMs());
+        } finally {
+            network.addLoss(ways, -percent);
+        }
+    }
+
     private void drop(Fault fault) throws IOException, InterruptedException {
         Random random = new Random(fault.choice());
         List<Integer> ids = servers.ids();
@@ -217,8 +244,11 @@ final class Disturber {
         }
     }
 
-    /** Takes the vote of a server, or the server itself, out of the ensemble, and reverts that. */
-    private void changeMembers(Fault fault) throws IOException, InterruptedException {
+    /**
+     * Takes the vote of a server, or the server itself, out of the ensemble, and reverts that. One at a time, because an
+     * ensemble refuses to have a single voter.
+     */
+    private synchronized void changeMembers(Fault fault) throws IOException, InterruptedException {
         int id = servers.order(fault.choice()).stream()
                 .filter(each -> each <= servers.voters())
                 .findFirst()

@@ -17,6 +17,11 @@ record Fault(FaultKind kind, int afterMs, int lastingMs, int choice) {
     private static final int START_RANGE_MS = 1_500;
     private static final int AT_ONCE_MAX = 4;
 
+    /** Returns whether this fault kills the leader and no other server. */
+    boolean killsLeader() {
+        return (kind == FaultKind.KILL || kind == FaultKind.POWER_CUT) && choice % 2 == 0;
+    }
+
     /** Draws the faults of one round: a list for each wave. About half of the waves have a single fault. */
     static List<List<Fault>> draw(long seed, List<FaultKind> kinds, int waves) {
         Random random = new Random(seed);

@@ -17,6 +17,7 @@ enum FaultKind {
     SLOW_DISK("each flush of one server takes 50 ms more", 1_000, 9_000),
     STALLED_DISK("the disk of one server stalls", 500, 9_000),
     CLOCK("the clock of one server jumps by up to an hour, and back", 500, 9_000),
+    FAST_CLOCK("all clocks of one server run up to three times as fast", 1_000, 6_000),
     RESTART("an orderly stop and start of one server", 100, 2_000),
     PAUSE("a server stops for less than the election time-out", 100, 900),
     LONG_PAUSE("a server stops for longer than the election time-out", 2_000, 9_000),
@@ -26,6 +27,7 @@ enum FaultKind {
     ONE_WAY("one server receives but cannot send, or the reverse", 1_000, 9_000),
     FLAPPING("one server loses its connections again and again", 2_000, 9_000),
     DELAY("the network delays all data by up to 150 ms", 2_000, 9_000),
+    LOSS("the network loses up to a fifth of all packets, which TCP sends again", 2_000, 9_000),
     DROP("connections between servers break again and again", 2_000, 9_000),
     CLIENT_PAUSE("half of the clients are suspended: nothing passes between them and the servers", 500, 9_000),
     CLIENT_DROP("connections of half of the clients break again and again", 1_000, 6_000),
@@ -59,12 +61,18 @@ enum FaultKind {
                 || this == FAILING_DISK
                 || this == SLOW_DISK
                 || this == STALLED_DISK
-                || this == CLOCK;
+                || this == CLOCK
+                || this == FAST_CLOCK;
     }
 
     /** Returns whether the fault takes all data of a server. The ensemble survives that only without other faults. */
     boolean isExclusive() {
         return this == WIPE || this == DAMAGE;
+    }
+
+    /** Returns whether the first release survives the fault. It has known bugs with wiped servers and changes of members. */
+    boolean suitsFirstRelease() {
+        return !isExclusive() && this != LEAVE && this != OBSERVE;
     }
 
     /** Returns whether servers lose the data that they have not flushed. */

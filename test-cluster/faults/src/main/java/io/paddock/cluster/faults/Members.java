@@ -55,6 +55,7 @@ final class Members implements AutoCloseable {
                 if (deadline.hasPassed()) {
                     throw prevented;
                 }
+                Deadline.pause();
             }
         }
     }

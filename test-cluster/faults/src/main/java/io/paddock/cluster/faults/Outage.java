@@ -5,10 +5,10 @@ import java.util.Arrays;
 /**
  * The longest time without an acknowledged write, caused by one fault.
  *
- * @param kind the fault
+ * @param fault the fault
  * @param ms the time
  */
-record Outage(FaultKind kind, long ms) {
+record Outage(Fault fault, long ms) {
     /**
      * Measures an outage.
      *
@@ -16,7 +16,7 @@ record Outage(FaultKind kind, long ms) {
      * @param fromNanos when the fault began
      * @param toNanos when it ended
      */
-    static Outage of(FaultKind kind, long[] writesNanos, long fromNanos, long toNanos) {
+    static Outage of(Fault fault, long[] writesNanos, long fromNanos, long toNanos) {
         long[] sorted = writesNanos.clone();
         Arrays.sort(sorted);
         long longest = 0;
@@ -25,6 +25,6 @@ record Outage(FaultKind kind, long ms) {
                 longest = Math.max(longest, sorted[i] - sorted[i - 1]);
             }
         }
-        return new Outage(kind, longest / 1_000_000);
+        return new Outage(fault, longest / 1_000_000);
     }
 }

@@ -1,6 +1,7 @@
 package io.paddock.cluster.faults;
 
 import io.paddock.cluster.ensemble.ReleasedBuild;
+import io.paddock.cluster.faults.Setup.Feature;
 import io.paddock.cluster.faults.planted.ChangedServer;
 import io.paddock.cluster.faults.planted.PlantedBug;
 import java.io.IOException;
@@ -10,11 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.zookeeper.KeeperException;
 
 /** Tests servers with planted bugs, one after the other, until a check finds each. */
 final class PlantedBugs {
-    private static final int ROUNDS_MAX = 5;
+    private static final int ROUNDS_MAX = 10;
     private static final int TEXT_MAX = 160;
 
     private PlantedBugs() {}
@@ -35,10 +37,11 @@ final class PlantedBugs {
         Path sources = Files.createDirectories(
                 options.home().resolve("test-cluster/faults/target/planted").resolve(bug.title()));
         ReleasedBuild build = ChangedServer.compile(bug, options.home(), sources);
-        try (Servers servers = Servers.start(options, Optional.of(build))) {
+        Setup setup = bug == PlantedBug.STALE_READ ? new Setup(3, 0, Set.of(Feature.LINEARIZABLE)) : Setup.PLAIN;
+        try (Servers servers = Servers.start(options, setup, Optional.of(build))) {
             for (int round = 0; round < ROUNDS_MAX; round++) {
-                List<Violation> violations =
-                        Round.run(servers, options, options.seed() + round).violations();
+                List<Violation> violations = Round.run(servers, options, setup, options.seed() + round)
+                        .violations();
                 if (!violations.isEmpty()) {
                     Violation first = violations.get(0);
                     String text = first.text()

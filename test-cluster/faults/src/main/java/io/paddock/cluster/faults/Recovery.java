@@ -6,24 +6,23 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 
 /** The recovery of all servers after faults. */
 final class Recovery {
     private Recovery() {}
 
     /**
-     * Waits until all servers have started, and then until each has accepted a write, which must happen soon. Returns a
-     * description of each server that stopped without a reason.
+     * Waits until all servers have started, and then until each has accepted a write, which must happen soon. Returns how
+     * long the writes took.
      *
      * @throws io.paddock.cluster.time.DeadlinePassedException if a server does not recover in time
      */
-    static List<String> await(Servers servers, SoakOptions options) throws InterruptedException {
+    static Duration await(Servers servers, SoakOptions options) throws InterruptedException {
         for (ServerProcess server : servers.all()) {
-            options.nextStep()
-                    .await("server " + server.id() + " answers ruok", () -> isUp(server) || !server.isAlive());
+            options.nextStep().await("server " + server.id() + " answers ruok", () -> hasStartedOrEnded(server));
             servers.checkRunning(server.id());
         }
+        long beginNanos = System.nanoTime();
         Deadline deadline = Deadline.in(Duration.ofSeconds(options.recoverySeconds()));
         for (ServerProcess server : servers.all()) {
             if (server.isAlive()) {
@@ -33,14 +32,15 @@ final class Recovery {
                                 server.address(), Requests.setData(1, "/abandoned", "recovered"), deadline));
             }
         }
-        return servers.problems();
+        return Duration.ofNanos(System.nanoTime() - beginNanos);
     }
 
-    private static boolean isUp(ServerProcess server) {
+    /** Returns whether the server answers, or its process has ended. */
+    static boolean hasStartedOrEnded(ServerProcess server) {
         try {
             return !server.words().answer("ruok").isEmpty();
         } catch (IOException notYet) {
-            return false;
+            return !server.isAlive();
         }
     }
 }

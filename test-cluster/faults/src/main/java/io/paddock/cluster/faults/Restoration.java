@@ -69,7 +69,8 @@ final class Restoration {
         } finally {
             problems.addAll(FaultThread.join(faults));
         }
-        problems.addAll(Recovery.await(servers, options));
+        Recovery.await(servers, options);
+        servers.problems().forEach(problem -> problems.add(problem.text()));
         for (ServerProcess server : servers.all()) {
             problems.addAll(differences(server, saved));
         }

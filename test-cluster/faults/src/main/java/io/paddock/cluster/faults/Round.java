@@ -4,12 +4,14 @@ import io.paddock.cluster.checker.FinalState;
 import io.paddock.cluster.checker.HistoryChecker;
 import io.paddock.cluster.checker.ReplicaChecker;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.faults.Setup.Feature;
 import io.paddock.cluster.faults.check.EventChecker;
 import io.paddock.cluster.faults.check.Operation;
 import io.paddock.cluster.faults.check.RegisterChecker;
 import io.paddock.cluster.faults.check.Seen;
 import io.paddock.cluster.faults.check.SumChecker;
 import io.paddock.cluster.faults.clients.AbandonedSessions;
+import io.paddock.cluster.faults.clients.FeedClient;
 import io.paddock.cluster.faults.clients.RegisterClient;
 import io.paddock.cluster.faults.clients.Registers;
 import io.paddock.cluster.faults.clients.SharedClients;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.zookeeper.KeeperException;
@@ -41,35 +44,41 @@ final class Round {
 
     private final Servers servers;
     private final SoakOptions options;
+    private final Setup setup;
+    private final Optional<Upgrade> upgrade;
     private final long seed;
     private final SharedClients clients;
     private final List<Wave> waves = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
+    private final List<Duration> recoveries = new ArrayList<>();
     private List<Seen> first = List.of();
     private List<Attempt> attempts = List.of();
 
     /** Faults that happened at about the same time, with the time of the first begin and the last end. */
     private record Wave(List<Fault> faults, long fromNanos, long toNanos) {}
 
-    private Round(Servers servers, SoakOptions options, long seed) {
+    private Round(Servers servers, SoakOptions options, Setup setup, long seed) {
+        this.setup = setup;
+        this.upgrade = setup.has(Feature.UPGRADE) ? Optional.of(new Upgrade(servers, options, seed)) : Optional.empty();
         this.servers = servers;
         this.options = options;
         this.seed = seed;
-        this.clients = new SharedClients(seed, options.sessionTimeoutMs());
+        this.clients = new SharedClients(seed, options.sessionTimeoutMs(), options.pace());
     }
 
     /** Runs one round with the faults of this seed. */
-    static RoundResult run(Servers servers, SoakOptions options, long seed)
+    static RoundResult run(Servers servers, SoakOptions options, Setup setup, long seed)
             throws IOException, InterruptedException, KeeperException {
-        return new Round(servers, options, seed).run();
+        return new Round(servers, options, setup, seed).run();
     }
 
     private RoundResult run() throws IOException, InterruptedException, KeeperException {
         try (Workload workload = prepare();
                 WatchingClient watches =
                         WatchingClient.start(servers.network().clientConnectString(), options.sessionTimeoutMs());
+                FeedClient feed = FeedClient.start(servers.httpAddresses());
                 clients) {
-            run(workload, watches);
+            run(workload, watches, feed);
             attempts = workload.attempts();
         }
         if (violations.isEmpty() && Restoration.isPartOf(seed)) {
@@ -105,12 +114,14 @@ final class Round {
         }
     }
 
-    private void run(Workload workload, WatchingClient watches)
+    private void run(Workload workload, WatchingClient watches, FeedClient feed)
             throws IOException, InterruptedException, KeeperException {
         clients.start(servers.connectString(), servers.network().clientConnectString());
         try {
             for (List<Fault> faults : Fault.draw(seed, options.faults(), options.waves())) {
-                disturb(faults);
+                disturb(faults.stream()
+                        .filter(fault -> upgrade.isEmpty() || fault.kind().suitsFirstRelease())
+                        .toList());
                 if (!violations.isEmpty()) {
                     break;
                 }
@@ -118,7 +129,7 @@ final class Round {
             if (violations.isEmpty()) {
                 workload.awaitRounds(1, options.nextStep());
                 clients.stop();
-                check(workload, watches);
+                check(workload, watches, feed);
             }
         } catch (DeadlinePassedException late) {
             violations.add(new Violation("recovery", late.getMessage()));
@@ -128,17 +139,25 @@ final class Round {
     }
 
     /** Runs all faults of a wave, and returns when they have ended and the servers have recovered. */
-    private void disturb(List<Fault> faults) throws InterruptedException {
+    private void disturb(List<Fault> faults) throws IOException, InterruptedException {
         for (ServerProcess server : servers.all()) {
             AbandonedSessions.abandon(server.address(), "wave-" + waves.size() + "-on-" + server.id());
         }
         long fromNanos = System.nanoTime();
-        report("servers", FaultThread.join(FaultThread.start(faults, servers)));
+        List<FaultThread> threads = FaultThread.start(faults, servers);
+        try {
+            if (upgrade.isPresent()) {
+                upgrade.get().proceed(waves.size());
+            }
+        } finally {
+            report("servers", FaultThread.join(threads));
+        }
         waves.add(new Wave(faults, fromNanos, System.nanoTime()));
-        report("servers", Recovery.await(servers, options));
+        recoveries.add(Recovery.await(servers, options));
+        violations.addAll(servers.problems());
     }
 
-    private void check(Workload workload, WatchingClient watches)
+    private void check(Workload workload, WatchingClient watches, FeedClient feed)
             throws IOException, InterruptedException, KeeperException {
         RegisterClient last = clients.further(servers.connectString());
         List<Seen> quiet = last.readAll(options.nextStep());
@@ -160,13 +179,16 @@ final class Round {
         awaitOr("watches", () -> watches.missingPersistent(registers.timeline().newest()));
         report("watches", watches.problems());
         report("watches", EventChecker.check(watches.events(), registers.timeline()));
+        awaitOr("feed", () -> feed.missing(registers.timeline().all()));
+        report("feed", feed.problems());
+        report("feed", EventChecker.check(feed.events(), registers.timeline()));
         awaitOr("ephemerals", this::remainingEphemerals);
         checkWorkload(workload);
     }
 
     /** Returns all requests on registers. With linearizable reads, each read is as good as one after a sync. */
     private List<Operation> operations() {
-        return options.isLinearizable()
+        return setup.has(Feature.LINEARIZABLE)
                 ? clients.operations().stream().map(Operation::asSynced).toList()
                 : clients.operations();
     }
@@ -235,14 +257,15 @@ final class Round {
                 .filter(nanos -> nanos != Long.MAX_VALUE)
                 .toArray();
         List<Outage> outages = waves.stream()
-                .filter(wave -> wave.faults().size() == 1)
-                .map(wave -> Outage.of(wave.faults().get(0).kind(), writes, wave.fromNanos(), wave.toNanos()))
+                .filter(wave -> wave.faults().size() == 1 && upgrade.isEmpty())
+                .map(wave -> Outage.of(wave.faults().get(0), writes, wave.fromNanos(), wave.toNanos()))
                 .toList();
         return new RoundResult(
                 operations.size() + attempts.size() + clients.otherAnswers(),
                 waves.stream().flatMap(wave -> wave.faults().stream()).toList(),
                 terms,
                 outages,
+                recoveries,
                 violations);
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.cluster.faults;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -10,15 +11,22 @@ import java.util.Set;
  * @param faults the faults
  * @param terms the terms of all leaders that acknowledged a write
  * @param outages the longest time without writes for each fault that happened alone
+ * @param recoveries how long it took after each wave until every server had accepted a write
  * @param violations the broken promises
  */
 record RoundResult(
-        int operations, List<Fault> faults, Set<Long> terms, List<Outage> outages, List<Violation> violations) {
+        int operations,
+        List<Fault> faults,
+        Set<Long> terms,
+        List<Outage> outages,
+        List<Duration> recoveries,
+        List<Violation> violations) {
     /** Copies the collections. */
     RoundResult {
         faults = List.copyOf(faults);
         terms = Set.copyOf(terms);
         outages = List.copyOf(outages);
+        recoveries = List.copyOf(recoveries);
         violations = List.copyOf(violations);
     }
 }

@@ -2,17 +2,24 @@ package io.paddock.cluster.faults;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.faults.Setup.Feature;
+import io.paddock.cluster.faults.check.VoteChecker;
 import io.paddock.cluster.faults.machine.FaultyMachine;
 import io.paddock.cluster.faults.network.Endpoint;
 import io.paddock.cluster.faults.network.Network;
+import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,34 +38,27 @@ import java.util.concurrent.CompletableFuture;
 final class Servers implements AutoCloseable {
     private final LocalEnsemble ensemble;
     private final Network network;
-    private final int voters;
+    private final Setup setup;
+    private final List<InetSocketAddress> httpAddresses = new ArrayList<>();
+    private final Map<Integer, VoteChecker> votes = new TreeMap<>();
     private final Map<Integer, FaultyMachine> machines = new TreeMap<>();
 
     @GuardedBy("this")
     private final Set<Integer> reserved = new TreeSet<>();
 
     @GuardedBy("this")
-    private final List<String> problems = new ArrayList<>();
+    private final List<Violation> problems = new ArrayList<>();
 
-    private Servers(LocalEnsemble ensemble, Network network, int voters) {
+    private Servers(LocalEnsemble ensemble, Network network, Setup setup) {
         this.ensemble = ensemble;
         this.network = network;
-        this.voters = voters;
+        this.setup = setup;
     }
 
     /** Starts an ensemble and waits until all servers serve clients. An empty build is the current one. */
-    static Servers start(SoakOptions options, Optional<ReleasedBuild> build) throws IOException, InterruptedException {
-        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, options.servers())
-                .withObservers(options.observers())
-                .withConfig("maxSessionTimeout", Integer.toString(options.sessionTimeoutMs()))
-                .withConfig("reconfigEnabled", "true")
-                .withConfig("enforceQuota", "true")
-                .withConfig("DigestAuthenticationProvider.superDigest", Members.SUPER_DIGEST)
-                .withConfig("paddock.linearizableReads", Boolean.toString(options.isLinearizable()))
-                // So small that snapshots and purges of the log happen all the time.
-                .withConfig("paddock.snapshotLogBytes", "1m")
-                .withConfig("paddock.logEntriesKept", "200");
-        LocalEnsemble ensemble = LocalEnsemble.prepare(settings);
+    static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build)
+            throws IOException, InterruptedException {
+        LocalEnsemble ensemble = LocalEnsemble.prepare(settings(options, setup));
         List<Endpoint> endpoints = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {
             endpoints.add(new Endpoint(
@@ -66,16 +66,18 @@ final class Servers implements AutoCloseable {
                     ensemble.peerPorts(server.id()),
                     server.address().getPort()));
         }
-        List<String> tls = options.isTls() ? PeerKeys.create(ensemble.folder(), endpoints) : List.of();
+        List<String> tls = setup.has(Feature.TLS) ? PeerKeys.create(ensemble.folder(), endpoints) : List.of();
         for (ServerProcess server : ensemble.servers()) {
             useNames(server.config(), endpoints, tls);
         }
-        Servers servers = new Servers(ensemble, new Network(endpoints, ensemble.folder()), options.servers());
+        Servers servers = new Servers(ensemble, new Network(endpoints, ensemble.folder()), setup);
         try {
             if (options.faults().stream().anyMatch(FaultKind::needsFaultyMachine)) {
                 servers.useFaultyMachines();
             }
             for (ServerProcess server : ensemble.servers()) {
+                servers.serveHttp(server);
+                servers.votes.put(server.id(), new VoteChecker(server.id(), server.log(), server.dataFolder()));
                 server.install(build);
                 servers.start(server.id(), List.of());
             }
@@ -86,6 +88,32 @@ final class Servers implements AutoCloseable {
             servers.close();
             throw e;
         }
+    }
+
+    private static EnsembleSettings settings(SoakOptions options, Setup setup) {
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, setup.voters())
+                .withObservers(setup.observers())
+                // These servers are busy from the start, so compiling early saves time.
+                .withJvmArgument("-XX:CompileThresholdScaling=1")
+                .withConfig("maxSessionTimeout", Integer.toString(options.sessionTimeoutMs()))
+                .withConfig("reconfigEnabled", "true")
+                .withConfig("enforceQuota", "true")
+                .withConfig("DigestAuthenticationProvider.superDigest", Members.SUPER_DIGEST)
+                .withConfig("paddock.linearizableReads", Boolean.toString(setup.has(Feature.LINEARIZABLE)))
+                .withConfig("paddock.httpApi", "true")
+                .withConfig("admin.serverAddress", "127.0.0.1")
+                // So small that snapshots and purges of the log happen all the time.
+                .withConfig("paddock.snapshotLogBytes", "1m")
+                .withConfig("paddock.logEntriesKept", "200");
+        return setup.has(Feature.SMALL_MEMORY)
+                ? settings.withJvmArgument("-Xmx64m").withConfig("paddock.cacheBytesMax", "1m")
+                : settings;
+    }
+
+    private void serveHttp(ServerProcess server) throws IOException {
+        int port = FreePorts.next();
+        Files.writeString(server.config(), "admin.serverPort=" + port + "\n", StandardOpenOption.APPEND);
+        httpAddresses.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
 
     private void useFaultyMachines() throws IOException, InterruptedException {
@@ -119,7 +147,12 @@ final class Servers implements AutoCloseable {
 
     /** Returns the number of voters, which have the lowest ids. */
     int voters() {
-        return voters;
+        return setup.voters();
+    }
+
+    /** Returns the addresses of the HTTP API. */
+    List<InetSocketAddress> httpAddresses() {
+        return List.copyOf(httpAddresses);
     }
 
     Network network() {
@@ -180,6 +213,15 @@ final class Servers implements AutoCloseable {
         }
     }
 
+    /** Reserves this server as soon as no fault has reserved it. */
+    void reserve(int id, Deadline deadline) throws InterruptedException {
+        deadline.await("the faults of server " + id + " end", () -> tryReserve(id));
+    }
+
+    private synchronized boolean tryReserve(int id) {
+        return reserved.add(id);
+    }
+
     synchronized void release(List<Integer> ids) {
         ids.forEach(reserved::remove);
     }
@@ -223,6 +265,7 @@ final class Servers implements AutoCloseable {
     /** Deletes the data of a server that is down. */
     void wipe(int id) throws IOException {
         ensemble.server(id).wipe();
+        votes.get(id).forget();
         if (machines.containsKey(id)) {
             machines.get(id).forget();
         }
@@ -234,25 +277,37 @@ final class Servers implements AutoCloseable {
         // A process that has not started yet just ends.
         boolean isServing = ensemble.server(id).words().role().isPresent();
         int status = ensemble.server(id).stop();
-        if (isServing && status != 0) {
-            add("server " + id + " exited with status " + status + " when it was asked to stop");
+        // The first release exits with the status of the signal.
+        if (isServing && status != 0 && !runsPreviousRelease(id)) {
+            add("servers", "server " + id + " exited with status " + status + " when it was asked to stop");
         }
+    }
+
+    private boolean runsPreviousRelease(int id) {
+        return setup.has(Feature.UPGRADE) && ensemble.server(id).release().isPresent();
+    }
+
+    /** Records a problem if a server that is down does not have its last vote on disk. */
+    void checkVote(int id) throws IOException {
+        votes.get(id).check().ifPresent(text -> add("votes", text));
     }
 
     /** Records a problem if the server has ended without a fault. */
     void checkRunning(int id) {
         if (!ensemble.server(id).isAlive()) {
-            add("server " + id + " stopped without a fault that explains it, see "
-                    + ensemble.server(id).log());
+            add(
+                    "servers",
+                    "server " + id + " stopped without a fault that explains it, see "
+                            + ensemble.server(id).log());
         }
     }
 
-    private synchronized void add(String problem) {
-        problems.add(problem);
+    private synchronized void add(String check, String problem) {
+        problems.add(new Violation(check, problem));
     }
 
-    /** Returns a description of each server that ended without a reason. */
-    synchronized List<String> problems() {
+    /** Returns a violation for each server that ended without a reason or forgot its vote. */
+    synchronized List<Violation> problems() {
         return List.copyOf(problems);
     }
 

@@ -1,9 +1,12 @@
 package io.paddock.cluster.faults;
 
+import io.paddock.cluster.ensemble.ReleasedBuild;
+import io.paddock.cluster.faults.Setup.Feature;
 import io.paddock.cluster.faults.machine.FaultyMachine;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,15 +18,20 @@ import org.apache.zookeeper.KeeperException;
  */
 public final class SoakMain {
     private static final int SHOWN_MAX = 20;
+    private static final int ROUNDS_OF_DRAWN_ENSEMBLE = 10;
 
     private final SoakOptions options;
     private final PrintStream out;
     private final PrintStream progress;
+    private final Summary summary = new Summary();
+    private final long startNanos = System.nanoTime();
+    private long seed;
 
     private SoakMain(SoakOptions options, PrintStream out, PrintStream progress) {
         this.options = options;
         this.out = out;
         this.progress = progress;
+        this.seed = options.seed();
     }
 
     /** Runs the command. */
@@ -46,7 +54,8 @@ public final class SoakMain {
             progress.println("soak: " + e.getMessage() + "\nbin/soak --help explains the options");
             return 2;
         } catch (IOException | KeeperException | IllegalStateException e) {
-            progress.println("soak: the test failed: " + e);
+            progress.print("soak: the test failed: ");
+            e.printStackTrace(progress);
             return 1;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -72,34 +81,52 @@ public final class SoakMain {
     }
 
     private int run() throws IOException, InterruptedException, KeeperException {
-        Summary summary = new Summary();
-        long startNanos = System.nanoTime();
-        progress.println("seed " + options.seed() + "; starting " + options.servers() + " servers and "
-                + options.observers() + " observers");
-        try (Servers servers = Servers.start(options, Optional.empty())) {
-            Deadline end = Deadline.in(Duration.ofSeconds(options.seconds()));
-            long seed = options.seed();
-            do {
-                RoundResult round = runRound(servers, seed);
-                summary.add(round);
-                progress.println(summary.progress(Duration.ofNanos(System.nanoTime() - startNanos), seed, round));
-                if (!round.violations().isEmpty()) {
-                    servers.keepFiles();
-                    out.print(summary.report());
-                    print(round.violations(), servers, seed);
-                    return 1;
-                }
-                seed++;
-            } while (!end.hasPassed());
-        }
+        Deadline end = Deadline.in(Duration.ofSeconds(options.seconds()));
+        do {
+            if (!survives(options.setup().orElseGet(this::drawSetup), end)) {
+                return 1;
+            }
+        } while (!end.hasPassed());
         out.print(summary.report());
         out.println("\nno violation");
         return 0;
     }
 
-    private RoundResult runRound(Servers servers, long seed) throws IOException, InterruptedException, KeeperException {
+    /** Only the history of the repository has the previous release. */
+    private Setup drawSetup() {
+        Setup drawn = Setup.draw(seed);
+        return Files.exists(options.home().resolve(".git")) ? drawn : drawn.without(Feature.UPGRADE);
+    }
+
+    /** Runs the rounds of one ensemble. Prints the report and returns false after a violation. */
+    private boolean survives(Setup first, Deadline end) throws IOException, InterruptedException, KeeperException {
+        progress.println("seed " + seed + "; starting an ensemble with " + first.options());
+        Optional<ReleasedBuild> build =
+                first.has(Feature.UPGRADE) ? Optional.of(ReleasedBuild.of(ReleasedBuild.FIRST)) : Optional.empty();
+        long endSeed = options.setup().isPresent() ? Long.MAX_VALUE : seed + ROUNDS_OF_DRAWN_ENSEMBLE;
+        try (Servers servers = Servers.start(options, first, build)) {
+            Setup setup = first;
+            do {
+                RoundResult round = runRound(servers, setup);
+                summary.add(round);
+                progress.println(summary.progress(Duration.ofNanos(System.nanoTime() - startNanos), seed, round));
+                if (!round.violations().isEmpty()) {
+                    servers.keepFiles();
+                    out.print(summary.report());
+                    print(round.violations(), servers, setup);
+                    return false;
+                }
+                setup = setup.without(Feature.UPGRADE);
+                seed++;
+            } while (seed < endSeed && !end.hasPassed());
+        }
+        return true;
+    }
+
+    private RoundResult runRound(Servers servers, Setup setup)
+            throws IOException, InterruptedException, KeeperException {
         try {
-            return Round.run(servers, options, seed);
+            return Round.run(servers, options, setup, seed);
         } catch (IOException | KeeperException | RuntimeException e) {
             servers.keepFiles();
             progress.println("seed " + seed + " failed, logs in " + servers.folder());
@@ -107,12 +134,12 @@ public final class SoakMain {
         }
     }
 
-    private void print(List<Violation> violations, Servers servers, long seed) {
+    private void print(List<Violation> violations, Servers servers, Setup setup) {
         out.println("\n" + violations.size() + " violations");
         violations.stream()
                 .limit(SHOWN_MAX)
                 .forEach(violation -> out.println("  " + violation.check() + ": " + violation.text()));
-        out.println("repeat the faults: " + options.commandFor(seed));
+        out.println("repeat the faults: " + options.commandFor(seed, setup));
         out.println("logs and data:     " + servers.folder());
     }
 }

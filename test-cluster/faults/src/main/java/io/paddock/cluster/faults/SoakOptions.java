@@ -1,5 +1,7 @@
 package io.paddock.cluster.faults;
 
+import io.paddock.cluster.faults.Setup.Feature;
+import io.paddock.cluster.faults.clients.Pace;
 import io.paddock.cluster.faults.planted.PlantedBug;
 import io.paddock.cluster.time.Deadline;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,13 +22,11 @@ import java.util.stream.Collectors;
  * The options of the command {@code bin/soak}.
  *
  * @param seconds how long to begin new rounds; at least one round runs
- * @param servers the number of voters
- * @param observers the number of observers
+ * @param setup the ensemble; if it is empty, the seeds draw one after the other
  * @param seed the seed of the first round; each later one has the next seed
  * @param waves how often faults happen in a round before it checks everything
  * @param faults the kinds of faults to draw from
- * @param isTls whether the servers encrypt their connections to each other
- * @param isLinearizable whether the servers use {@code paddock.linearizableReads}
+ * @param pace how often clients send requests
  * @param recoverySeconds in which time each server must accept writes after the faults have ended
  * @param home the folder with the product's sources
  * @param bugs the planted bugs to look for
@@ -33,13 +34,11 @@ import java.util.stream.Collectors;
  */
 record SoakOptions(
         int seconds,
-        int servers,
-        int observers,
+        Optional<Setup> setup,
         long seed,
         int waves,
         List<FaultKind> faults,
-        boolean isTls,
-        boolean isLinearizable,
+        Pace pace,
         int recoverySeconds,
         Path home,
         List<PlantedBug> bugs,
@@ -50,9 +49,9 @@ record SoakOptions(
     private static final Duration SHORTEST_SESSION = Duration.ofSeconds(40);
     private static final Duration SHORTEST_STEP = Duration.ofMinutes(1);
     private static final String DEFAULT_WAVES = "5";
+    private static final String DEFAULT_PACE = "10";
+    private static final int PACE_MS_MAX = 1_000;
     private static final String YES = "yes";
-    private static final String TLS = "--tls";
-    private static final String LINEARIZABLE = "--linearizable";
 
     /** Copies the list. */
     SoakOptions {
@@ -89,13 +88,16 @@ record SoakOptions(
                 DEFAULT_WAVES,
                 "--faults",
                 titles(List.of(FaultKind.values())),
+                "--pace",
+                DEFAULT_PACE,
                 "--recovery",
                 "10",
                 "--bugs",
                 Arrays.stream(PlantedBug.values()).map(PlantedBug::title).collect(Collectors.joining(",")),
                 "--home",
                 "."));
-        Set<String> flags = new TreeSet<>(List.of(TLS, LINEARIZABLE, "--planted", "--help"));
+        Set<String> flags = new TreeSet<>(List.of("--planted", "--help"));
+        Arrays.stream(Feature.values()).map(Feature::option).forEach(flags::add);
         int at = 0;
         while (at < arguments.size()) {
             String name = arguments.get(at++);
@@ -109,20 +111,30 @@ record SoakOptions(
                 values.put(name, arguments.get(at++));
             }
         }
-        return of(values);
+        Setup setup = setup(values);
+        boolean isGiven =
+                !setup.equals(Setup.PLAIN) || arguments.contains("--servers") || arguments.contains("--observers");
+        return of(values, isGiven ? Optional.of(setup) : Optional.empty());
     }
 
-    private static SoakOptions of(Map<String, String> values) {
+    private static Setup setup(Map<String, String> values) {
+        return new Setup(
+                number(values, "--servers", 3, SERVERS_MAX),
+                number(values, "--observers", 0, SERVERS_MAX),
+                Arrays.stream(Feature.values())
+                        .filter(feature -> values.containsKey(feature.option()))
+                        .collect(Collectors.toSet()));
+    }
+
+    private static SoakOptions of(Map<String, String> values, Optional<Setup> setup) {
         Task task = values.containsKey("--planted") ? Task.FIND_PLANTED_BUGS : Task.TEST;
         return new SoakOptions(
                 number(values, "--seconds", 1, Integer.MAX_VALUE),
-                number(values, "--servers", 3, SERVERS_MAX),
-                number(values, "--observers", 0, SERVERS_MAX),
+                setup,
                 number(values, "--seed", 0, Integer.MAX_VALUE),
                 number(values, "--waves", 1, Integer.MAX_VALUE),
                 kinds(values.get("--faults")),
-                values.containsKey(TLS),
-                values.containsKey(LINEARIZABLE),
+                new Pace(Duration.ofMillis(number(values, "--pace", 1, PACE_MS_MAX))),
                 number(values, "--recovery", 1, RECOVERY_SECONDS_MAX),
                 Path.of(values.get("--home")),
                 bugs(values.get("--bugs")),
@@ -131,19 +143,7 @@ record SoakOptions(
 
     /** Returns a copy that draws only from these faults. */
     SoakOptions withFaults(List<FaultKind> kinds) {
-        return new SoakOptions(
-                seconds,
-                servers,
-                observers,
-                seed,
-                waves,
-                kinds,
-                isTls,
-                isLinearizable,
-                recoverySeconds,
-                home,
-                bugs,
-                task);
+        return new SoakOptions(seconds, setup, seed, waves, kinds, pace, recoverySeconds, home, bugs, task);
     }
 
     /**
@@ -195,18 +195,18 @@ record SoakOptions(
     }
 
     /** Returns the command that repeats only the round with this seed. */
-    String commandFor(long roundSeed) {
-        String command = "bin/soak --seconds 1 --seed " + roundSeed + " --servers " + servers;
-        if (observers > 0) {
-            command += " --observers " + observers;
-        }
+    String commandFor(long roundSeed, Setup ensemble) {
+        String command = "bin/soak --seconds 1 --seed " + roundSeed + " " + ensemble.options();
         if (waves != Integer.parseInt(DEFAULT_WAVES)) {
             command += " --waves " + waves;
+        }
+        if (pace.beat().toMillis() != Integer.parseInt(DEFAULT_PACE)) {
+            command += " --pace " + pace.beat().toMillis();
         }
         if (faults.size() < FaultKind.values().length) {
             command += " --faults " + titles(faults);
         }
-        return command + (isTls ? " " + TLS : "") + (isLinearizable ? " " + LINEARIZABLE : "");
+        return command;
     }
 
     /** Returns the text of {@code --help}. */
@@ -218,19 +218,24 @@ record SoakOptions(
 
             options:
               --seconds N      begin new rounds for this time (60)
-              --servers N      voting servers, usually 3 or 5 (3)
-              --observers N    observers (0)
               --seed N         seed of the first round; the same seed draws the same faults (random)
               --waves N        how often faults happen in a round before it checks everything (5)
               --faults LIST    only these faults, separated by commas (all)
-              --tls            the servers encrypt their connections to each other
-              --linearizable   the servers use paddock.linearizableReads, and the test expects it of all reads
+              --pace N         milliseconds between two requests of each client (10)
               --recovery N     each server must accept writes within N seconds after the faults (10);
                                allow more on a busy machine
               --planted        test servers with deliberate bugs instead, one bug after the other;
                                prints which check finds each
               --bugs LIST      only these planted bugs (all)
               --help           print this
+
+            the ensemble; without these options, the seed draws a new one every ten rounds:
+              --servers N      voting servers, usually 3 or 5 (3)
+              --observers N    observers (0)
+              --tls            the servers encrypt their connections to each other
+              --linearizable   the servers use paddock.linearizableReads, and the test expects it of all reads
+              --small-memory   the servers have a tiny heap and cache
+              --upgrade        the servers begin with the previous release, and the first round upgrades them
 
             faults:
             """);
@@ -250,7 +255,7 @@ record SoakOptions(
             servers must recover. The first violation ends the run. Its logs are kept.
 
             examples:
-              bin/soak                                    one minute, three servers, all faults
+              bin/soak                                    one minute, all faults
               bin/soak --seconds 21600 --servers 5 --tls  six hours
               bin/soak --faults kill,isolate --seed 7     two kinds of faults, always the same ones
 

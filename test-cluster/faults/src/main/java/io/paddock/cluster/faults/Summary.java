@@ -3,18 +3,18 @@ package io.paddock.cluster.faults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Adds up the results of all rounds. Owned by one thread. */
 final class Summary {
     private final Map<FaultKind, Integer> faults = new EnumMap<>(FaultKind.class);
-    private final Map<FaultKind, List<Long>> outagesMs = new EnumMap<>(FaultKind.class);
-    private final Set<Long> terms = new HashSet<>();
+    private final List<Outage> outages = new ArrayList<>();
+    private final List<Duration> recoveries = new ArrayList<>();
+    private int leaderChanges;
     private long operations;
     private int rounds;
 
@@ -22,12 +22,10 @@ final class Summary {
     void add(RoundResult round) {
         rounds++;
         operations += round.operations();
-        terms.addAll(round.terms());
+        leaderChanges += Math.max(0, round.terms().size() - 1);
         round.faults().forEach(fault -> faults.merge(fault.kind(), 1, Integer::sum));
-        round.outages()
-                .forEach(outage -> outagesMs
-                        .computeIfAbsent(outage.kind(), unused -> new ArrayList<>())
-                        .add(outage.ms()));
+        outages.addAll(round.outages());
+        recoveries.addAll(round.recoveries());
     }
 
     /** Returns the line that shows the progress. */
@@ -43,7 +41,7 @@ final class Summary {
                 operations,
                 faultCount(),
                 powerCuts(),
-                leaderChanges());
+                leaderChanges);
     }
 
     private int powerCuts() {
@@ -57,35 +55,43 @@ final class Summary {
         return faults.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    private int leaderChanges() {
-        return Math.max(0, terms.size() - 1);
-    }
-
     /** Returns the final report. */
     String report() {
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
-                "%,d operations in %d rounds, %d faults, %d leader changes%n%n",
+                "%,d operations in %d rounds, %d faults, %d power cuts, %d leader changes%n%n",
                 operations,
                 rounds,
                 faultCount(),
-                leaderChanges()));
+                powerCuts(),
+                leaderChanges));
         text.append("                         longest time without writes, if it was the only fault\n");
         text.append("fault              count   median      worst\n");
-        for (Map.Entry<FaultKind, Integer> entry : faults.entrySet()) {
-            List<Long> sorted = outagesMs.getOrDefault(entry.getKey(), List.of()).stream()
-                    .sorted()
-                    .toList();
-            String times = sorted.isEmpty()
-                    ? "       -          -"
-                    : String.format(
-                            Locale.ROOT,
-                            "%,5d ms %,7d ms",
-                            sorted.get(sorted.size() / 2),
-                            sorted.get(sorted.size() - 1));
-            text.append(
-                    String.format(Locale.ROOT, "%-18s %5d %s%n", entry.getKey().title(), entry.getValue(), times));
-        }
+        faults.forEach((kind, count) ->
+                text.append(row(kind.title(), count, outagesMs(fault -> fault.kind() == kind))));
+        List<Long> failoversMs = outagesMs(Fault::killsLeader);
+        text.append('\n').append(row("leader killed", failoversMs.size(), failoversMs));
+        text.append("\n                         from the end of the faults until every server has accepted a write\n");
+        text.append(row(
+                "recovery",
+                recoveries.size(),
+                recoveries.stream().map(Duration::toMillis).toList()));
         return text.toString();
+    }
+
+    private List<Long> outagesMs(Predicate<Fault> isWanted) {
+        return outages.stream()
+                .filter(outage -> isWanted.test(outage.fault()))
+                .map(Outage::ms)
+                .toList();
+    }
+
+    private static String row(String title, int count, List<Long> timesMs) {
+        List<Long> sorted = timesMs.stream().sorted().toList();
+        String times = sorted.isEmpty()
+                ? "       -          -"
+                : String.format(
+                        Locale.ROOT, "%,5d ms %,7d ms", sorted.get(sorted.size() / 2), sorted.get(sorted.size() - 1));
+        return String.format(Locale.ROOT, "%-18s %5d %s%n", title, count, times);
     }
 }

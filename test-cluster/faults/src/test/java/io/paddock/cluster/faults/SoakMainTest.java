@@ -16,7 +16,7 @@ final class SoakMainTest {
 
     @Test
     void aShortRunFindsNoViolation() {
-        int status = run("--seconds 1 --seed 20261224 --waves 1 --faults kill,isolate --recovery 300");
+        int status = run("--seconds 1 --servers 3 --seed 20261224 --waves 1 --faults kill,isolate --recovery 300");
 
         assertThat(status).as("%s%n%s", progress, out).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains(" operations in 1 rounds", "\nno violation\n");
@@ -33,11 +33,11 @@ final class SoakMainTest {
 
     @Test
     void theCommandThatRepeatsARoundHasAllOptionsThatMatter() {
-        String line =
-                "--seconds 1 --seed 9 --servers 5 --observers 1 --waves 2 --faults kill,one-way --tls --linearizable";
+        String line = "--seconds 1 --seed 9 --servers 5 --observers 1 --tls --linearizable --small-memory --upgrade"
+                + " --waves 2 --faults kill,one-way";
+        SoakOptions options = SoakOptions.parse(List.of(line.split(" ", -1)));
 
-        assertThat(SoakOptions.parse(List.of(line.split(" ", -1))).commandFor(9))
-                .isEqualTo("bin/soak " + line);
+        assertThat(options.commandFor(9, options.setup().orElseThrow())).isEqualTo("bin/soak " + line);
     }
 
     @Test

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -23,21 +22,25 @@ import org.apache.zookeeper.data.Stat;
  */
 final class LockingClient implements AutoCloseable {
     private static final int TIMEOUT_MS = 4_000;
-    private static final int WRITES = 20;
-    private static final long POLL_NANOS = 20_000_000;
+    private static final int WRITES = 10;
+    /** Fills the log, so that the servers often make snapshots. */
+    private static final String PADDING = " ".repeat(8_000);
+
     private static final String ROOT = "/locks";
     private static final String LOCK = ROOT + "/lock-";
     private static final String PROTECTED = "/protected";
 
     private final int id;
     private final String connectString;
+    private final Pace pace;
     private final Thread thread;
     private final AtomicInteger writes = new AtomicInteger();
     private final List<String> problems = new CopyOnWriteArrayList<>();
     private volatile boolean isStopped;
 
-    private LockingClient(int id, String connectString) {
+    private LockingClient(int id, String connectString, Pace pace) {
         this.id = id;
+        this.pace = pace;
         this.connectString = connectString;
         this.thread = new Thread(this::run, "locking-client-" + id);
         thread.setDaemon(true);
@@ -49,8 +52,8 @@ final class LockingClient implements AutoCloseable {
         zookeeper.create(PROTECTED, Registers.bytes("0"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    static LockingClient start(int id, String connectString) {
-        LockingClient started = new LockingClient(id, connectString);
+    static LockingClient start(int id, String connectString, Pace pace) {
+        LockingClient started = new LockingClient(id, connectString, pace);
         started.thread.start();
         return started;
     }
@@ -62,7 +65,7 @@ final class LockingClient implements AutoCloseable {
                     useLock(client.zookeeper());
                 }
             } catch (KeeperException | DeadlinePassedException lost) {
-                LockSupport.parkNanos(POLL_NANOS);
+                pace.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
@@ -81,15 +84,16 @@ final class LockingClient implements AutoCloseable {
             if (isStopped) {
                 return;
             }
-            LockSupport.parkNanos(POLL_NANOS);
+            pace.await();
         }
         Stat stat = new Stat();
-        long before = Long.parseLong(Registers.text(zookeeper.getData(PROTECTED, false, stat)));
+        long before = Long.parseLong(
+                Registers.text(zookeeper.getData(PROTECTED, false, stat)).strip());
         for (int i = 0; i < WRITES; i++) {
+            pace.await();
             Stat expected = stat;
             try {
-                stat = zookeeper.setData(
-                        PROTECTED, Registers.bytes(Long.toString(lock.getCzxid())), expected.getVersion());
+                stat = zookeeper.setData(PROTECTED, Registers.bytes(lock.getCzxid() + PADDING), expected.getVersion());
                 writes.incrementAndGet();
             } catch (KeeperException.BadVersionException changed) {
                 report("somebody else wrote after", own, lock, expected);

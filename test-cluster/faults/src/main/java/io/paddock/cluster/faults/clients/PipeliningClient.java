@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.KeeperException.Code;
 
 /**
@@ -23,8 +22,8 @@ import org.apache.zookeeper.KeeperException.Code;
  * <p>Works in its own thread; read the results after {@link #stop}.
  */
 final class PipeliningClient implements AutoCloseable {
-    private static final int REQUESTS_AT_ONCE = 25;
-    private static final long PAUSE_NANOS = 20_000_000;
+    private static final int REQUESTS_AT_ONCE = 100;
+    private static final int BEATS = 4;
 
     private final int id;
     private final String run;
@@ -36,28 +35,29 @@ final class PipeliningClient implements AutoCloseable {
     private volatile boolean isStopped;
     private int writes;
 
-    private PipeliningClient(int id, long seed, OfficialClient client) {
+    private PipeliningClient(int id, long seed, OfficialClient client, Pace pace) {
         this.id = id;
         this.run = Long.toString(seed);
         this.random = new Random(seed * 31 + id);
         this.client = client;
-        this.thread = new Thread(this::run, "pipelining-client-" + id);
+        this.thread = new Thread(() -> run(pace), "pipelining-client-" + id);
         thread.setDaemon(true);
     }
 
     /** Opens a session and starts to send requests. The id must differ from those of all clients of the round. */
-    static PipeliningClient start(int id, long seed, String connectString, int timeoutMs)
+    static PipeliningClient start(int id, long seed, String connectString, int timeoutMs, Pace pace)
             throws IOException, InterruptedException {
-        PipeliningClient started = new PipeliningClient(id, seed, OfficialClient.connect(connectString, timeoutMs));
+        PipeliningClient started =
+                new PipeliningClient(id, seed, OfficialClient.connect(connectString, timeoutMs), pace);
         started.thread.start();
         return started;
     }
 
-    private void run() {
+    private void run(Pace pace) {
         try {
             while (!isStopped) {
                 sendAndAwaitAll();
-                LockSupport.parkNanos(PAUSE_NANOS);
+                pace.awaitEvery(BEATS);
             }
         } catch (RuntimeException e) {
             problems.add("client " + id + " ended: " + e);

@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
@@ -24,7 +23,6 @@ import org.apache.zookeeper.data.Stat;
  * outcome it does not know. Works in its own thread; read the results after {@link #stop}.
  */
 public final class RegisterClient implements AutoCloseable {
-    private static final long PAUSE_NANOS = 2_000_000;
     private static final long BETWEEN_QUIET_WRITES_NANOS = 2_000_000_000;
 
     private final int id;
@@ -39,19 +37,19 @@ public final class RegisterClient implements AutoCloseable {
     private int quietWrites;
     private long startedNanos;
 
-    private RegisterClient(int id, long seed, OfficialClient client) {
+    private RegisterClient(int id, long seed, OfficialClient client, Pace pace) {
         this.id = id;
         this.run = Long.toString(seed);
         this.random = new Random(seed * 31 + id);
         this.client = client;
-        this.thread = new Thread(this::run, "register-client-" + id);
+        this.thread = new Thread(() -> run(pace), "register-client-" + id);
         thread.setDaemon(true);
     }
 
     /** Opens a session. The seed must be different in each round, because it is a part of the written values. */
-    public static RegisterClient connect(int id, long seed, String connectString, int timeoutMs)
+    public static RegisterClient connect(int id, long seed, String connectString, int timeoutMs, Pace pace)
             throws IOException, InterruptedException {
-        return new RegisterClient(id, seed, OfficialClient.connect(connectString, timeoutMs));
+        return new RegisterClient(id, seed, OfficialClient.connect(connectString, timeoutMs), pace);
     }
 
     /** Starts to send random requests. */
@@ -78,12 +76,12 @@ public final class RegisterClient implements AutoCloseable {
         return operations.get(operations.size() - 1).seen();
     }
 
-    private void run() {
+    private void run(Pace pace) {
         startedNanos = System.nanoTime();
         try {
             while (!isStopped) {
                 step();
-                LockSupport.parkNanos(PAUSE_NANOS);
+                pace.await();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -11,7 +11,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -31,7 +30,7 @@ final class RestrictedClients implements AutoCloseable {
     private static final String QUOTA = "/zookeeper/quota" + LIMITED;
     private static final String LIMITS = QUOTA + "/zookeeper_limits";
     private static final int LIMIT_MAX = 5;
-    private static final long PAUSE_NANOS = 50_000_000;
+    private static final int BEATS = 8;
 
     private static final List<String> LOGINS = List.of("one:secret", "two:secret");
     /** The logins as ACLs name them: the second part is the SHA-1 hash of the whole login. */
@@ -46,10 +45,10 @@ final class RestrictedClients implements AutoCloseable {
     private final AtomicInteger answers = new AtomicInteger();
     private volatile boolean isStopped;
 
-    private RestrictedClients(long seed, OfficialClient operator) {
+    private RestrictedClients(long seed, OfficialClient operator, Pace pace) {
         this.random = new Random(seed);
         this.operator = operator;
-        this.thread = new Thread(this::run, "restricted-clients");
+        this.thread = new Thread(() -> run(pace), "restricted-clients");
         thread.setDaemon(true);
     }
 
@@ -62,9 +61,9 @@ final class RestrictedClients implements AutoCloseable {
         }
     }
 
-    static RestrictedClients start(long seed, String connectString, int timeoutMs)
+    static RestrictedClients start(long seed, String connectString, int timeoutMs, Pace pace)
             throws IOException, InterruptedException {
-        RestrictedClients started = new RestrictedClients(seed, OfficialClient.connect(connectString, timeoutMs));
+        RestrictedClients started = new RestrictedClients(seed, OfficialClient.connect(connectString, timeoutMs), pace);
         for (String login : LOGINS) {
             OfficialClient user = OfficialClient.connect(connectString, timeoutMs);
             user.zookeeper().addAuthInfo("digest", Registers.bytes(login));
@@ -74,12 +73,12 @@ final class RestrictedClients implements AutoCloseable {
         return started;
     }
 
-    private void run() {
+    private void run(Pace pace) {
         try {
             while (!isStopped) {
                 changePermissions();
                 changeQuota();
-                LockSupport.parkNanos(PAUSE_NANOS);
+                pace.awaitEvery(BEATS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -16,13 +16,15 @@ public final class SharedClients implements AutoCloseable {
 
     private final long seed;
     private final int timeoutMs;
+    private final Pace pace;
     private final List<RegisterClient> plain = new ArrayList<>();
     private final List<PipeliningClient> pipelining = new ArrayList<>();
     private final List<LockingClient> locking = new ArrayList<>();
     private final List<RestrictedClients> restricted = new ArrayList<>();
 
     /** Creates no client yet. The seed must be different in each round, because it is a part of the written values. */
-    public SharedClients(long seed, int timeoutMs) {
+    public SharedClients(long seed, int timeoutMs, Pace pace) {
+        this.pace = pace;
         this.seed = seed;
         this.timeoutMs = timeoutMs;
     }
@@ -48,12 +50,12 @@ public final class SharedClients implements AutoCloseable {
             id++;
         }
         for (int i = 0; i < PIPELINING; i++) {
-            pipelining.add(PipeliningClient.start(id++, seed, i % 2 == 0 ? direct : disturbed, timeoutMs));
+            pipelining.add(PipeliningClient.start(id++, seed, i % 2 == 0 ? direct : disturbed, timeoutMs, pace));
         }
         for (int i = 0; i < LOCKING; i++) {
-            locking.add(LockingClient.start(id++, i == 0 ? direct : disturbed));
+            locking.add(LockingClient.start(id++, i == 0 ? direct : disturbed, pace));
         }
-        restricted.add(RestrictedClients.start(seed, direct, timeoutMs));
+        restricted.add(RestrictedClients.start(seed, direct, timeoutMs, pace));
     }
 
     /** Adds a client that sends only what the caller wants. */
@@ -62,7 +64,7 @@ public final class SharedClients implements AutoCloseable {
     }
 
     private RegisterClient add(int id, String connectString) throws IOException, InterruptedException {
-        RegisterClient client = RegisterClient.connect(id, seed, connectString, timeoutMs);
+        RegisterClient client = RegisterClient.connect(id, seed, connectString, timeoutMs, pace);
         plain.add(client);
         return client;
     }

@@ -19,11 +19,12 @@ import java.util.stream.Stream;
  */
 public final class FaultyMachine {
     private static final String SOURCE = "machine.c";
-    /** The layout of the control file: two numbers of 8 bytes. */
+    /** The layout of the control file: three numbers of 8 bytes. */
     private static final int CLOCK_AT = 0;
 
     private static final int DISK_AT = 8;
-    private static final int CONTROL_BYTES = 16;
+    private static final int GAINED_AT = 16;
+    private static final int CONTROL_BYTES = 24;
 
     private final Path library;
     private final Path data;
@@ -73,6 +74,11 @@ public final class FaultyMachine {
     /** Sets the clock forward, or back with a negative number, compared with the real time. */
     public void setClockOffset(long ms) {
         control.putLong(CLOCK_AT, ms);
+    }
+
+    /** Sets all clocks forward for good, also those that only measure time. Many small steps make them run fast. */
+    public synchronized void advanceClocks(long ms) {
+        control.putLong(GAINED_AT, control.getLong(GAINED_AT) + ms);
     }
 
     /** Changes the state of the disk. */

@@ -1,6 +1,7 @@
 package io.paddock.cluster.faults.network;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -8,6 +9,16 @@ import java.util.concurrent.TimeUnit;
  * Guarded by its own lock.
  */
 final class Flow {
+    /** Linux sends a lost packet again after at least this time, and doubles it after each further loss. */
+    private static final int RETRANSMISSION_MS = 200;
+
+    private static final int RETRANSMISSIONS_MAX = 4;
+
+    private final Random random = new Random(0);
+
+    @GuardedBy("this")
+    private int lossPercent;
+
     @GuardedBy("this")
     private int blocks;
 
@@ -28,10 +39,17 @@ final class Flow {
         delayMs += moreMs;
     }
 
+    synchronized void addLoss(int morePercent) {
+        lossPercent += morePercent;
+    }
+
     /** Waits until data may pass, including its delay. */
     synchronized void awaitPassage() throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMs);
         long leftMs = delayMs;
+        for (int lost = 0; lost < RETRANSMISSIONS_MAX && random.nextInt(100) < lossPercent; lost++) {
+            leftMs += (long) RETRANSMISSION_MS << lost;
+        }
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(leftMs);
         while (blocks > 0 || leftMs > 0) {
             wait(blocks > 0 ? 0 : leftMs);
             leftMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());

@@ -149,6 +149,11 @@ public final class Network implements AutoCloseable {
         ways.forEach(way -> flow(way).addDelay(delayMs));
     }
 
+    /** Loses {@code percent} more of the packets on these ways; a negative number takes an earlier loss back. */
+    public void addLoss(Collection<Way> ways, int percent) {
+        ways.forEach(way -> flow(way).addLoss(percent));
+    }
+
     /** Closes all connections of other servers to this one. */
     public void reset(int id) throws IOException {
         for (Link link : linksTo.get(id)) {

@@ -30,6 +30,14 @@ public enum PlantedBug {
                             emptyBuffer();
                             if (!forced) {
                     """)),
+    FORGOTTEN_VOTE(
+            "a server stores its term without its vote",
+            "kill,power-cut",
+            new Edit(Paths.RATIS + "server/impl/RoleChange.java", "state.persistMetadata$ratis();", """
+                    RaftPeerId vote = state.votedFor;
+                    state.votedFor = null;
+                    state.persistMetadata$ratis();
+                    state.votedFor = vote;""")),
     BLIND_VOTE(
             "a server votes without comparing the candidate's log with its own",
             "isolate,kill-all,kill",
@@ -103,6 +111,17 @@ public enum PlantedBug {
                     """
                                 case SYNC -> reply(read, body -> body.data(((Call.Sync) read.call()).path()));
                                 case WRITE, RECONFIG, OPERATE, AUTHENTICATE, SASL ->""")),
+    STALE_READ(
+            "a server answers linearizable reads without the leader",
+            "delay,isolate",
+            new Edit(Paths.SERVER + "Replication.java", "return isLinearizable ?", "return false ?")),
+    LOST_CHANGE(
+            "the change feed resumes at its end, not where the reader left",
+            "kill,restart",
+            new Edit(
+                    Paths.SERVER + "changes/ChangeDelivery.java",
+                    "if (!reader.cursor().isBefore(group.cursor())) {",
+                    "if (true) {")),
     LOST_EVENT(
             "a client that reconnects gets no event for changes that it missed",
             "kill,restart",
@@ -117,6 +136,14 @@ public enum PlantedBug {
                     Paths.SERVER + "session/SessionClock.java",
                     "heardMs.computeIfAbsent(session.id(), id -> nowMs)",
                     "heardMs.computeIfAbsent(session.id(), id -> nowMs - 50_000)")),
+    EXPIRY_BY_DATE(
+            "sessions expire when the leader's clock jumps",
+            "clock",
+            new Edit(
+                    Paths.SERVER + "SessionDuties.java",
+                    "return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());",
+                    "return System.currentTimeMillis();"),
+            new Edit(Paths.SERVER + "session/SessionClock.java", "nowMs - askedMs > pauseMs", "false")),
     REUSED_NUMBER(
             "a restarted server continues sequential znodes with an earlier number",
             "restart,kill",

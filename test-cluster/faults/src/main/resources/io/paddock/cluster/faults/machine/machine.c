@@ -28,6 +28,7 @@
 #define CHUNK 65536
 #define TO_THE_END LLONG_MAX
 #define WAIT_NANOS 5000000
+#define UPTIME_SECONDS_MAX 1000000000
 
 /* What the disk does with files below SOAK_DATA. */
 enum disk { WORKS, IS_FULL, CANNOT_FLUSH, IS_SLOW, STALLS };
@@ -35,6 +36,7 @@ enum disk { WORKS, IS_FULL, CANNOT_FLUSH, IS_SLOW, STALLS };
 struct control {
     volatile long long clock_offset_ms;
     volatile long long disk;
+    volatile long long gained_ms;
 };
 
 struct range {
@@ -336,8 +338,7 @@ int rename(const char *from, const char *to) {
     return result;
 }
 
-static void shift(struct timespec *time) {
-    long long ms = control()->clock_offset_ms;
+static void shift(struct timespec *time, long long ms) {
     time->tv_sec += ms / 1000;
     time->tv_nsec += ms % 1000 * 1000000;
     if (time->tv_nsec < 0) {
@@ -349,13 +350,30 @@ static void shift(struct timespec *time) {
     }
 }
 
-/* The clock that shows the date. Clocks that only measure time do not jump. */
+/* How far a clock is ahead. Only the one that shows the date can jump. */
+static long long lead_ms(clockid_t clock) {
+    if (clock == CLOCK_REALTIME) return control()->gained_ms + control()->clock_offset_ms;
+    return clock == CLOCK_MONOTONIC ? control()->gained_ms : 0;
+}
+
 int clock_gettime(clockid_t clock, struct timespec *time) {
     typedef int (*clock_type)(clockid_t, struct timespec *);
     NEXT("clock_gettime", clock_type);
     int result = next(clock, time);
-    if (!result && clock == CLOCK_REALTIME) shift(time);
+    if (!result) shift(time, lead_ms(clock));
     return result;
+}
+
+/* The kernel needs the end of a wait in its own time. The size of the number reveals which clock the condition uses. */
+int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex, const struct timespec *end) {
+    typedef int (*wait_type)(pthread_cond_t *, pthread_mutex_t *, const struct timespec *);
+    static wait_type next;
+    /* Where glibc has two versions of this function, dlsym may return the obsolete one. */
+    if (!next) next = (wait_type)dlvsym(RTLD_NEXT, "pthread_cond_timedwait", "GLIBC_2.3.2");
+    if (!next) next = (wait_type)dlsym(RTLD_NEXT, "pthread_cond_timedwait");
+    struct timespec real = *end;
+    shift(&real, -lead_ms(end->tv_sec > UPTIME_SECONDS_MAX ? CLOCK_REALTIME : CLOCK_MONOTONIC));
+    return next(condition, mutex, &real);
 }
 
 int gettimeofday(struct timeval *restrict time, void *restrict zone) {

@@ -1,0 +1,77 @@
+package io.paddock.cluster.faults;
+
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+
+/**
+ * The size and configuration of an ensemble.
+ *
+ * @param voters the number of voters
+ * @param observers the number of observers
+ * @param features what differs from the default configuration
+ */
+record Setup(int voters, int observers, Set<Feature> features) {
+    /** Three servers with the default configuration. */
+    static final Setup PLAIN = new Setup(3, 0, Set.of());
+
+    /** The variations of an ensemble. */
+    enum Feature {
+        /** The servers encrypt their connections to each other. */
+        TLS(2),
+        /** The servers use {@code paddock.linearizableReads}. */
+        LINEARIZABLE(3),
+        /** The servers have a tiny heap and cache. */
+        SMALL_MEMORY(3),
+        /** The servers begin with the previous release, and the first round upgrades them. */
+        UPGRADE(3);
+
+        private final int rarity;
+
+        /** @param rarity one of so many drawn ensembles has the feature */
+        Feature(int rarity) {
+            this.rarity = rarity;
+        }
+
+        /** Returns the name on the command line. */
+        String option() {
+            return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Copies the set. */
+    Setup {
+        features = Set.copyOf(features);
+    }
+
+    /** Draws an ensemble. */
+    static Setup draw(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Set<Feature> features = EnumSet.allOf(Feature.class);
+        features.removeIf(feature -> random.nextInt(feature.rarity) > 0);
+        return new Setup(random.nextInt(3) == 0 ? 5 : 3, random.nextInt(3) == 0 ? 1 : 0, features);
+    }
+
+    boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+
+    Setup without(Feature feature) {
+        return new Setup(
+                voters,
+                observers,
+                features.stream().filter(each -> each != feature).collect(Collectors.toSet()));
+    }
+
+    /** Returns the options that select this ensemble. */
+    String options() {
+        return "--servers " + voters
+                + (observers > 0 ? " --observers " + observers : "")
+                + features.stream()
+                        .sorted()
+                        .map(feature -> " " + feature.option())
+                        .collect(Collectors.joining());
+    }
+}
