@@ -34,6 +34,8 @@ public record PeerSockets(
     private static final int BACKLOG = 50;
     /** Shorter than the limit of the accepting side, because requests for votes wait for the connection. */
     private static final int PROOF_MS = 3_000;
+    /** A server that has just started with little CPU time needs seconds for TLS. Another attempt would add to its load. */
+    private static final int HANDSHAKE_MS = 5_000;
 
     public PeerSockets {
         protocols = List.copyOf(protocols);
@@ -102,7 +104,7 @@ public record PeerSockets(
                 SSLParameters parameters = restricted(secure.getSSLParameters());
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 secure.setSSLParameters(parameters);
-                secure.setSoTimeout(timeoutMs);
+                secure.setSoTimeout(HANDSHAKE_MS);
                 secure.startHandshake();
             }
             return socket;
