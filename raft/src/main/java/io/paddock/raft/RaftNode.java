@@ -56,12 +56,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This server's part in the Raft group: a leader submits entries, and every server applies all of them in the same order to its {@link
- * ReplicatedState}.
+ * This server's part in the Raft group: a leader submits entries, and every server applies all of them in the same
+ * order to its {@link ReplicatedState}.
  *
- * <p>{@link #start} once and {@link #close} once; everything else from any thread in between. {@link #submit} has one caller at a time: entries enter
- * the log in the order of its calls. What ends replication without {@link #close} goes to the {@link FatalHandler}: a process that lives on
- * without a log would be a server that never answers.
+ * <p>{@link #start} once and {@link #close} once; everything else from any thread in between. {@link #submit} has one
+ * caller at a time: entries enter the log in the order of its calls. A failure that ends replication without {@link
+ * #close} goes to the {@link FatalHandler}: a process that lives on without a log would be a server that never answers.
  */
 public final class RaftNode implements AutoCloseable {
 
@@ -105,11 +105,11 @@ public final class RaftNode implements AutoCloseable {
     private String diskWarning = "";
 
     /**
-     * Touches nothing yet.
+     * Creates the node without opening a file or socket.
      *
      * @param snapshots where checkpoints of this server are kept
-     * @param source brings those of others
-     * @param witness is told the members, and asked whether this server is one
+     * @param source fetches the checkpoints of other servers
+     * @param witness receives the members, and finds out whether this server is one
      * @param fatal stops the process; called once
      */
     public RaftNode(
@@ -257,7 +257,10 @@ public final class RaftNode implements AutoCloseable {
         new RatisShutdown(server, patienceS).close();
     }
 
-    /** Puts an entry into the log, if this server leads. The array is not copied. The listener is told once, perhaps before this returns. */
+    /**
+     * Puts an entry into the log, if this server leads. The array is not copied. The listener is called once, perhaps
+     * before this returns.
+     */
     public void submit(byte[] entry, SubmitListener listener) {
         if (entry.length > settings.limits().entryBytesMax()) {
             throw new IllegalArgumentException("expected an entry of at most "
@@ -279,7 +282,7 @@ public final class RaftNode implements AutoCloseable {
             listener.submitted(SubmitOutcome.FAILED);
             return;
         }
-        // Nothing can come out of it: the listener only hands over.
+        // This future cannot fail, because the listener only passes the outcome on.
         CompletableFuture<RaftClientReply> unused =
                 future.whenComplete((reply, failure) -> listener.submitted(RatisTypes.outcome(reply, failure)));
     }
@@ -403,7 +406,7 @@ public final class RaftNode implements AutoCloseable {
         switch (disk.look(view, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             case HAND_OVER -> {
                 warnOfDisk(view.flushed(), "a majority of the others has more: handing over");
-                // What becomes of it is in the log, and the disk is looked at again.
+                // The transfer logs its outcome, and the next check of the disk repeats it if necessary.
                 CompletionStage<Boolean> unused = handOver();
             }
             case SEND_CLIENTS_AWAY -> {
@@ -460,7 +463,7 @@ public final class RaftNode implements AutoCloseable {
         return !isListed || isOutside;
     }
 
-    /** The role thread. What is on disk, and {@link #isOutside}, decide what it is now. */
+    /** The role thread. The files on disk and {@link #isOutside} determine the new role. */
     private void enterAgain(String news) {
         LOG.info("server {} {}", settings.serverId(), news);
         try {
@@ -536,12 +539,12 @@ public final class RaftNode implements AutoCloseable {
                 if (!isDone) {
                     Throwable cause = failure == null ? reply.getException() : failure;
                     LOG.info("nobody else leads, as far as this server knows: {}", cause.getMessage());
-                    LOG.debug("the leadership was not handed over", cause);
+                    LOG.debug("the leadership was not transferred", cause);
                 }
                 return isDone;
             });
         } catch (IOException e) {
-            LOG.info("the leadership was not handed over", e);
+            LOG.info("the leadership was not transferred", e);
             return CompletableFuture.completedFuture(false);
         }
     }
@@ -576,7 +579,7 @@ public final class RaftNode implements AutoCloseable {
         leave();
     }
 
-    /** What the adapter reports, to whom it concerns. */
+    /** Passes the adapter's events to the parts that need them. */
     private record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembersWitness witness)
             implements RatisAdapter.Events {
 

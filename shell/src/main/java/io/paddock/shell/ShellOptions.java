@@ -175,7 +175,7 @@ final class ShellOptions {
                         "",
                         "Without a command: a session at a terminal, else commands from standard input.",
                         "Exit status: 0 done, 1 not found or refused, 2 usage, 3 no connection, 4 not authorised.",
-                        "'shell.sh help' lists the commands; 'shell.sh help COMMAND' tells all about one.");
+                        "'shell.sh help' lists the commands; 'shell.sh help COMMAND' explains one.");
         option(
                 spec,
                 "HOSTS",

@@ -29,7 +29,7 @@ import java.util.function.LongUnaryOperator;
  *
  * <p>The apply thread owns it. For each entry, it first {@link #decide decides} without holding a lock. Then it takes
  * the publish lock exclusively, {@link #publish publishes} each step in order, and {@link #finish finishes} the entry.
- * Methods for other threads say so.
+ * Methods for other threads are marked.
  *
  * <p>No client request makes any method throw: an invalid request is refused with an {@link ErrorCode}.
  */

@@ -15,7 +15,7 @@ import java.util.List;
  */
 public record Decision(List<DecidedBatch> batches, List<QuotaExcess> excesses) {
 
-    /** What happens to a batch. */
+    /** The outcome of a batch. */
     public enum Verdict {
         /** It is the next batch of its server and is applied. */
         APPLIED,

@@ -5,7 +5,7 @@ import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeStat;
 import java.util.List;
 
-/** The contents of a reply, besides the error code. */
+/** The contents of a reply, except for the error code. */
 public sealed interface Result {
 
     /** The kinds, for use in a switch. */

@@ -11,7 +11,7 @@ package io.paddock.quota;
  */
 public record QuotaExcess(String root, Measure measure, long current, long limit, boolean isHard) {
 
-    /** What a quota can limit. */
+    /** The quantities that a quota can limit. */
     public enum Measure {
         /** The number of znodes. */
         COUNT,

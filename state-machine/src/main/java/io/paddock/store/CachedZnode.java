@@ -4,7 +4,7 @@ import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 
 /**
- * What memory knows about a path: whether there is a znode, and possibly its data.
+ * The cached state of a path: whether there is a znode, and possibly its data.
  *
  * @param znode {@link Znode#ABSENT} if there is none, {@link #NO_ZNODE} if unknown
  * @param data {@link #NO_DATA} if it is not in memory

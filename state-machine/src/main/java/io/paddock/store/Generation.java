@@ -78,7 +78,7 @@ final class Generation {
      * Ends an entry. Returns true if the writer was waiting for that and owns the generation from now on. Only for the
      * apply thread.
      *
-     * <p>So even a busy apply thread hands over its generation, and the writer does not need to catch it between two
+     * <p>So even a busy apply thread passes on its generation, and the writer does not need to catch it between two
      * entries.
      */
     boolean end(Position newPosition) {

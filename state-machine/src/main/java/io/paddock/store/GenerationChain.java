@@ -28,7 +28,7 @@ final class GenerationChain {
     record Live(Generation current, Generation writing) {}
 
     /**
-     * What was retired after a certain number.
+     * The generations that were retired after a certain number.
      *
      * @param number the number of the last retired generation
      * @param retired the generations, oldest first

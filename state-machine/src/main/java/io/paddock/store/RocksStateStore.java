@@ -360,7 +360,7 @@ final class RocksStateStore implements Disk {
         return use("ask", () -> {
             if (database.getLongProperty("rocksdb.background-errors") > 0) {
                 throw new StoreException(
-                        "RocksDB failed to flush or compact in " + directory + "; its LOG there tells more");
+                        "RocksDB failed to flush or compact in " + directory + "; the file LOG there has details");
             }
             return database.getLongProperty("rocksdb.num-immutable-mem-table") == 0;
         });

@@ -24,7 +24,7 @@ public final class ZnodeOwner {
 
     private ZnodeOwner() {}
 
-    /** What an owner field can stand for. */
+    /** The meanings of the owner field. */
     public enum Kind {
         PERSISTENT,
         CONTAINER,

@@ -240,7 +240,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         try {
             return answer.get();
         } catch (ExecutionException unheard) {
-            LOG.debug("a voter did not say whether the leader is lost", unheard);
+            LOG.debug("a voter did not answer whether the leader is lost", unheard);
             return false;
         }
     }

@@ -25,7 +25,7 @@ final class LogFiles {
      * A file of the log.
      *
      * @param first the index of its first entry
-     * @param last that of its last entry, if the file's name says so
+     * @param last that of its last entry, if the file's name contains it
      */
     record Segment(Path file, long first, Optional<Long> last) {}
 

@@ -13,21 +13,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the log before Ratis does, and completes what the last process could not.
+ * Checks the log before Ratis reads it, and completes what the last process could not.
  *
- * <p>After a power loss the end of the segment that was being written may be torn: those bytes were never flushed, so nobody was told that
- * they are there, and they may go. Ratis can only refuse every damage or cut at any. So the torn tail is cut off here, and Ratis refuses all else. A record
- * that the state has applied was flushed before, and so was one that is followed by more records than are ever written between two flushes: if
- * such a record is damaged, the disk has lost data.
+ * <p>After a power loss the end of the segment that was being written may be torn: those bytes were never flushed, so
+ * they were never acknowledged and may be removed. Ratis can only refuse every damage or cut at any. So the torn tail
+ * is cut off here, and Ratis refuses all else. A record that the state has applied was flushed before, and so was one
+ * that is followed by more records than are ever written between two flushes: if such a record is damaged, the disk has
+ * lost data.
  *
- * <p>Ratis shortens a segment first and gives it its new name then. One that ends before its name says was shortened by a process that died in between.
+ * <p>Ratis shortens a segment first and gives it its new name then. One that ends before the index in its name was
+ * shortened by a process that died in between.
  */
 final class LogTailCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogTailCheck.class);
 
     /**
-     * What the log holds.
+     * The range of entries in the log.
      *
      * @param first its first entry, -1 when it holds none
      * @param last its last entry, -1 when it holds none

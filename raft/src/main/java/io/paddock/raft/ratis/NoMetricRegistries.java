@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Registries that measure nothing. Ratis 3.3.0 cannot do without some, finds them by {@link java.util.ServiceLoader}, and times some twenty
- * steps of each entry; its own registries keep a sample of every duration in a sorted map, which costs more than some of those steps. What
- * Paddock tells of itself, it counts itself.
+ * Registries that measure nothing. Ratis 3.3.0 cannot do without some, finds them by {@link java.util.ServiceLoader},
+ * and times some twenty steps of each entry; its own registries keep a sample of every duration in a sorted map, which
+ * costs more than some of those steps. Paddock counts its own metrics.
  *
  * <p>Any thread.
  */

@@ -4,7 +4,7 @@ package io.paddock.raft.ratis;
 public final class RaftThreads {
     private RaftThreads() {}
 
-    /** Waits for the end of a thread that was told to end; an interrupt is kept for later. */
+    /** Waits for the end of a thread that was asked to end; an interrupt is kept for later. */
     public static void join(Thread thread) {
         boolean wasInterrupted = false;
         while (thread.isAlive()) {

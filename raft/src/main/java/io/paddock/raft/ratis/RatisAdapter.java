@@ -40,7 +40,7 @@ public final class RatisAdapter extends BaseStateMachine {
 
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
 
-    /** What Ratis is told of a checkpoint. It never sends the files. */
+    /** Describes a checkpoint for Ratis, which never sends its files. */
     private record Told(TermIndex getTermIndex) implements SnapshotInfo {
         @Override
         public List<FileInfo> getFiles() {
@@ -48,7 +48,7 @@ public final class RatisAdapter extends BaseStateMachine {
         }
     }
 
-    /** What happens around the state. */
+    /** Receives the events that do not concern the state itself. */
     public interface Events {
 
         /** Something about the leader, the term or the role may have changed. */
@@ -108,7 +108,7 @@ public final class RatisAdapter extends BaseStateMachine {
         closing = true;
     }
 
-    /** The next {@link #takeSnapshot} tells Ratis of this one. */
+    /** The next {@link #takeSnapshot} reports this checkpoint to Ratis. */
     public void offer(Checkpoint checkpoint) {
         candidate = checkpoint;
     }
@@ -142,7 +142,7 @@ public final class RatisAdapter extends BaseStateMachine {
         return DONE;
     }
 
-    /** {@link #notifyTermIndexUpdated} follows and tells the state. */
+    /** {@link #notifyTermIndexUpdated} follows and notifies the state. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         List<RaftMember> members = RatisTypes.members(configuration);
@@ -171,7 +171,7 @@ public final class RatisAdapter extends BaseStateMachine {
         return told;
     }
 
-    /** Tells of the checkpoint that is there already. What it returns serves Ratis only to purge. */
+    /** Reports the existing checkpoint. Ratis uses the returned index only to purge the log. */
     @Override
     public long takeSnapshot() {
         Checkpoint made = candidate;

@@ -53,8 +53,7 @@ public final class RatisSettings {
         pins.put(
                 RaftServerConfigKeys.STORAGE_DIR_KEY,
                 settings.storageDirectory().toAbsolutePath().toString());
-        // What is corrupt is never cut off silently. A torn tail is recognised and cut by LogTailCheck before Ratis
-        // looks.
+        // Never truncate a corrupt log silently. LogTailCheck removes a torn tail before Ratis reads the log.
         pins.put(RaftServerConfigKeys.Log.CORRUPTION_POLICY_KEY, "EXCEPTION");
         pins.put(RaftServerConfigKeys.Log.USE_MEMORY_KEY, "false");
         // Found out at the start only; free space is watched elsewhere.
@@ -72,8 +71,8 @@ public final class RatisSettings {
         // Otherwise a follower takes the next entries only after the flush of the last: one fsync an RPC, five times
         // slower on a real disk.
         pins.put(RaftServerConfigKeys.Log.APPEND_ENTRIES_COMPOSE_ENABLED_KEY, "false");
-        // Otherwise each commit is an entry of its own, with its own fsync everywhere. PipelinedLogAppender tells the
-        // followers instead.
+        // Otherwise each commit is an entry of its own, with its own fsync everywhere. PipelinedLogAppender notifies
+        // the followers instead.
         pins.put(RaftServerConfigKeys.Log.LOG_METADATA_ENABLED_KEY, "false");
     }
 
@@ -148,8 +147,8 @@ public final class RatisSettings {
         // Never reached: the batcher keeps few entries in flight.
         pins.put(RaftServerConfigKeys.Write.ELEMENT_LIMIT_KEY, "1024");
         pins.put(RaftServerConfigKeys.Write.BYTE_LIMIT_KEY, "512MB");
-        // Who waits for room holds the lock that the log's writer needs to go on (InlineCommit), and a follower that
-        // catches up gets tens of thousands of short entries at once.
+        // A thread that waits for space in the queue holds the lock that the log's writer needs to go on
+        // (InlineCommit), and a follower that catches up gets tens of thousands of short entries at once.
         pins.put(RaftServerConfigKeys.Log.QUEUE_ELEMENT_LIMIT_KEY, String.valueOf(Integer.MAX_VALUE));
         pins.put(RaftServerConfigKeys.Log.QUEUE_BYTE_LIMIT_KEY, "512MB");
         // Exactly-once is ours, in the replicated state; this cache only keeps replies on the heap of every server.

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Reads what Ratis tells of itself. */
+/** Reads the status of Ratis. */
 public final class RatisStatus {
 
     private RatisStatus() {}
@@ -60,7 +60,7 @@ public final class RatisStatus {
         };
     }
 
-    /** What a leader knows of the other servers; nothing elsewhere. */
+    /** Returns the progress of the followers if this server leads, otherwise nothing. */
     public static List<PeerState> peers(RaftServer.Division division) {
         DivisionInfo info = division.getInfo();
         long[] matches = info.getFollowerMatchIndices();

@@ -101,12 +101,12 @@ public final class RatisTypes {
         return new LogPosition(termIndex.getTerm(), termIndex.getIndex());
     }
 
-    /** What a future of Ratis failed with. */
+    /** Returns the cause with which a future of Ratis failed. */
     public static Throwable unwrapped(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    /** What Ratis says; the failure, if there is one, counts before the reply. */
+    /** Returns Ratis' reason. A failure takes precedence over the reply. */
     public static SubmitOutcome outcome(RaftClientReply reply, Throwable failure) {
         if (failure == null && reply.isSuccess()) {
             return SubmitOutcome.APPLIED;

@@ -166,7 +166,7 @@ public final class SnapshotInstallation {
         }
     }
 
-    /** What cannot be removed now is removed by the next start. */
+    /** The next start removes files that cannot be removed now. */
     private void discard(Path target) {
         try {
             snapshots.discard(target);

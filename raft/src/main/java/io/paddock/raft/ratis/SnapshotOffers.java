@@ -15,8 +15,8 @@ import java.io.IOException;
 import java.util.concurrent.CompletionException;
 
 /**
- * Translates leaders' offers of snapshots for {@link SnapshotInstallation}. Ratis hears of them as heartbeats only, which tell it who leads: its own
- * installation depends on the leader asking again, and refuses entries until then.
+ * Translates leaders' offers of snapshots for {@link SnapshotInstallation}. Ratis receives them only as heartbeats,
+ * which identify the leader: its own installation depends on the leader asking again, and refuses entries until then.
  */
 public final class SnapshotOffers {
 

@@ -15,7 +15,7 @@ public final class SnapshotTrigger {
         void makeSnapshot() throws IOException, InterruptedException;
     }
 
-    /** What must not happen while a snapshot is made. */
+    /** An action that must not run during a snapshot. */
     public interface Change {
         void run() throws IOException;
     }

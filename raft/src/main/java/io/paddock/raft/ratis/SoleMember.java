@@ -32,7 +32,7 @@ public final class SoleMember {
     }
 
     /**
-     * Whether the log knows other members than there are.
+     * Whether the log has other members than the configuration.
      *
      * @param members as the log has them
      * @throws IOException if this server must not go on with its data in that way

@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way to one other server: a connection, which can be made again after it broke. Any thread may use it.
+ * The connection to one other server, which can be opened again after it broke. Thread-safe.
  *
- * <p>Each connection has a thread of its own that reads, and in which answers are heard. A peer that leaves a question unanswered for longer
- * than the time-out loses its connection, and with it whoever was waiting to send.
+ * <p>Each connection has its own thread, which reads replies and passes them on. If the other server does not reply
+ * within the time-out, the connection closes, and threads that wait to send fail.
  */
 public final class PeerLink implements Closeable {
 
@@ -89,18 +89,18 @@ public final class PeerLink implements Closeable {
     }
 
     /**
-     * Asks over the connection that there is, without waiting for the answer.
+     * Sends a request over the current connection, without waiting for the reply.
      *
-     * @throws IOException when it could not be sent; the answer then hears nothing
+     * @throws IOException if it could not be sent; {@code answer} is not called then
      */
     public void send(Frame.Kind kind, MessageLite question, Answer answer) throws IOException {
         connected().send(kind, question, answer);
     }
 
     /**
-     * Says something that nobody answers, over the connection that there is.
+     * Sends a message without a reply over the current connection. It may be lost.
      *
-     * @throws IOException when it could not be sent; otherwise it is not known whether it was heard
+     * @throws IOException if it could not be sent
      */
     public void tell(Frame.Kind kind, MessageLite news) throws IOException {
         connected().tell(kind, news);
@@ -176,7 +176,7 @@ public final class PeerLink implements Closeable {
                 hostAndPort.substring(0, colon), Integer.parseInt(hostAndPort.substring(colon + 1)));
     }
 
-    /** Ends the connection, and whoever waits to send; there is no other one. */
+    /** Closes the connection for good. Threads that wait to send fail. */
     @Override
     public void close() {
         isClosed = true;
@@ -220,7 +220,7 @@ public final class PeerLink implements Closeable {
                 }
                 return;
             }
-            // Whoever ended it meanwhile may not have seen this question.
+            // A thread that closed the connection meanwhile may have missed this request.
             if (!isOpen) {
                 loseAll(new IOException("the connection to " + name + " ended"));
             }

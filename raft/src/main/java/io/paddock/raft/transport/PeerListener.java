@@ -34,7 +34,7 @@ final class PeerListener implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerListener.class);
     /** Each other server has two or three. */
     private static final int CONNECTIONS_MAX = 256;
-    /** For a connection to say its first word, TLS included. */
+    /** The time limit for the first frame of a connection, including the TLS handshake. */
     private static final int FIRST_FRAME_MS = 10_000;
 
     private final RaftServer server;
@@ -51,9 +51,9 @@ final class PeerListener implements Closeable {
      * Takes the bound socket over.
      *
      * @param handlers answer what does not go to Ratis directly
-     * @param sockets have made the bound one
-     * @param bodyBytesMax the longest question
-     * @param hasAudience whether news of commits must come here at once
+     * @param sockets the factory of the bound socket
+     * @param bodyBytesMax the longest request
+     * @param hasAudience whether this server needs commit notifications at once
      */
     PeerListener(
             RaftServer server,
@@ -121,7 +121,7 @@ final class PeerListener implements Closeable {
             channel = new FrameChannel(accepted, bodyBytesMax);
             channels.add(channel);
             if (!channel.awaitFrame()) {
-                throw new IOException("nothing was said within " + FIRST_FRAME_MS + " ms");
+                throw new IOException("nothing was received within " + FIRST_FRAME_MS + " ms");
             }
             authenticate(accepted, channel);
             accepted.setSoTimeout(0);

@@ -52,7 +52,7 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
      * @throws SecurityException likewise, or if there is no configuration
      */
     static JaasFile read(String section, String property) throws IOException {
-        // A second equals sign on the command line tells Java to read no other file.
+        // A second equals sign on the command line makes Java read no other file.
         Path file = Path.of(property.startsWith("=") ? property.substring(1) : property);
         if (property.isEmpty() || !Files.isRegularFile(file)) {
             return of(Configuration.getConfiguration(), section, List.of());

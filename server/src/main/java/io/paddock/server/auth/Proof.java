@@ -17,7 +17,7 @@ public record Proof(Verdict verdict, List<Identity> identities) {
     /** The client looks for another ensemble. It gets no reply, so that it tries other servers. */
     public static final Proof STRANGER = new Proof(Verdict.STRANGER, List.of());
 
-    /** What happens to the connection. */
+    /** The consequence for the connection. */
     public enum Verdict {
         /** The client gets a success reply. */
         ACCEPTED,

@@ -43,7 +43,7 @@ public final class SaslConversation {
             return answer == null ? Bytes.NULL : Bytes.of(answer);
         } catch (IllegalArgumentException | IndexOutOfBoundsException nonsense) {
             // Java throws these for empty names and tokens, and for invalid numbers.
-            throw new SaslException("the client says what makes no sense: " + nonsense.getMessage(), nonsense);
+            throw new SaslException("the client sent an invalid message: " + nonsense.getMessage(), nonsense);
         }
     }
 

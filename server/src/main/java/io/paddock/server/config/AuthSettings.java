@@ -10,21 +10,22 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Who clients may say they are, and whether it matters.
+ * The settings for authentication and access checks.
  *
  * @param superDigest {@code DigestAuthenticationProvider.superDigest}, {@code super:<base64>}; empty for no super user
  * @param digestAlgorithm {@code DigestAuthenticationProvider.digestAlg}, a name of the Java platform
  * @param digestEnabled {@code DigestAuthenticationProvider.enabled}
  * @param skipsAcl {@code skipACL}: no access is refused
- * @param enforcedSchemes {@code enforce.auth.schemes} if {@code enforce.auth.enabled}, or sasl if
- *     {@code sessionRequireClientSASLAuth}: a client must have authenticated with one of these; empty for none
+ * @param enforcedSchemes {@code enforce.auth.schemes} if {@code enforce.auth.enabled}, or sasl if {@code
+ *     sessionRequireClientSASLAuth}: a client must have authenticated with one of these; empty for none
  * @param allowsFailedSasl {@code allowSaslFailedClients}
  * @param saslContext {@code sasl.serverconfig}: the section of the JAAS file
  * @param jaasFile {@code -Djava.security.auth.login.config}, as Java itself reads it; empty if not set
- * @param kerberos what clients are called that authenticate by it
+ * @param kerberos the names of Kerberos clients
  * @param saslSuperPassword {@code SASLAuthenticationProvider.superPassword}: overrules that of the SASL user super
  * @param superUsers {@code zookeeper.superUser} and {@code zookeeper.superUser.*}: SASL names with all rights
- * @param saslEverybody {@code letAnySaslUserDoX}: the name in ACLs of sasl for which any SASL user will do; empty for none
+ * @param saslEverybody {@code letAnySaslUserDoX}: the name in ACLs of sasl for which any SASL user will do; empty for
+ *     none
  * @param x509SuperUser {@code X509AuthenticationProvider.superUser}: the certificate's name with all rights
  * @param ensembleNames {@code ensembleAuthName}: names a client may expect of the ensemble
  * @param providedSchemes the schemes of ZooKeeper's own providers that {@code authProvider.*} names

@@ -154,7 +154,7 @@ final class EnsembleReader {
         }
         if (settings.startsAlone()) {
             throw SettingSource.wrong(
-                    source.find(START_ALONE).orElseThrow(), "expected no server.N lines beside it, or false,");
+                    source.find(START_ALONE).orElseThrow(), "expected no server.N lines with it, or false,");
         }
         if (!hasNumber) {
             throw myid.missing();

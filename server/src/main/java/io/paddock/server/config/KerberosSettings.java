@@ -1,7 +1,7 @@
 package io.paddock.server.config;
 
 /**
- * What clients are called in ACLs that authenticate by Kerberos.
+ * The names of Kerberos clients in ACLs.
  *
  * @param rules {@code security.auth_to_local}, in the form that Hadoop has
  * @param removesHost {@code kerberos.removeHostFromPrincipal}

@@ -1,7 +1,7 @@
 package io.paddock.server.config;
 
 /**
- * Bounds on what clients may ask of one server. 0 means no bound unless a line says otherwise.
+ * The limits for the clients of one server. 0 means no limit, except where noted.
  *
  * @param connectionsPerAddressMax {@code maxClientCnxns}: connections of one IP address
  * @param connectionsMax {@code zookeeper.maxCnxns}: connections of all
@@ -9,7 +9,8 @@ package io.paddock.server.config;
  * @param outstandingRequestsMax {@code globalOutstandingLimit}: writes being worked on before clients that have some
  *     are read no further
  * @param largeRequestBytesMax {@code zookeeper.largeRequestMaxBytes}: bytes of large requests being worked on
- * @param largeRequestThresholdBytes {@code zookeeper.largeRequestThreshold}: from where a request is large; -1 for never
+ * @param largeRequestThresholdBytes {@code zookeeper.largeRequestThreshold}: from where a request is large; -1 for
+ *     never
  * @param clientBytesMax {@code paddock.clientBytesMax}: memory that clients may make the server hold; three eighths of
  *     the heap if not set
  */

@@ -3,12 +3,12 @@ package io.paddock.server.config;
 import java.nio.file.Path;
 
 /**
- * Where data lies and how much of it is kept at hand.
+ * The folders for data, and the limits of caches and of the log.
  *
  * @param dataDir {@code dataDir}: the store, {@code myid}, the pid file
  * @param dataLogDir {@code dataLogDir}: the Raft log; the same as dataDir if not set
- * @param cacheBytesMax {@code paddock.cacheBytesMax}: memory for znodes, most of it besides the heap; as much as a quarter
- *     of the heap if not set
+ * @param cacheBytesMax {@code paddock.cacheBytesMax}: memory for znodes, most of it off-heap; as much as a quarter of
+ *     the heap if not set
  * @param snapshotLogBytes {@code paddock.snapshotLogBytes}: log written between two snapshots
  * @param logEntriesKept {@code paddock.logEntriesKept}: entries kept behind a snapshot for followers that lag
  * @param allowsWipedServer {@code paddock.allowWipedServer}: a server that lost its data may vote again under its id

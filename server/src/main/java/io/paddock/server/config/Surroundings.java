@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything besides its text on which a configuration depends. It is passed in, so that parsing is a pure function.
+ * Everything other than its text on which a configuration depends. It is passed in, so that parsing is a pure function.
  *
  * @param systemProperties the system properties; those that start with {@code zookeeper.} are settings
  * @param files reads {@code myid} and the other files that the configuration names

@@ -87,7 +87,7 @@ public record TlsSettings(
             throws ConfigException {
         var provider = source.find(CLIENTS + "authProvider");
         if (provider.isPresent() && !provider.get().value().equals("x509")) {
-            throw SettingSource.wrong(provider.get(), "expected x509, the only one there is,");
+            throw SettingSource.wrong(provider.get(), "expected x509, the only supported one,");
         }
         TlsSettings settings = from(source, files, CLIENTS, "client.certReload");
         return wanted.isEmpty() ? NONE : settings.orMissing(source, wanted, CLIENTS + "keyStore.location");

@@ -1,7 +1,7 @@
 package io.paddock.server.config;
 
 /**
- * What znodes clients may create and which the leader removes by itself.
+ * The settings for TTL znodes, containers and quotas.
  *
  * @param extendedTypesEnabled {@code extendedTypesEnabled}: TTL nodes are allowed
  * @param enforcesQuota {@code zookeeper.enforceQuota}: hard limits of a quota refuse writes

@@ -9,7 +9,7 @@ package io.paddock.server.net;
  * @param queuedMax requests of one connection that wait, before it is read no further
  * @param outstandingMax writes of this server on their way, before no connection is read further
  * @param outboxBytesMax what waits to be sent to one client, before it is cut off
- * @param handshakeMs how long a fresh connection may take to say who it is
+ * @param handshakeMs how long a fresh connection may take to send its handshake
  * @param timeoutMsMin least session time-out
  * @param timeoutMsMax largest session time-out
  */

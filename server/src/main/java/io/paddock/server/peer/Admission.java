@@ -78,7 +78,7 @@ final class Admission {
         }
         if (!hasHistory && identity.hadHistory()) {
             throw new WipedServerException(
-                    identity.server(), "its identity file says that it had a log, and there is none");
+                    identity.server(), "its identity file records that it had a log, and there is none");
         }
     }
 
@@ -178,7 +178,7 @@ final class Admission {
         List<Integer> lost = new ArrayList<>(servers);
         lost.removeAll(remembered.keySet());
         if (!lost.isEmpty()) {
-            LOG.info("servers {} went away meanwhile and are told later", lost);
+            LOG.info("servers {} stopped answering; this server introduces itself to them later", lost);
         }
     }
 

@@ -23,7 +23,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     private static final int REFUSALS_LOGGED_MAX = 1_000;
 
     /**
-     * What all connections share.
+     * The parts that all connections share.
      *
      * @param refusals the refusals that were logged
      */

@@ -19,9 +19,7 @@ final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
     private final Acceptance acceptance;
     private Throwable cause = new IOException("the connection was closed");
     private boolean welcomed;
-    /**
-     * How many times in a row nothing was received for a fraction of the timeout. What this side sends does not count.
-     */
+    /** How many times in a row nothing was received for a fraction of the timeout. Sent messages do not count. */
     private int quiet;
 
     private boolean ended;

@@ -135,7 +135,7 @@ public final class DivergenceDetector {
         return status.apply(server)
                 .thenApplyAsync(bytes -> DigestReport.parse(new String(bytes, StandardCharsets.UTF_8)), executor)
                 .exceptionally(failure -> {
-                    LOG.debug("server {} does not tell its digests", server, failure);
+                    LOG.debug("server {} does not report its digests", server, failure);
                     return List.of();
                 })
                 .toCompletableFuture();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is missing in memory for a read.
+ * The records that a read needs from the disk.
  *
  * @param keys the records to load
  * @param countBelow a path whose descendants must be counted, if any

@@ -89,7 +89,7 @@ class TlsSettingsTest {
                 "sslQuorum=true|sslQuorum: expected ssl.quorum.keyStore.location to be set as well but found 'true'",
                 "ssl.crl=maybe|ssl.crl: expected true or false but found 'maybe'",
                 "ssl.context.supplier.class=mine|ssl.context.supplier.class: is not supported: expected no such line but found 'mine'",
-                "ssl.authProvider=mine|ssl.authProvider: expected x509, the only one there is, but found 'mine'",
+                "ssl.authProvider=mine|ssl.authProvider: expected x509, the only supported one, but found 'mine'",
                 "ssl.keyStore.type=BCFKS|ssl.keyStore.type: expected one of JKS, PKCS12, PEM but found 'BCFKS'",
                 "ssl.clientAuth=maybe|ssl.clientAuth: expected one of NEED, WANT, NONE but found 'maybe'",
                 "ssl.keyStore.location=/k|ssl.keyStore.location: expected a name that ends in .jks, .p12 or .pem, or ssl.keyStore.type to be set as well, but found '/k'",

@@ -426,7 +426,7 @@ class ZooCfgParserTest {
                 .isTrue();
         assertThatThrownBy(() -> fixture.file("/d/myid", "1")
                         .parseMore("paddock.startAlone=true\nserver.1=h:1:2\nserver.2=h:3:4"))
-                .hasMessageContaining("paddock.startAlone: expected no server.N lines beside it, or false,");
+                .hasMessageContaining("paddock.startAlone: expected no server.N lines with it, or false,");
     }
 
     @Test

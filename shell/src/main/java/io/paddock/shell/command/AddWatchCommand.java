@@ -17,7 +17,7 @@ final class AddWatchCommand implements ShellCommand {
                                 + AddWatchMode.PERSISTENT_RECURSIVE,
                         "-m")
                 .argument(Syntax.PATH, "the znode")
-                .example("addWatch /app", "tell of every change in the subtree")
+                .example("addWatch /app", "report every change in the subtree")
                 .example("addWatch -m PERSISTENT /app", "of this znode and its list of children alone");
     }
 

@@ -23,7 +23,7 @@ final class DataText {
         }
     }
 
-    /** Adds the data to a JSON object: {@code data} as text, or in base64 with a field that says so. */
+    /** Adds the data to a JSON object: {@code data} as text, or in base64 with a field that names the encoding. */
     static Json addTo(Json object, byte[] dataOrNull) {
         if (dataOrNull == null) {
             return object.and("data", Json.NULL);

@@ -10,7 +10,7 @@ final class HelpCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("help", "Lists the commands, or explains one.")
-                .optional("command", "the command to tell about")
+                .optional("command", "the command to explain")
                 .example("help create", "options, arguments and examples of create");
     }
 
@@ -36,7 +36,7 @@ final class HelpCommand implements ShellCommand {
             call.output().json(Json.array(all));
         } else {
             call.output().line("");
-            call.output().line("'help COMMAND' or 'COMMAND --help' tells more and shows examples.");
+            call.output().line("'help COMMAND' or 'COMMAND --help' shows details and examples.");
         }
     }
 }

@@ -61,7 +61,8 @@ final class MoveLeaderCommand implements ShellCommand {
                 .orElseThrow(() -> call.usage("No server '" + given + "'; there are "
                         + servers.stream().map(ServerStatus::name).toList()));
         try (OtherSession session = call.session().openWithoutRoot(named.address())) {
-            return idOf(session).orElseThrow(() -> ShellFailure.refused(given + " does not tell its id: give the id"));
+            return idOf(session)
+                    .orElseThrow(() -> ShellFailure.refused(given + " does not report its id: give the id"));
         }
     }
 

@@ -7,7 +7,7 @@ final class PrintWatchesCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("printwatches", "Turns the printing of watch events on or off, or prints the setting.")
-                .optional("on|off", "what to do; tell when left out")
+                .optional("on|off", "the new setting; without it, print the current one")
                 .example("printwatches off", "")
                 .example("printwatches", "printwatches is off");
     }

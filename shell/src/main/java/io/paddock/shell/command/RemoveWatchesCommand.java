@@ -15,7 +15,7 @@ final class RemoveWatchesCommand implements ShellCommand {
                 .flag("the persistent ones", "-p")
                 .flag("the persistent recursive ones", "-r")
                 .flag("all kinds (also without any of these options)", "-a")
-                .flag("forget them here even when no server can be told", "-l")
+                .flag("forget them here even when no server can be reached", "-l")
                 .argument(Syntax.PATH, "the znode")
                 .example("removewatches /app", "")
                 .example("removewatches -d /app", "keeps the one on the children");

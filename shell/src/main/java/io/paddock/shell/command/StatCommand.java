@@ -15,7 +15,7 @@ final class StatCommand implements ShellCommand {
                 .argument(Syntax.PATH, "the znode")
                 .optional("watch", "older spelling of -w")
                 .example("stat /app", "")
-                .example("stat -w /app", "and tell when it changes");
+                .example("stat -w /app", "and report when it changes");
     }
 
     @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * What may be typed after a command's name, built up in a chain.
+ * A builder for the options and parameters of a command.
  *
  * <p>A thin layer over Picocli's programmatic model (no annotations, no reflection: the shell starts faster) that adds
  * zkCli's rule for negative numbers: {@code set /x -5} sets -5, while {@code set /x -q} is an unknown option.
@@ -43,7 +43,7 @@ public final class Syntax {
                 .build());
     }
 
-    /** A command of this name, and the sentence that tells what it does. */
+    /** Begins a command with its name and a summary of one sentence. */
     static Syntax named(String name, String summary) {
         return new Syntax(name, summary);
     }
@@ -104,13 +104,13 @@ public final class Syntax {
         return this;
     }
 
-    /** Makes 2 the status that says there are differences; a wrong command line then ends with 1. */
+    /** Reserves status 2 for differences; an invalid command line then exits with status 1. */
     Syntax twoIsForDifferences() {
         isTwoForDifferences = true;
         return this;
     }
 
-    /** Whether status 2 says that there are differences. */
+    /** Returns whether status 2 reports differences. */
     boolean isTwoForDifferences() {
         return isTwoForDifferences;
     }
@@ -126,7 +126,7 @@ public final class Syntax {
         return spec.name();
     }
 
-    /** The sentence that tells what the command does. */
+    /** Returns the summary of the command. */
     public String summary() {
         return String.join(" ", spec.usageMessage().description()).replace("%%", "%");
     }

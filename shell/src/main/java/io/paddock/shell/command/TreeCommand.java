@@ -43,7 +43,7 @@ final class TreeCommand implements ShellCommand {
     private static void draw(Invocation call, String root, NavigableMap<String, Znode> znodes) {
         Map<String, String> lastChildren = new HashMap<>();
         znodes.keySet().forEach(path -> lastChildren.put(ZnodePaths.parent(path), path));
-        // What the lines under the latest znode of each level begin with.
+        // The prefix of the lines below the latest znode of each level.
         List<String> margins = new ArrayList<>(List.of(""));
         int rootDepth = ZnodePaths.depth(root);
         for (Znode znode : znodes.tailMap(root, false).values()) {

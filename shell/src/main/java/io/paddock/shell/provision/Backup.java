@@ -22,7 +22,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 
 /**
- * What an apply replaces, in a file that only its owner can read, and the plan that restores it.
+ * The znodes that an apply replaces, in a file that only its owner can read, and the plan that restores it.
  *
  * <p>The file contains digests of what the apply wrote, so that a rollback can detect later changes.
  */

@@ -23,12 +23,13 @@ import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * What a source says, by path below the root of the source: {@code ""} is the root, {@code "db/host"} a znode under it.
+ * The znodes that a source describes, by path below the root of the source: {@code ""} is the root, {@code "db/host"} a
+ * znode under it.
  *
  * <p>Names that start with a dollar sign are directives: {@code $data} (the data of a znode with children; null is no
- * data), {@code $base64}, {@code $secret} ({@code @FILE} or {@code env:NAME}), {@code $acl}, {@code $delete} (an overlay
- * takes the znode out), and at the top {@code $exact} (what is left open is null data and an open ACL) and {@code $base}
- * (the source this one is laid over). A name with a dollar sign of its own has two.
+ * data), {@code $base64}, {@code $secret} ({@code @FILE} or {@code env:NAME}), {@code $acl}, {@code $delete} (an
+ * overlay takes the znode out), and at the top {@code $exact} (what is left open is null data and an open ACL) and
+ * {@code $base} (the source this one is laid over). A name with a dollar sign of its own has two.
  */
 public final class DesiredTree {
     /** A variable, with a default after a colon and a dash; and the doubled dollar sign that makes a brace a mere brace. */
@@ -219,7 +220,7 @@ public final class DesiredTree {
                     }
                     case "$acl" -> acl = acl(value);
                     case "$delete" -> {
-                        // It says false here.
+                        // The directive is false here.
                     }
                     default -> checkDirective(path, entry.getKey(), value);
                 }

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Reads a directory: a file is a znode with its bytes as data, a directory a znode with children. The file {@code _data}
- * holds the data of the directory it lies in. What files cannot say (ACLs, null) stands in {@code .znodes.json} at the top,
- * by path. Other names that start with a dot are passed by; {@code %2E} is such a dot as part of a name.
+ * Reads a directory: a file is a znode with its bytes as data, a directory a znode with children. The file {@code
+ * _data} holds the data of the directory it lies in. ACLs and null data are in {@code .znodes.json} at the top, by
+ * path. Other names that start with a dot are skipped; {@code %2E} is such a dot as part of a name.
  */
 final class DirectorySource {
     static final String DATA = "_data";

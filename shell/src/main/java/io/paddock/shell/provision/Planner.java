@@ -199,7 +199,8 @@ public final class Planner {
                 resolved.add(entry);
             } else if (scope.identities().isEmpty()) {
                 throw SourceNode.failure(
-                        desired.where(), "the ACL says auth, but this session has no digest identity (--auth)");
+                        desired.where(),
+                        "the ACL uses the scheme auth, but this session has no digest identity (--auth)");
             } else {
                 for (Id identity : scope.identities()) {
                     resolved.add(new ACL(entry.getPerms(), identity));

@@ -20,7 +20,7 @@ import org.apache.zookeeper.common.ClientX509Util;
  *
  * @param text what is wrong with the server, as the end of a sentence that begins with its address
  * @param encryption what it wants, as far as it shows
- * @param isFinal whether trying again is of no use until somebody changes a setting
+ * @param isFinal whether every attempt fails until a setting changes
  */
 record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
     /** How long a server has for a connection, and for a TLS handshake, when it is asked for the first time. */
@@ -39,8 +39,8 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
     }
 
     /**
-     * The settings with the encryption that the servers want, if nobody has said and one of them shows it. Fails where each
-     * server refuses the client for a reason that does not pass.
+     * Returns the settings with the encryption that the servers expect, unless the user has chosen one. Fails if every
+     * server refuses the client for a permanent reason.
      *
      * @param timeoutMs how long each server has for each step
      */

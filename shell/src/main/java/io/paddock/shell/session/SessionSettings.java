@@ -46,7 +46,7 @@ public record SessionSettings(
         credentials = List.copyOf(credentials);
     }
 
-    /** Encrypted if the properties say so; else the servers show it. */
+    /** Uses TLS if the properties request it; otherwise the shell detects what the servers expect. */
     public SessionSettings(
             String servers,
             int sessionTimeoutMs,

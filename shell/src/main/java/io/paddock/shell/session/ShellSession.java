@@ -72,8 +72,8 @@ public final class ShellSession {
     }
 
     /**
-     * The connection when it is settled or the time is up, made anew over TLS where the servers turn out to want it. Fails
-     * where waiting is of no use, since they refuse this client.
+     * Returns the connection once it is established or the time is up. Connects again over TLS if the servers expect
+     * that. Fails at once if they refuse this client.
      */
     private Connection acceptedConnection(int timeoutMs) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);

@@ -29,7 +29,7 @@ import org.apache.zookeeper.proto.RequestHeader;
 final class SizeCheckingClient extends ZooKeeperAdmin {
     private final SessionSettings settings;
 
-    /** The length of the largest request that a server has said to take. */
+    /** The longest request that a server has announced to accept. */
     private volatile int bytesAllowed;
 
     SizeCheckingClient(SessionSettings settings, Watcher watcher) throws IOException {

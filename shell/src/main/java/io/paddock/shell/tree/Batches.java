@@ -28,7 +28,7 @@ public final class Batches {
      * @param operationsMax its operations
      */
     public record Limit(int bytesMax, int operationsMax) {
-        /** What every server takes as it is delivered. */
+        /** A size that every server accepts with its default settings. */
         public static final Limit USUAL = new Limit(BYTES_MAX, OPERATIONS_MAX);
 
         /** The usual number of operations with so many bytes. */
@@ -105,7 +105,7 @@ public final class Batches {
         return parts;
     }
 
-    /** Writes the steps; tells how many are done after each transaction. */
+    /** Writes the steps; reports how many are done after each transaction. */
     public static void write(ZooKeeper zooKeeper, List<Step> steps, Limit limit, IntConsumer progress)
             throws Refused, KeeperException, InterruptedException {
         int done = 0;

@@ -41,7 +41,7 @@ public final class Content {
         return bytes.map(byte[]::clone).orElse(null);
     }
 
-    /** How many bytes there are. */
+    /** Returns the number of bytes. */
     public int size() {
         return bytes.map(it -> it.length).orElse(0);
     }

@@ -24,7 +24,7 @@ public final class HiddenAcl {
                         && entry.getId().getId().endsWith(HIDDEN));
     }
 
-    /** What a server would show of it. */
+    /** Returns the ACL as a server shows it. */
     public static List<ACL> hide(List<ACL> acl) {
         return acl.stream().map(HiddenAcl::hide).toList();
     }

@@ -39,7 +39,7 @@ public final class SubtreeReader {
     private final Predicate<String> isWanted;
     private final IntConsumer progress;
 
-    /** A reader that passes by the subtrees whose path is not wanted, and tells how many znodes it has. */
+    /** Creates a reader that skips unwanted subtrees, and reports how many znodes it has read. */
     public SubtreeReader(ZooKeeper zooKeeper, Detail detail, Predicate<String> isWanted, IntConsumer progress) {
         this.zooKeeper = zooKeeper;
         this.detail = detail;
@@ -120,7 +120,7 @@ public final class SubtreeReader {
         }
     }
 
-    /** What is still to come about one znode. */
+    /** The pending replies for one znode. */
     private record Answers(
             String path,
             CompletableFuture<Znode> data,

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** What can be said of absolute paths without asking a server. */
+/** Operations on absolute paths that need no server. */
 public final class ZnodePaths {
     /** A znode before its children, siblings by name, and each subtree in one piece. */
     public static final Comparator<String> ORDER = ZnodePaths::compare;
@@ -55,7 +55,7 @@ public final class ZnodePaths {
         return all;
     }
 
-    /** What is left of a path under a root, without a slash at its start; empty for the root itself. */
+    /** Returns a path relative to a root, without a leading slash; empty for the root itself. */
     public static String relative(String root, String path) {
         if (path.equals(root)) {
             return "";
@@ -63,7 +63,7 @@ public final class ZnodePaths {
         return root.equals("/") ? path.substring(1) : path.substring(root.length() + 1);
     }
 
-    /** The path that lies under a root as {@link #relative} said. */
+    /** The reverse of {@link #relative}. */
     public static String under(String root, String relative) {
         return relative.isEmpty() ? root : child(root, relative);
     }

@@ -71,7 +71,7 @@ public final class BuildRatis {
         }
         if (!wrong.isEmpty()) {
             throw new IOException("these classes of Ratis are not those that our changes were made for;"
-                    + " raft/README.md says what to do:" + wrong);
+                    + " raft/README.md explains the next steps:" + wrong);
         }
     }
 

@@ -18,7 +18,7 @@ final class ChangedClass extends ClassVisitor {
     private final boolean isOpened;
     private final Changes changes;
     private final Map<String, String> calls;
-    /** What is to be changed in this class, and was not come across yet. */
+    /** The changes of this class that have not been applied yet. */
     private final Set<String> missing;
 
     private boolean isInterface;

@@ -125,7 +125,7 @@ record Changes(
         return methods.getOrDefault(method + descriptor, methods.get(method));
     }
 
-    /** What a class calls in place of other methods. */
+    /** The calls that are redirected in a class. */
     Map<String, String> callsOf(String name) {
         Map<String, String> all = new LinkedHashMap<>(calls.getOrDefault(EVERYWHERE, Map.of()));
         all.putAll(calls.getOrDefault(name, Map.of()));

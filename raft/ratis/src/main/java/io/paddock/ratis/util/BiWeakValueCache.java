@@ -5,8 +5,9 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
 
 /**
- * Makes a new value each time. Ratis keeps the term and index of each entry in a map of weak references, to have but one object for all who name the
- * entry; making one takes less than looking for it, and leaves nothing for the collector to tell the map.
+ * Makes a new value each time. Ratis keeps the term and index of each entry in a map of weak references, to have a
+ * single object for each entry. Creating one is faster than the lookup, and saves the garbage collector the weak
+ * references.
  *
  * @param <OUTER> one half of what a value is made of
  * @param <INNER> the other half

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * Makes reads linearizable if that is enabled. Each read waits for a marker that was appended to the log after the read
- * arrived. Everything that any client was told before that moment is in the log before the marker, so the read sees it.
+ * arrived. Every change that any client saw before that moment is in the log before the marker, so the read sees it.
  *
  * <p>At most one marker is in progress. Reads that arrive meanwhile share the next one. A read before a write of the
  * same connection needs none: it is answered when that write is applied.
@@ -54,7 +54,7 @@ public final class ReadMarks {
     }
 
     /**
-     * Reads return at least what any client of any server was told before they arrived.
+     * Reads return at least what any client of any server saw before they arrived.
      *
      * @param owner this server, which puts the markers into its own batches
      * @param wakeups wakes the clients with waiting reads after the marker was applied

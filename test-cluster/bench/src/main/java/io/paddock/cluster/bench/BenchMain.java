@@ -55,7 +55,7 @@ public final class BenchMain {
             }
             return new BenchMain(options, out, progress).run();
         } catch (UsageException e) {
-            progress.println("bench: " + e.getMessage() + "\nbin/bench --help tells how it is used");
+            progress.println("bench: " + e.getMessage() + "\nbin/bench --help explains the options");
             return 2;
         } catch (BenchFailure e) {
             progress.println("bench: " + e.getMessage());

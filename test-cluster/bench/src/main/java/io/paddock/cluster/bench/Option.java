@@ -8,7 +8,7 @@ enum Option {
     SERVERS("--servers", "HOST:PORT[,...]", "", "measure servers that run: any that speak ZooKeeper's client protocol"),
     ENSEMBLE("--ensemble", "N", "1", "without --servers: start so many servers of Paddock in a temporary folder"),
     AGAINST("--against", "WHAT", "", "measure this in turn with it: zookeeper, or a folder with another Paddock"),
-    ROWS("--rows", "ROW[,...]", "", "the workloads, see below; all of them unless said"),
+    ROWS("--rows", "ROW[,...]", "", "the workloads, see below; all by default"),
     ROUNDS("--rounds", "N", "3", "how often all is run; the table shows medians"),
     SECONDS("--seconds", "N", "6", "how long each row is measured"),
     WARMUP("--warmup", "N", "25", "seconds of load after each start of servers, before any row"),
@@ -32,8 +32,8 @@ enum Option {
             "a run of its own instead of rows: load, idle, failover, reconnect, start, snapshot or feed"),
     OUTPUT("--output", "json FILE", "", "also write all figures of all rounds"),
     SVG("--svg", "FILE", "", "also draw the medians"),
-    COLOR("--color", "yes|no", "no", "whether the table has colours; bin/bench says yes on a terminal"),
-    HOME("--home", "DIR", ".", "the folder of the Paddock that is started; bin/bench says its own"),
+    COLOR("--color", "yes|no", "no", "whether the table has colours; bin/bench passes yes on a terminal"),
+    HOME("--home", "DIR", ".", "the folder of the Paddock that is started; bin/bench passes its own"),
     HELP("--help", "", "", "print this");
 
     private final String flag;

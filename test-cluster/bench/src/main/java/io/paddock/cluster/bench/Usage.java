@@ -40,7 +40,7 @@ final class Usage {
                     option.standard().isEmpty() || option == Option.HOME ? "" : " (" + option.standard() + ")";
             text.append(String.format(Locale.ROOT, "  %-28s %s%s%n", name, option.help(), standard));
         }
-        text.append("\nrows (30 sessions unless said otherwise, spread over the servers):\n");
+        text.append("\nrows (30 sessions by default, spread over the servers):\n");
         for (Row row : Row.values()) {
             text.append(String.format(Locale.ROOT, "  %-28s %s%n", row.title(), row.meaning()));
         }

@@ -143,7 +143,7 @@ public sealed interface Contestant extends AutoCloseable {
         private static void awaitMembersKnown(ServerProcess leader) throws IOException, InterruptedException {
             Deadline deadline = Deadline.in(PATIENCE);
             try (RawClient client = RawClient.openSession(leader.address(), (int) PATIENCE.toMillis())) {
-                deadline.await(leader + " tells the members", () -> tellsMembers(client, deadline));
+                deadline.await(leader + " lists the members", () -> tellsMembers(client, deadline));
                 client.call(Requests.closeSession(2), deadline);
             }
         }

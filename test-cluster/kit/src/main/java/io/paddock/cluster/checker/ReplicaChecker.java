@@ -29,7 +29,7 @@ public final class ReplicaChecker {
      */
     public static void awaitEqual(List<FourLetterWords> servers, Deadline deadline) throws InterruptedException {
         long[] atLeast = {-1};
-        deadline.await("all servers tell equal digests of one index", () -> {
+        deadline.await("all servers report equal digests of one index", () -> {
             List<NavigableMap<Long, String>> told = tell(servers);
             if (told.size() < servers.size()) {
                 return false;

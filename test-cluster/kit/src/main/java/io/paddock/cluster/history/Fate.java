@@ -1,6 +1,6 @@
 package io.paddock.cluster.history;
 
-/** What a client knows about a write. */
+/** The outcome of a write, as far as its client knows. */
 public enum Fate {
     /** The server confirmed the write. */
     ACKNOWLEDGED,

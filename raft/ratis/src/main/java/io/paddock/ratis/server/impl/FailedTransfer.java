@@ -4,7 +4,10 @@ import io.paddock.ratis.protocol.RaftClientReply;
 import io.paddock.ratis.protocol.TransferLeadershipRequest;
 import java.util.concurrent.CompletableFuture;
 
-/** Has a leader accept writes again after it could not hand over the leadership. Ratis forgets that if the other server cannot be reached at once. */
+/**
+ * Lets a leader accept writes again after a failed leadership transfer. Ratis omits that if it cannot reach the target
+ * at once.
+ */
 final class FailedTransfer {
     private FailedTransfer() {}
 

@@ -1,8 +1,8 @@
 package io.paddock.ratis.server.impl;
 
 /**
- * Does not count entries that a follower says it lacks. Ratis remembers the highest index that a follower ever acknowledged, also when the follower has
- * lost its disk since.
+ * Does not count entries that a follower reports as missing. Ratis remembers the highest index that a follower ever
+ * acknowledged, also when the follower has lost its disk since.
  */
 final class FollowerProgress {
     private FollowerProgress() {}

@@ -28,8 +28,9 @@ public final class InlineCommit {
     }
 
     /**
-     * The log's writer has flushed. A flush that decides nothing wakes nobody, and that of the only voter commits at once when nothing else waits to be
-     * written. That needs the server's lock. Its holder may wait for the log's writer, but only for room in its queue, which there is.
+     * The log's writer has flushed. A flush that decides nothing wakes nobody, and that of the only voter commits at
+     * once when nothing else waits to be written. That needs the server's lock. Its holder may wait for the log's
+     * writer, but only for space in its queue, which is empty then.
      */
     static void submitUpdateCommitEvent(RaftServerImpl server) {
         LeaderStateImpl leader = server.getRole().getLeaderState().orElse(null);

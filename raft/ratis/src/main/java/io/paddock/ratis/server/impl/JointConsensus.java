@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the old members' say in a change of members until it is committed, as joint consensus requires: until then a leader needs a majority of the old
- * voters and one of the new voters.
+ * Keeps the old members' votes during a change of members until it is committed, as joint consensus requires: until
+ * then a leader needs a majority of the old voters and one of the new voters.
  */
 final class JointConsensus {
     private JointConsensus() {}
@@ -67,8 +67,8 @@ final class JointConsensus {
     }
 
     /**
-     * Whether a leader tells a candidate to shut down, because it is no member any more. An observer still is one. It stands for election if it lost its vote
-     * while it was down, and the leader has not reached it yet.
+     * Whether a leader shuts a candidate down, because it is no member any more. An observer still is one. It stands
+     * for election if it lost its vote while it was down, and the leader has not reached it yet.
      */
     static boolean shouldSendShutdown(RaftServerImpl leader, RaftPeerId candidate, TermIndex last) {
         return !leader.getRaftConf().containsInConf(candidate, RaftPeerRole.LISTENER)
@@ -89,8 +89,9 @@ final class JointConsensus {
     }
 
     /**
-     * Answers a candidate. A server that is being added has a vote as soon as others have the entry that adds it. Ratis refuses it until a leader says
-     * that the server has caught up: if the leader dies before, the others may lack a majority without this vote.
+     * Answers a candidate. A server that is being added has a vote as soon as others have the entry that adds it. Ratis
+     * refuses it until a leader confirms that the server has caught up: if the leader dies before, the others may lack
+     * a majority without this vote.
      */
     static RequestVoteReplyProto requestVote(
             RaftServerImpl server,

@@ -42,7 +42,7 @@ class RetryCacheImpl implements RetryCache {
 
     RetryCacheImpl(RaftProperties properties) {}
 
-    /** What becomes of one request, for as long as Ratis holds it. */
+    /** The outcome of one request, for as long as Ratis holds it. */
     static class CacheEntry implements Entry {
 
         private final ClientInvocationId key;

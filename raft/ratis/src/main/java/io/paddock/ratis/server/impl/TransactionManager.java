@@ -6,8 +6,8 @@ import io.paddock.ratis.util.MemoizedSupplier;
 import java.util.Map;
 
 /**
- * Remembers nothing. Ratis' class keeps each entry on the heap of a follower until the follower has applied it, however many there are. Paddock's
- * state machine does not need the object that Ratis made when the entry arrived.
+ * Remembers nothing. Ratis' class keeps each entry on the heap of a follower until the follower has applied it, without
+ * a limit. Paddock's state machine does not need the object that Ratis made when the entry arrived.
  */
 class TransactionManager {
 

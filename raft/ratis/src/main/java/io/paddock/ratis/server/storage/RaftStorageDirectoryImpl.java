@@ -26,7 +26,7 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
     private static final String TERM_AND_VOTE = "raft-meta";
     private static final String MEMBERS = TERM_AND_VOTE + ".conf";
 
-    /** What a look at the directory found. */
+    /** The state of the directory. */
     enum StorageState {
         UNINITIALIZED,
         NON_EXISTENT,

@@ -98,7 +98,7 @@ final class SnapshotStall {
         try {
             return Double.parseDouble(server.words(0).monitor().getOrDefault(SNAPSHOTS_MADE, "0"));
         } catch (IOException e) {
-            throw new BenchFailure(server.name() + " does not say how many snapshots it made", e);
+            throw new BenchFailure(server.name() + " does not report how many snapshots it made", e);
         }
     }
 

@@ -38,8 +38,8 @@ final class BufferedWriteChannel implements Closeable {
     }
 
     /**
-     * Opens a file, to write behind what it holds or else after emptying it; a file that is missing is made. What it holds is on disk then: a process that
-     * was killed may have left entries in the kernel's memory.
+     * Opens or creates a file, to append to it or to replace its content. Flushes the existing content, because a
+     * process that was killed may have left entries in the kernel's memory.
      *
      * @param buffer where entries gather until the next flush; its capacity is the longest entry
      */

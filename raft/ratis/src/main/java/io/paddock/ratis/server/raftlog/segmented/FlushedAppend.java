@@ -23,7 +23,7 @@ final class FlushedAppend {
         return List.of(log.fileLogWorker.addIOTask(new EmptyTask()).getFuture());
     }
 
-    /** What comes after the cut is not flushed, whatever was there before. */
+    /** Entries after the truncation count as not flushed, even if earlier ones with the same indices were. */
     static SegmentedRaftLog.Task truncate(SegmentedRaftLogWorker writer, TruncationSegments segments, long index) {
         SegmentedRaftLog.Task cut = writer.truncate$ratis(segments, index);
         CompletableFuture<Void> unused =

@@ -28,7 +28,10 @@ public final class LogSegment {
             ? segment.compareTo((Long) right)
             : -((LogSegment) right).compareTo((Long) left);
 
-    /** What an entry's size is asked for. It is the same for all of them: Paddock's state machine keeps no data beside the log. */
+    /**
+     * The purpose for which Ratis needs the size of an entry. The size is always the same, because Paddock's state
+     * machine keeps no data outside the log.
+     */
     enum Op {
         CHECK_SEGMENT_FILE_FULL,
         WRITE_CACHE_WITH_STATE_MACHINE_CACHE,
@@ -74,7 +77,8 @@ public final class LogSegment {
     }
 
     /**
-     * Reads a segment's file and cuts off what follows its last entry. What is damaged is refused, as Ratis does with the policy that Paddock sets.
+     * Reads a segment's file and cuts off what follows its last entry. Refuses a damaged file, as Ratis does with the
+     * policy that Paddock sets.
      *
      * @param holdsEntries whether a closed segment's entries stay on the heap; an open one's do
      * @param consumer is given each entry, if it is not null
@@ -122,7 +126,7 @@ public final class LogSegment {
         return fileBytes(entry.getSerializedSize());
     }
 
-    /** What an entry of so many bytes takes in the file: its length, itself and a sum. */
+    /** Returns the size of an entry's record in the file: its length, its bytes and a checksum. */
     static long fileBytes(int length) {
         return (long) CodedOutputStream.computeUInt32SizeNoTag(length) + length + SUM_BYTES;
     }

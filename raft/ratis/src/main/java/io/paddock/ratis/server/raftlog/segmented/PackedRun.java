@@ -8,7 +8,7 @@ import io.paddock.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Entries in as few objects as possible, with or without what they say. */
+/** Entries in as few objects as possible, with or without their contents. */
 final class PackedRun implements EntryRun {
 
     private static final byte[] NOTHING = {};
@@ -17,7 +17,7 @@ final class PackedRun implements EntryRun {
     private final long firstIndex;
     private final long[] terms;
 
-    /** The numbers of the protocol buffer's fields that hold what the entries say. */
+    /** The numbers of the protocol buffer's fields that hold the contents of entries. */
     private final byte[] kinds;
 
     /** Where each ends in {@link #bytes}, if they are there. */
@@ -44,12 +44,12 @@ final class PackedRun implements EntryRun {
                 run.entry(i).writeTo(out);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("an entry is longer than it told", e);
+            throw new UncheckedIOException("an entry is longer than its declared size", e);
         }
         return released.with(bytes);
     }
 
-    /** The first so many of a run, at least one, without what they say. */
+    /** Returns the first entries of a run, at least one, without their contents. */
     static PackedRun withoutEntries(RecentRun run, int count) {
         long[] terms = new long[count];
         byte[] kinds = new byte[count];

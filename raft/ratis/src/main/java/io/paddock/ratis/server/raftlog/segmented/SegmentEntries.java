@@ -5,12 +5,13 @@ import io.paddock.ratis.server.raftlog.LogEntryHeader;
 import java.util.Arrays;
 
 /**
- * What the heap has of a segment's entries, by their position in it. Ratis has no such class.
+ * The entries of a segment on the heap, by their position. Ratis has no such class.
  *
- * <p>The newest are objects, for they are sent and applied just now. Older ones are packed, many in one array, which the garbage collector copies at
- * once; who asks for one, such as a follower that was away, has it made again.
+ * <p>The newest are objects, because they are being sent and applied. Older ones are packed, many in one array, which
+ * the garbage collector copies at once. They are unpacked on request, for example for a follower that was down.
  *
- * <p>One thread at a time changes it. All read without a lock; an entry that is cut off meanwhile may be found or not.
+ * <p>One thread at a time changes it. All threads read without a lock; an entry that is cut off meanwhile may be found
+ * or not.
  */
 final class SegmentEntries {
 
@@ -26,10 +27,11 @@ final class SegmentEntries {
     private volatile boolean isHeld;
 
     /**
-     * None yet.
+     * Creates an empty list.
      *
      * @param headerBytes where the first entry begins in the file
-     * @param isHeld whether the entries stay on the heap, not only which ones there are; what is added last does until {@link #release}
+     * @param isHeld whether the entries stay on the heap, not only their terms and offsets; the newest ones stay until
+     *     {@link #release}
      */
     SegmentEntries(long headerBytes, boolean isHeld) {
         this.headerBytes = headerBytes;
@@ -46,7 +48,7 @@ final class SegmentEntries {
         return endOffset;
     }
 
-    /** What the entries that the heap has take in the file. */
+    /** Returns how many bytes of the file the entries on the heap take. */
     long heldBytes() {
         return isHeld ? endOffset - headerBytes : 0;
     }
@@ -102,7 +104,7 @@ final class SegmentEntries {
         }
     }
 
-    /** Forgets the entries, but not which ones there are. Nothing is added after that. */
+    /** Drops the contents of the entries, and keeps their terms and offsets. Nothing is added after that. */
     void release() {
         EntryRun[] all = Arrays.copyOf(runs, (count + EntryRun.LENGTH - 1) / EntryRun.LENGTH);
         for (int i = 0; i < all.length; i++) {

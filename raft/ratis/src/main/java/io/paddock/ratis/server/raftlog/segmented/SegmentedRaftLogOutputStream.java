@@ -84,8 +84,8 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
             CodedOutputStream encoder = CodedOutputStream.newInstance(buffer);
             encoder.writeUInt32NoTag(length);
             entry.writeTo(encoder);
-            // Moves the buffer's position behind what was written, so that an entry of another length than it told is
-            // noticed.
+            // Moves the buffer's position behind what was written, so that an entry that differs from its declared size
+            // is noticed.
             encoder.flush();
             sum.reset();
             sum.update(buffer.duplicate().flip().position(begin));
@@ -124,7 +124,7 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
         out.preallocateIfNecessary(length, this::preallocate);
     }
 
-    /** As much again as there is, up to what is usual and to the end of the segment. */
+    /** Doubles the preallocated space, up to the usual step and to the end of the segment. */
     private long preallocate(FileChannel channel, long needed) throws IOException {
         long size = channel.size();
         long room = Math.min(Math.min(Math.max(size, FIRST_ROOM_BYTES), preallocatedBytes), segmentBytesMax - size);

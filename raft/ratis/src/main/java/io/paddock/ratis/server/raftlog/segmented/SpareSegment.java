@@ -24,7 +24,7 @@ final class SpareSegment {
     private static final String NAME = "next_segment";
     private static final String UNFINISHED = "next_segment.unfinished";
 
-    /** What is flushed at a time: a flush of the log may have to wait for one of these. */
+    /** The number of bytes that are flushed at a time: a flush of the log may have to wait for one of these. */
     private static final long PART_BYTES = 1 << 18;
 
     private final Path directory;

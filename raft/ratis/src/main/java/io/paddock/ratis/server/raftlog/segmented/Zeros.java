@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** What room made in advance holds, which is what ends a segment for whoever reads it: {@link SegmentedRaftLogFormat#getTerminator()}, 0. Ratis has no such class. */
+/**
+ * The content of preallocated space, which marks the end of a segment for readers: {@link
+ * SegmentedRaftLogFormat#getTerminator()}, 0. Ratis has no such class.
+ */
 final class Zeros {
     /** The kernel keeps what one call writes as one piece if it can, and each later write to it costs time for all pages of its piece. */
     private static final int PIECE_BYTES = 1 << 16;
