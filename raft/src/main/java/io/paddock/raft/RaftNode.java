@@ -345,7 +345,12 @@ public final class RaftNode implements AutoCloseable {
         return lostLeader.elections();
     }
 
-    /** Such elections of others that it saw no reason for. */
+    /** Whether this server starts no elections, because the others have removed it. */
+    boolean isOutside() {
+        return isOutside;
+    }
+
+    /** Elections that other servers wanted to begin early, and that this one refused. */
     int promptElectionsRefused() {
         return lostLeader.refusals();
     }
@@ -459,7 +464,9 @@ public final class RaftNode implements AutoCloseable {
      */
     private boolean wasRemoved() {
         boolean isListed = members().stream().anyMatch(member -> member.id() == settings.serverId());
-        isOutside = isListed && witness.saysRemoved();
+        // Old voters stand for election until their log has the end of the change.
+        boolean isLeaving = division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) != null;
+        isOutside = (isListed || isLeaving) && witness.saysRemoved();
         return !isListed || isOutside;
     }
 
@@ -577,25 +584,5 @@ public final class RaftNode implements AutoCloseable {
         roleWatch.stop();
         trigger.stop();
         leave();
-    }
-
-    /** Passes the adapter's events to the parts that need them. */
-    private record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembersWitness witness)
-            implements RatisAdapter.Events {
-
-        @Override
-        public void roleMayHaveChanged() {
-            roleWatch.wake();
-        }
-
-        @Override
-        public void snapshotDue() {
-            trigger.due();
-        }
-
-        @Override
-        public void membersSeen(List<RaftMember> members) {
-            witness.membersChanged(members);
-        }
     }
 }

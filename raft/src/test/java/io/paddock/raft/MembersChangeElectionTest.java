@@ -4,6 +4,7 @@ import static io.paddock.raft.PlayedEnsemble.membersEntry;
 import static io.paddock.raft.PlayedEnsemble.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.raft.transport.Frame;
 import io.paddock.raft.transport.PlayedPeer;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
 import io.paddock.ratis.server.protocol.TermIndex;
@@ -62,6 +63,22 @@ final class MembersChangeElectionTest {
             LogEntryProto first = firstEntryOfNewLeader(ensemble, List.of(old.get(0), old.get(1), four));
 
             assertThat(first.getTerm()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aRemovedVoterThatMissedTheEndOfTheChangeStartsNoMoreElections() throws Exception {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
+            List<RaftMember> old = ensemble.members();
+            append(ensemble, membersEntry(1, 2, old.subList(0, 2), old));
+            ensemble.node().setSaidToBeRemoved(true);
+
+            assertThat(ensemble.peer(1).handOver(LAST)).isTrue();
+            ensemble.peer(1).next(Frame.Kind.VOTE).sendAway();
+
+            Wait.until(
+                    "the server to wait until it is added again",
+                    ensemble.node().raft()::isOutside);
         }
     }
 

@@ -73,6 +73,15 @@ public final class PlayedPeer implements AutoCloseable {
                     .build());
         }
 
+        /** Answers a request for a vote as a leader that has removed the candidate. */
+        public void sendAway() throws IOException {
+            RequestVoteRequestProto asked = RequestVoteRequestProto.parseFrom(frame.body());
+            answer(RequestVoteReplyProto.newBuilder()
+                    .setServerReply(reply(asked.getServerRequest(), false))
+                    .setShouldShutdown(true)
+                    .build());
+        }
+
         /** Confirms all entries up to the last one of this request, or up to {@code last} if the request has none. */
         public void appended(long last) throws IOException {
             AppendEntriesRequestProto asked = appendRequest();

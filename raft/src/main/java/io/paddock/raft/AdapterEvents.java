@@ -1,0 +1,26 @@
+package io.paddock.raft;
+
+import io.paddock.raft.election.RoleMonitor;
+import io.paddock.raft.ratis.RatisAdapter;
+import io.paddock.raft.ratis.SnapshotTrigger;
+import java.util.List;
+
+/** Passes the adapter's events to the parts that need them. */
+record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembersWitness witness)
+        implements RatisAdapter.Events {
+
+    @Override
+    public void roleMayHaveChanged() {
+        roleWatch.wake();
+    }
+
+    @Override
+    public void snapshotDue() {
+        trigger.due();
+    }
+
+    @Override
+    public void membersSeen(List<RaftMember> members) {
+        witness.membersChanged(members);
+    }
+}
