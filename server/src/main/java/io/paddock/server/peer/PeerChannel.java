@@ -329,10 +329,7 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
     private void dial(int server, PeerAddress address, PeerMessage.Purpose purpose, Conversation conversation) {
         PeerMessage.Hello hello = new PeerMessage.Hello(
                 identity.cluster(), identity.server(), identity.incarnation(), identity.previousIncarnation(), purpose);
-        transport.connect(
-                address,
-                new Initiator(hello, server, conversation, acceptance),
-                failure -> transport.onLoop(() -> conversation.ended(failure)));
+        transport.connect(address, new Initiator(hello, server, conversation, acceptance), conversation::ended);
     }
 
     private void checkMemory(PeerMessage.Welcome welcome) {

@@ -133,7 +133,7 @@ final class PeerTransport {
                 .build();
     }
 
-    /** Connects to a server. Passes a failure to {@code failed}, in any thread. */
+    /** Connects to a server. Passes a failure to {@code failed}, on the event loop. */
     void connect(PeerAddress address, ChannelHandler handler, Consumer<Throwable> failed) {
         blocking(() -> {
             try {
@@ -145,7 +145,7 @@ final class PeerTransport {
                 // On the loop, so that a failure is reported with its cause before the handler sees the channel close.
                 onLoop(() -> connect(resolved, address, proof, handler, failed));
             } catch (IOException e) {
-                failed.accept(e);
+                onLoop(() -> failed.accept(e));
             }
         });
     }
