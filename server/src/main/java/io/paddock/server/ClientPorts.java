@@ -3,6 +3,7 @@ package io.paddock.server;
 import io.paddock.server.config.ClientPortSettings;
 import io.paddock.server.net.ClientPort;
 import io.paddock.server.net.ClientTls;
+import io.paddock.server.tls.KeyFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -8,6 +8,7 @@ import io.paddock.server.ensemble.ConfigNode;
 import io.paddock.server.ensemble.EnsembleMirror;
 import io.paddock.server.ensemble.ListedMembers;
 import io.paddock.server.ensemble.MembersLeader;
+import io.paddock.server.replica.Leadership;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.upgrade.FormatAgreement;
 import java.util.concurrent.ExecutorService;

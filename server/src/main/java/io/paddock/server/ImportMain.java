@@ -9,6 +9,7 @@ import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.files.DataDirectory;
 import io.paddock.server.files.DirectoryLock;
 import io.paddock.server.migration.ZooKeeperData;
 import io.paddock.server.report.SystemErrors;

@@ -14,6 +14,7 @@ import io.paddock.server.ensemble.Members;
 import io.paddock.server.peer.PeerAddress;
 import io.paddock.server.peer.PeerSettings;
 import io.paddock.server.tls.CurrentTls;
+import io.paddock.server.tls.KeyFiles;
 import io.paddock.server.tls.TlsMaterial;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.paddock.server;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.admin.ProductVersion;
 import io.paddock.server.changes.ChangeFeed;
+import io.paddock.server.io.ServerTimer;
 import io.paddock.server.operations.ChangeReading;
 import io.paddock.server.operations.ChildPages;
 import io.paddock.server.operations.LeadershipMove;

@@ -1,6 +1,7 @@
 package io.paddock.server;
 
 import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.EnsembleTime;
 import io.paddock.server.ensemble.MembersLeader;
 import io.paddock.server.overview.Figures;
 import io.paddock.server.overview.Inquiries;
@@ -8,11 +9,11 @@ import io.paddock.server.peer.PeerHandler;
 import io.paddock.server.peer.SessionReport;
 import io.paddock.server.peer.Standing;
 import io.paddock.server.replica.DigestReport;
+import io.paddock.server.replica.LeaderContact;
 import io.paddock.server.request.state.PublishedState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +29,6 @@ final class PeerRequestHandler implements PeerHandler {
             EnsembleDuties ensemble,
             Figures figures,
             Inquiries inquiries) {}
-
-    private static final String CLOCK = "clock ";
 
     private final int batchBytesMax;
     private final Runnable onWaiting;
@@ -131,20 +130,11 @@ final class PeerRequestHandler implements PeerHandler {
                         + DigestReport.format(open.published().digestSamples())
                         + open.figures().lines())
                 .orElse("");
-        return (text + CLOCK + System.currentTimeMillis() + "\n").getBytes(StandardCharsets.UTF_8);
+        return (text + EnsembleTime.statusLine()).getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
     public byte[] answer(byte[] question) {
         return parts.map(open -> open.inquiries().answer(question)).orElse(new byte[0]);
-    }
-
-    /** The clock of the server that gave this status, in ms since 1970; servers of the first release do not report it. */
-    static OptionalLong clockMs(byte[] status) {
-        return new String(status, StandardCharsets.UTF_8)
-                .lines()
-                .filter(line -> line.matches(CLOCK + "[0-9]{1,18}"))
-                .mapToLong(line -> Long.parseLong(line.substring(CLOCK.length())))
-                .findFirst();
     }
 }

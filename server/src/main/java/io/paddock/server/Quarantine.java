@@ -2,6 +2,9 @@ package io.paddock.server;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
+import io.paddock.server.files.DataDirectory;
+import io.paddock.server.net.ConnectionTable;
+import io.paddock.server.replica.Replica;
 import java.io.IOException;
 import java.util.OptionalInt;
 import org.slf4j.Logger;

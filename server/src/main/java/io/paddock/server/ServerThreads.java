@@ -1,7 +1,9 @@
 package io.paddock.server;
 
 import io.paddock.raft.FatalHandler;
+import io.paddock.server.audit.AuditThread;
 import io.paddock.server.io.EventLoops;
+import io.paddock.server.io.NamedThreads;
 import io.paddock.server.io.PassingThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

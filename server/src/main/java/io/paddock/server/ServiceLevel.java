@@ -2,6 +2,7 @@ package io.paddock.server;
 
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.replica.Leadership;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

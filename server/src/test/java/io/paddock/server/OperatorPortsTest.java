@@ -10,6 +10,7 @@ import io.paddock.server.config.ConfigFixture;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.io.EventLoops;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.tls.KeyFiles;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.net.URI;

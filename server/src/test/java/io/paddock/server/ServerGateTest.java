@@ -12,6 +12,8 @@ import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.net.ClientConnection;
+import io.paddock.server.net.ConnectionTable;
+import io.paddock.server.replica.Leadership;
 import io.paddock.server.request.pipeline.OneServer;
 import io.paddock.server.request.write.ServerRequester;
 import io.paddock.server.wire.OpCode;

@@ -1,2 +1,4 @@
-/** Event loops, and thread pools that shrink when they are idle. */
+/**
+ * Threads: event loops, the timer, and pools that shrink when they are idle.
+ */
 package io.paddock.server.io;

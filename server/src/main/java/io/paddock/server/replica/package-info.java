@@ -1,5 +1,5 @@
 /**
- * Detects servers whose state differs from the others: they compare digests at the same log entries. Knows nothing
- * about the state except its digests.
+ * This server's copy of the replicated state: it opens the store, applies entries, installs snapshots and tracks the
+ * leader. Servers compare digests at the same log entries to detect a copy that differs.
  */
 package io.paddock.server.replica;

@@ -1,2 +1,4 @@
-/** Session ids and timeouts. The time is always an argument, and nothing here is replicated. */
+/**
+ * Session ids and timeouts. Nothing here is replicated: the leader proposes expiries, and the state machine decides.
+ */
 package io.paddock.server.session;

@@ -140,7 +140,7 @@ public enum PlantedBug {
             "sessions expire when the leader's clock jumps",
             "clock",
             new Edit(
-                    Paths.SERVER + "SessionDuties.java",
+                    Paths.SERVER + "session/SessionDuties.java",
                     "return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());",
                     "return System.currentTimeMillis();"),
             new Edit(Paths.SERVER + "session/SessionClock.java", "nowMs - askedMs > pauseMs", "false")),

@@ -1,7 +1,7 @@
-package io.paddock.server;
+package io.paddock.server.audit;
 
 import io.paddock.raft.FatalHandler;
-import io.paddock.server.audit.AuditLog;
+import io.paddock.server.io.NamedThreads;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes the audit log: one thread, which starts with the first line. Any thread. */
-final class AuditThread {
+public final class AuditThread {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditThread.class);
     private static final int LINES_WAITING_MAX = 100_000;
@@ -18,7 +18,7 @@ final class AuditThread {
 
     private final ExecutorService executor;
 
-    AuditThread(FatalHandler fatal) {
+    public AuditThread(FatalHandler fatal) {
         executor = new ThreadPoolExecutor(
                 1,
                 1,
@@ -31,12 +31,12 @@ final class AuditThread {
     }
 
     /** The audit log, which names the user of this process; one that drops everything if it is not enabled. */
-    AuditLog log(boolean isEnabled) {
+    public AuditLog log(boolean isEnabled) {
         return isEnabled ? AuditLog.to(executor, System.getProperty("user.name")) : AuditLog.off();
     }
 
     /** Writes the lines that wait, and ends the thread. */
-    void finish() {
+    public void finish() {
         executor.shutdown();
         try {
             if (!executor.awaitTermination(PATIENCE_S, TimeUnit.SECONDS)) {

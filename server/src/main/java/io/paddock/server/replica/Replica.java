@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.replica;
 
 import io.paddock.command.Batch;
 import io.paddock.command.Entry;
@@ -11,6 +11,7 @@ import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.ReplicatedState;
 import io.paddock.server.changes.ChangeFeed;
+import io.paddock.server.files.DataDirectory;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.upgrade.FormatCheck;
@@ -29,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The replicated state behind the Raft log: it applies entries, makes checkpoints, and installs snapshots from other servers. */
-final class Replica implements ReplicatedState {
+public final class Replica implements ReplicatedState {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
@@ -48,13 +49,13 @@ final class Replica implements ReplicatedState {
     private List<RaftMember> lastMembers = List.of();
 
     /** Opens the store of this server. */
-    interface StoreOpener {
+    public interface StoreOpener {
         /** Opens the store in this folder, or an empty one. */
         StateStore open(Path directory) throws IOException;
     }
 
     /** Is notified of events that concern the whole server. */
-    interface Listener {
+    public interface Listener {
         /** This server becomes the leader. The last entry that it applied has the time {@code lastMs}. */
         void leads(long lastMs);
 
@@ -74,7 +75,7 @@ final class Replica implements ReplicatedState {
         void dropClients(String reason);
     }
 
-    Replica(
+    public Replica(
             DataDirectory data,
             StoreOpener opener,
             StateRestorer restorer,

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.io;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.metrics.ServerStatistics;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A periodic task that fails stops the process: Java would not run it again, and sessions would never expire.
  */
-final class ServerTimer implements AutoCloseable {
+public final class ServerTimer implements AutoCloseable {
 
     private static final int RUNS_IN_A_TICK = 2;
 
@@ -34,7 +34,7 @@ final class ServerTimer implements AutoCloseable {
      * @param tickMs {@code tickTime}
      * @param statistics measures how late ticks are
      */
-    ServerTimer(int tickMs, ServerStatistics statistics, FatalHandler fatal) {
+    public ServerTimer(int tickMs, ServerStatistics statistics, FatalHandler fatal) {
         this.periodMs = Math.max(1, tickMs / RUNS_IN_A_TICK);
         this.statistics = statistics;
         this.fatal = fatal;
@@ -44,12 +44,12 @@ final class ServerTimer implements AutoCloseable {
 
     /** Runs {@code task} once. Does nothing when the timer is closed. */
     @SuppressWarnings("FutureReturnValueIgnored") // tasks handle their own failures
-    void later(long delayNanos, Runnable task) {
+    public void later(long delayNanos, Runnable task) {
         thread.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
     }
 
     /** Runs {@code tasks} in this order, twice in each tick. Call once. */
-    void everyTick(List<Runnable> tasks) {
+    public void everyTick(List<Runnable> tasks) {
         tickEndNanos = System.nanoTime();
         every(periodMs, () -> {
             measurePause();
@@ -65,7 +65,7 @@ final class ServerTimer implements AutoCloseable {
     }
 
     /** Runs {@code task} again and again, with pauses of {@code pauseMs}. */
-    void every(long pauseMs, Runnable task) {
+    public void every(long pauseMs, Runnable task) {
         periodic.add(thread.scheduleWithFixedDelay(() -> runSafely(task), pauseMs, pauseMs, TimeUnit.MILLISECONDS));
     }
 
@@ -78,7 +78,7 @@ final class ServerTimer implements AutoCloseable {
     }
 
     /** Ends the periodic tasks. {@link #later} still works. */
-    void stopPeriodic() {
+    public void stopPeriodic() {
         periodic.forEach(task -> task.cancel(false));
     }
 

@@ -1,15 +1,19 @@
-package io.paddock.server;
+package io.paddock.server.ensemble;
 
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.peer.PeerChannel;
 import io.paddock.server.time.LogClock;
 import io.paddock.server.time.ServerClocks;
+import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The time that this server writes into the log as the leader, based on its clock and those of the other servers. Any thread. */
-final class EnsembleTime {
+public final class EnsembleTime {
+
+    private static final String CLOCK = "clock ";
     /** The time that a new leader waits for the clocks of the others. */
     private static final long PATIENCE_MS = 200;
 
@@ -22,35 +26,35 @@ final class EnsembleTime {
      * @param tickMs {@code tickTime}: clocks that differ by less are the same
      * @param peers asks the other servers for theirs
      */
-    EnsembleTime(int self, int tickMs, PeerChannel peers) {
+    public EnsembleTime(int self, int tickMs, PeerChannel peers) {
         this.self = self;
         this.clocks = new ServerClocks(
                 self,
                 System::currentTimeMillis,
                 System::nanoTime,
                 tickMs,
-                server -> peers.status(server).thenApply(PeerRequestHandler::clockMs));
+                server -> peers.status(server).thenApply(EnsembleTime::clockMs));
         this.log = new LogClock(clocks::nowMs, System::nanoTime, tickMs);
     }
 
     /** See {@link LogClock}. */
-    LogClock log() {
+    public LogClock log() {
         return log;
     }
 
     /** This server becomes the leader. {@code lastMs} is the latest time in the log. May wait for the clocks of the others. */
-    void lead(RaftNode raft, long lastMs) {
+    public void lead(RaftNode raft, long lastMs) {
         clocks.awaitFirst(others(raft), PATIENCE_MS);
         log.lead(lastMs);
     }
 
     /** Compares the servers' clocks from time to time. The timer's thread. */
-    void compare(RaftNode raft) {
+    public void compare(RaftNode raft) {
         clocks.look(others(raft), raft.leader());
     }
 
     /** See {@link ServerClocks#aheadMs}. */
-    long aheadMs() {
+    public long aheadMs() {
         return clocks.aheadMs();
     }
 
@@ -59,5 +63,19 @@ final class EnsembleTime {
                 .map(RaftMember::id)
                 .filter(id -> id != self)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the line with this server's clock, for the status that other servers request. */
+    public static String statusLine() {
+        return CLOCK + System.currentTimeMillis() + "\n";
+    }
+
+    /** The clock of the server that gave this status, in ms since 1970; servers of the first release do not report it. */
+    private static OptionalLong clockMs(byte[] status) {
+        return new String(status, StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.matches(CLOCK + "[0-9]{1,18}"))
+                .mapToLong(line -> Long.parseLong(line.substring(CLOCK.length())))
+                .findFirst();
     }
 }

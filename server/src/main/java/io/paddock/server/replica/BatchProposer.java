@@ -1,11 +1,12 @@
-package io.paddock.server;
+package io.paddock.server.replica;
 
 import io.paddock.server.peer.PeerChannel;
 import io.paddock.server.request.write.WriteBatcher;
 import java.util.function.Predicate;
 
 /** Proposes batches that belong to no server's own sequence, on whichever server leads. Any thread. */
-record BatchProposer(Leadership leadership, WriteBatcher batcher, PeerChannel peers) implements Predicate<byte[]> {
+public record BatchProposer(Leadership leadership, WriteBatcher batcher, PeerChannel peers)
+        implements Predicate<byte[]> {
 
     /** Whether the leader got the batch; it may still be lost. */
     @Override

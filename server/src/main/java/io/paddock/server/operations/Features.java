@@ -1,9 +1,8 @@
-package io.paddock.server;
+package io.paddock.server.operations;
 
 import io.paddock.command.EnsembleFormat;
 import io.paddock.server.admin.ProductVersion;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.operations.ChildPages;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.wire.OperatorPaths;
@@ -11,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The features of a server that clients can read, see {@link ServerFeatures}. */
-final class Features {
+public final class Features {
 
     private Features() {}
 
@@ -20,7 +19,7 @@ final class Features {
      *
      * @param hasChanges whether the server records changes
      */
-    static SortedMap<String, String> of(ServerConfig config, int id, PublishedState state, boolean hasChanges) {
+    public static SortedMap<String, String> of(ServerConfig config, int id, PublishedState state, boolean hasChanges) {
         SortedMap<String, String> features = new TreeMap<>();
         features.put("changes", String.valueOf(hasChanges));
         features.put("children.page.bytes", String.valueOf(ChildPages.BYTES_MAX));

@@ -1,8 +1,5 @@
-package io.paddock.server;
+package io.paddock.server.net;
 
-import io.paddock.server.net.ClientConnection;
-import io.paddock.server.net.ConnectionLimits;
-import io.paddock.server.net.Refusal;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** All connections of clients to this server, counted by address. Any thread. */
-final class ConnectionTable {
+public final class ConnectionTable {
 
     private final ConnectionLimits limits;
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
@@ -20,17 +17,17 @@ final class ConnectionTable {
     private final Map<String, Integer> byAddress = new ConcurrentHashMap<>();
 
     /** An empty table that admits as many connections as {@code limits} allow. */
-    ConnectionTable(ConnectionLimits limits) {
+    public ConnectionTable(ConnectionLimits limits) {
         this.limits = limits;
     }
 
     /** The limits of all connections and of each. */
-    ConnectionLimits limits() {
+    public ConnectionLimits limits() {
         return limits;
     }
 
     /** Adds a connection, or returns the reason why it is refused. */
-    Optional<Refusal> add(ClientConnection connection) {
+    public Optional<Refusal> add(ClientConnection connection) {
         int max = limits.connectionsMax();
         int perAddressMax = limits.connectionsPerAddressMax();
         if (count.incrementAndGet() > max && max > 0) {
@@ -55,7 +52,7 @@ final class ConnectionTable {
     }
 
     /** Removes a connection, if it was added. */
-    void remove(ClientConnection connection) {
+    public void remove(ClientConnection connection) {
         if (connections.remove(connection)) {
             count.decrementAndGet();
             byAddress.computeIfPresent(connection.address(), (address, known) -> known == 1 ? null : known - 1);
@@ -63,17 +60,17 @@ final class ConnectionTable {
     }
 
     /** Whether no client is connected. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return count.get() == 0;
     }
 
     /** A live view of all connections. */
-    Collection<ClientConnection> all() {
+    public Collection<ClientConnection> all() {
         return connections;
     }
 
     /** Closes connections that were silent for their session time-out: without a leader, their sessions do not expire. */
-    void closeSilent() {
+    public void closeSilent() {
         long now = System.nanoTime();
         for (ClientConnection connection : connections) {
             long silentMs =
@@ -86,7 +83,7 @@ final class ConnectionTable {
     }
 
     /** Asks all clients to connect to another server. */
-    void sendAllAway(String reason) {
+    public void sendAllAway(String reason) {
         connections.forEach(connection -> connection.sendAway(reason));
     }
 }

@@ -1,8 +1,6 @@
-package io.paddock.server;
+package io.paddock.server.files;
 
 import io.paddock.raft.DurableFiles;
-import io.paddock.server.files.DirectoryCheck;
-import io.paddock.server.files.DirectoryLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,38 +19,39 @@ import java.util.stream.Stream;
  * @param root {@code dataDir}
  * @param logRoot {@code dataLogDir}
  */
-record DataDirectory(Path root, Path logRoot) {
+public record DataDirectory(Path root, Path logRoot) {
 
     private static final String STORE = "store-";
-    static final String RAFT = "raft";
+    public static final String RAFT = "raft";
     /** Names the {@code dataLogDir} of the last start. */
-    static final String LOG_PLACE = "log-directory";
+    public static final String LOG_PLACE = "log-directory";
 
     /** Holds the reason why this data must not be used any more. */
     private static final String DIVERGED = "diverged";
 
     /** The remedy for a server whose data differs from that of the majority. */
-    static final String REPLACE_DATA = "Remove this server's data and start it once with paddock.allowWipedServer=true"
-            + " while the other servers are up";
+    public static final String REPLACE_DATA =
+            "Remove this server's data and start it once with paddock.allowWipedServer=true"
+                    + " while the other servers are up";
 
     /** Where ZooKeeper 3.9.5 has its data. */
-    static final String ZOOKEEPER = "version-2";
+    public static final String ZOOKEEPER = "version-2";
 
-    Path checkpoints() {
+    public Path checkpoints() {
         return root.resolve("checkpoints");
     }
 
     /** A state that is being built to replace the current one. */
-    Path unfinishedStore() {
+    public Path unfinishedStore() {
         return root.resolve("restore.unfinished");
     }
 
     /** Recent changes for readers of the HTTP API. */
-    Path changes() {
+    public Path changes() {
         return root.resolve("changes");
     }
 
-    Path log() {
+    public Path log() {
         return logRoot.resolve(RAFT);
     }
 
@@ -61,7 +60,7 @@ record DataDirectory(Path root, Path logRoot) {
      *
      * @throws IOException if another server uses the directory, or if it is not writable
      */
-    List<DirectoryLock> lock() throws IOException {
+    public List<DirectoryLock> lock() throws IOException {
         List<DirectoryLock> locks = new ArrayList<>();
         try {
             for (Path directory : new LinkedHashSet<>(List.of(root, logRoot))) {
@@ -80,7 +79,7 @@ record DataDirectory(Path root, Path logRoot) {
      *
      * @throws IOException also if the directory holds only ZooKeeper's data, or if this state differs from that of the majority
      */
-    void prepare() throws IOException {
+    public void prepare() throws IOException {
         if (Files.exists(root.resolve(DIVERGED))) {
             throw new IOException(Files.readString(root.resolve(DIVERGED)).strip() + ". " + REPLACE_DATA);
         }
@@ -103,7 +102,7 @@ record DataDirectory(Path root, Path logRoot) {
     }
 
     /** Makes every later start refuse this data, for this reason. */
-    void condemn(String reason) throws IOException {
+    public void condemn(String reason) throws IOException {
         DurableFiles.replace(root.resolve(DIVERGED), (reason + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
@@ -142,11 +141,11 @@ record DataDirectory(Path root, Path logRoot) {
     }
 
     /** The number of the valid store; 1 if none exists. */
-    int newestStore() throws IOException {
+    public int newestStore() throws IOException {
         return stores().stream().mapToInt(DataDirectory::number).max().orElse(1);
     }
 
-    Path store(int number) {
+    public Path store(int number) {
         return root.resolve(STORE + number);
     }
 
@@ -162,7 +161,7 @@ record DataDirectory(Path root, Path logRoot) {
         return name.matches(STORE + "[1-9][0-9]{0,8}") ? Integer.parseInt(name.substring(STORE.length())) : 0;
     }
 
-    static void delete(Path directory) throws IOException {
+    public static void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
         }

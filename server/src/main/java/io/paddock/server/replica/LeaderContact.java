@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.replica;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Optional;
@@ -8,7 +8,7 @@ import java.util.OptionalInt;
  * Reports to {@link Leadership} whether there is a connection to the leader. A server that restarts often connects before
  * all its parts exist, and no later event reports that connection. Thread-safe.
  */
-final class LeaderContact {
+public final class LeaderContact {
 
     @GuardedBy("this")
     private OptionalInt connected = OptionalInt.empty();
@@ -16,12 +16,12 @@ final class LeaderContact {
     @GuardedBy("this")
     private Optional<Leadership> leadership = Optional.empty();
 
-    synchronized void up(int leader) {
+    public synchronized void up(int leader) {
         connected = OptionalInt.of(leader);
         leadership.ifPresent(listener -> listener.channelUp(leader));
     }
 
-    synchronized void down(int leader) {
+    public synchronized void down(int leader) {
         if (connected.equals(OptionalInt.of(leader))) {
             connected = OptionalInt.empty();
         }
@@ -29,7 +29,7 @@ final class LeaderContact {
     }
 
     /** Reports the current connection, and all changes from now on. */
-    synchronized void reportTo(Leadership listener) {
+    public synchronized void reportTo(Leadership listener) {
         leadership = Optional.of(listener);
         connected.ifPresent(listener::channelUp);
     }

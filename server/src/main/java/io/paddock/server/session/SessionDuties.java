@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.session;
 
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
@@ -6,12 +6,11 @@ import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.peer.SessionReport;
 import io.paddock.server.peer.SessionReport.Heard;
+import io.paddock.server.replica.Leadership;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.ServerRequester;
 import io.paddock.server.request.write.WriteBatcher;
-import io.paddock.server.session.ExpiryPace;
-import io.paddock.server.session.SessionClock;
 import io.paddock.session.Owner;
 import io.paddock.session.Session;
 import io.paddock.session.SessionTable;
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The timer's thread calls {@link #run}, and the apply thread reports attached and ended sessions.
  */
-final class SessionDuties implements EntryApplier.SessionListener {
+public final class SessionDuties implements EntryApplier.SessionListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionDuties.class);
 
@@ -58,7 +57,7 @@ final class SessionDuties implements EntryApplier.SessionListener {
      * @param statistics counts expired sessions
      * @param tickMs {@code tickTime}; if the clock is not used for longer, this process was stopped
      */
-    SessionDuties(
+    public SessionDuties(
             PublishedState published,
             WriteBatcher batcher,
             Owner self,
@@ -74,14 +73,14 @@ final class SessionDuties implements EntryApplier.SessionListener {
     }
 
     /** This server has become the leader. */
-    void startLeading() {
+    public void startLeading() {
         clock.reset();
         expiring.clear();
         pace.reset();
     }
 
     /** Reports or expires sessions, depending on this server's role. */
-    void run(Leadership.Standing standing, long term) {
+    public void run(Leadership.Standing standing, long term) {
         List<Heard> heard = heardHere();
         switch (standing) {
             case LEADING -> {
@@ -100,7 +99,7 @@ final class SessionDuties implements EntryApplier.SessionListener {
     }
 
     /** Clients of these sessions sent something, to this server or to another one. Any thread. */
-    void heard(List<Heard> sessions) {
+    public void heard(List<Heard> sessions) {
         long now = nowMs();
         for (Heard session : sessions) {
             clock.heard(session.sessionId(), now);
@@ -130,7 +129,7 @@ final class SessionDuties implements EntryApplier.SessionListener {
     }
 
     /** The time until the leader expires the session if its client stays silent. */
-    long remainingMs(Session session) {
+    public long remainingMs(Session session) {
         return clock.remainingMs(session, nowMs());
     }
 
@@ -152,7 +151,7 @@ final class SessionDuties implements EntryApplier.SessionListener {
     }
 
     /** Expires a session for an operator. {@code argument} is its id as {@code 0x...}. Blocks until that is applied. */
-    ErrorCode expire(String argument) {
+    public ErrorCode expire(String argument) {
         long id;
         try {
             id = Long.parseUnsignedLong(argument.startsWith("0x") ? argument.substring(2) : argument, HEX);

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.cleanup;
 
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** On the leader, removes empty containers and expired TTL znodes. Owned by the timer's thread. */
-final class UnusedZnodes {
+public final class UnusedZnodes {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnusedZnodes.class);
     private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
@@ -36,7 +36,8 @@ final class UnusedZnodes {
      * @param self this server, as the requester of its own writes
      * @param clock for the ages of znodes
      */
-    UnusedZnodes(PublishedState published, WriteBatcher batcher, Owner self, ZnodeSettings settings, LogClock clock) {
+    public UnusedZnodes(
+            PublishedState published, WriteBatcher batcher, Owner self, ZnodeSettings settings, LogClock clock) {
         this.clock = clock;
         this.budget = new RemovalBudget(settings.containerRemovalsPerMinuteMax());
         this.published = published;
@@ -46,17 +47,17 @@ final class UnusedZnodes {
     }
 
     /** This server has become the leader: removals that it proposed as an earlier leader may be lost. Any thread. */
-    void startLeading() {
+    public void startLeading() {
         removing.clear();
     }
 
     /** How often to call {@link #remove}. */
-    long periodMs() {
+    public long periodMs() {
         return Math.min(settings.containerCheckIntervalMs(), MINUTE_MS);
     }
 
     /** If a sweep is due on this leader, proposes the removals. */
-    void remove() {
+    public void remove() {
         long sinceMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sweptNanos);
         if (!batcher.leads() || (!isMore && sinceMs < settings.containerCheckIntervalMs())) {
             return;

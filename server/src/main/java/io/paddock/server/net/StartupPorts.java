@@ -1,10 +1,8 @@
-package io.paddock.server;
+package io.paddock.server.net;
 
 import io.paddock.server.admin.ProcessWords;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.io.EventLoops;
-import io.paddock.server.net.ClientListener;
-import io.paddock.server.net.ClientPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -15,7 +13,7 @@ import java.util.List;
  *
  * <p>Owned by the thread that starts the server.
  */
-final class StartupPorts implements AutoCloseable {
+public final class StartupPorts implements AutoCloseable {
 
     private final ServerConfig config;
     private final List<ClientPort> ports;
@@ -23,7 +21,7 @@ final class StartupPorts implements AutoCloseable {
     private final ProcessWords words;
     private Runnable closing = () -> {};
 
-    StartupPorts(ServerConfig config, List<ClientPort> ports, EventLoops loops, ProcessWords words) {
+    public StartupPorts(ServerConfig config, List<ClientPort> ports, EventLoops loops, ProcessWords words) {
         this.config = config;
         this.ports = ports;
         this.loops = loops;
@@ -31,7 +29,7 @@ final class StartupPorts implements AutoCloseable {
     }
 
     /** Opens the ports. Call at most once. */
-    void open() {
+    public void open() {
         try {
             ClientListener listener = ClientListener.openForWords(
                     ports,

@@ -1,7 +1,6 @@
-package io.paddock.server;
+package io.paddock.server.tls;
 
 import io.paddock.server.config.TlsSettings;
-import io.paddock.server.tls.CurrentTls;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -10,7 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The keys and certificates of this server. Loads them again when their files change. Any thread. */
-final class KeyFiles {
+public final class KeyFiles {
 
     private final List<CurrentTls> loaded = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isLooking = new AtomicBoolean();
@@ -20,7 +19,7 @@ final class KeyFiles {
      *
      * @throws IOException naming the file, if one cannot be read or is invalid
      */
-    CurrentTls load(TlsSettings settings) throws IOException {
+    public CurrentTls load(TlsSettings settings) throws IOException {
         CurrentTls tls = CurrentTls.load(settings);
         if (settings.followsFiles()) {
             loaded.add(tls);
@@ -29,7 +28,7 @@ final class KeyFiles {
     }
 
     /** Lets {@code executor} check whether files have changed, unless it is still doing so. */
-    void follow(Executor executor) {
+    public void follow(Executor executor) {
         if (loaded.isEmpty() || !isLooking.compareAndSet(false, true)) {
             return;
         }

@@ -1,17 +1,17 @@
-package io.paddock.server;
+package io.paddock.server.io;
 
 import io.paddock.raft.FatalHandler;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Threads with a name whose unexpected end ends the process. Any thread. */
-final class NamedThreads implements ThreadFactory {
+public final class NamedThreads implements ThreadFactory {
 
     private final String name;
     private final FatalHandler fatal;
     private final AtomicInteger count = new AtomicInteger();
 
-    NamedThreads(String name, FatalHandler fatal) {
+    public NamedThreads(String name, FatalHandler fatal) {
         this.name = name;
         this.fatal = fatal;
     }

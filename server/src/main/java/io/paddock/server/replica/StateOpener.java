@@ -1,9 +1,10 @@
-package io.paddock.server;
+package io.paddock.server.replica;
 
 import io.paddock.budget.MemoryBudget;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.config.StorageSettings;
+import io.paddock.server.files.DataDirectory;
 import io.paddock.server.limits.ProcessLimits;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
@@ -16,7 +17,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** Opens the state on disk, at the start and after a snapshot from another server. */
-record StateOpener(StorageSettings settings, ServerStatistics statistics, MemoryBudget budget, FatalHandler fatal) {
+public record StateOpener(
+        StorageSettings settings, ServerStatistics statistics, MemoryBudget budget, FatalHandler fatal) {
     private static final long CHILD_SETS_BYTES_MIN = 1 << 20;
     private static final long FILLING_CACHE_BYTES = 4 << 20;
     private static final long FILLING_MS = 2_000;
@@ -26,14 +28,14 @@ record StateOpener(StorageSettings settings, ServerStatistics statistics, Memory
      *
      * @throws IOException if the store cannot be read
      */
-    PublishedState open(DataDirectory data) throws IOException {
+    public PublishedState open(DataDirectory data) throws IOException {
         StateStore store = open(data.store(data.newestStore()));
         CoordinationMachine machine = CoordinationMachine.open(store);
         return new PublishedState(store, machine, budget);
     }
 
     /** The store in this folder. */
-    StateStore open(Path directory) {
+    public StateStore open(Path directory) {
         long cache = settings.cacheBytesMax();
         return open(
                 directory,
@@ -42,7 +44,7 @@ record StateOpener(StorageSettings settings, ServerStatistics statistics, Memory
     }
 
     /** An empty store in this folder, to be filled while another one serves. It takes little memory. */
-    StateStore openToFill(Path directory) {
+    public StateStore openToFill(Path directory) {
         return open(
                 directory,
                 StoreSettings.forHeap(Runtime.getRuntime().maxMemory())

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.replica;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.server.metrics.Counter;
@@ -15,12 +15,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Guarded by itself; {@link #standing} may be asked by any thread at any time.
  */
-final class Leadership {
+public final class Leadership {
 
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
     /** A server's role, as clients see it. */
-    enum Standing {
+    public enum Standing {
         /** This server knows no leader, or cannot reach it. */
         ALONE,
         /** Another server leads, and can be reached. */
@@ -51,7 +51,7 @@ final class Leadership {
      * @param statistics counts how often and how long it looks for a leader
      * @param onChange runs after each change, and must be quick
      */
-    Leadership(int self, WriteBatcher batcher, ServerStatistics statistics, Runnable onChange) {
+    public Leadership(int self, WriteBatcher batcher, ServerStatistics statistics, Runnable onChange) {
         this.self = self;
         this.batcher = batcher;
         this.statistics = statistics;
@@ -60,21 +60,21 @@ final class Leadership {
     }
 
     /** The current role. */
-    Standing standing() {
+    public Standing standing() {
         return standing;
     }
 
     /** When that role began, in {@link System#nanoTime}. */
-    long sinceNanos() {
+    public long sinceNanos() {
         return sinceNanos;
     }
 
     /** The leader, if this server knows one. */
-    synchronized OptionalInt leader() {
+    public synchronized OptionalInt leader() {
         return leader;
     }
 
-    synchronized void leaderChanged(OptionalInt newLeader) {
+    public synchronized void leaderChanged(OptionalInt newLeader) {
         if (standing == Standing.ALONE && leader.isEmpty() && newLeader.isPresent()) {
             statistics.measured(Timing.ELECTION_TIME, sinceMs());
         }
@@ -82,7 +82,7 @@ final class Leadership {
         update();
     }
 
-    synchronized void ready() {
+    public synchronized void ready() {
         isReady = true;
         update();
     }

@@ -1,7 +1,8 @@
-package io.paddock.server;
+package io.paddock.server.replica;
 
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
+import io.paddock.server.net.ConnectionTable;
 import io.paddock.server.overview.Elections;
 import io.paddock.server.peer.PeerChannel;
 import java.util.OptionalInt;
@@ -12,7 +13,7 @@ import java.util.function.LongConsumer;
  *
  * @param onLeading runs before a new leader serves, with the time of the last applied entry
  */
-record ReplicaEvents(
+public record ReplicaEvents(
         LongConsumer onLeading,
         PeerChannel peers,
         ConnectionTable connections,

@@ -1,11 +1,11 @@
-package io.paddock.server;
+package io.paddock.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.command.Batch;
 import io.paddock.command.CommandCodec;
-import io.paddock.server.Leadership.Standing;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.replica.Leadership.Standing;
 import io.paddock.server.request.write.BatchSettings;
 import io.paddock.server.request.write.WriteBatcher;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.io;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -7,10 +7,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 
 /** Something that another thread opens while the server continues to start. Any thread. */
-record Opening<T>(Future<T> result) {
+public record Opening<T>(Future<T> result) {
 
     /** Lets {@code executor} open it. */
-    static <T> Opening<T> by(ExecutorService executor, Callable<T> opener) {
+    public static <T> Opening<T> by(ExecutorService executor, Callable<T> opener) {
         return new Opening<>(executor.submit(opener));
     }
 
@@ -19,7 +19,7 @@ record Opening<T>(Future<T> result) {
      *
      * @throws IOException if it could not be opened
      */
-    T await() throws IOException {
+    public T await() throws IOException {
         try {
             return result.get();
         } catch (ExecutionException failed) {

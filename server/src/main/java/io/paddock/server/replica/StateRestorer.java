@@ -1,8 +1,9 @@
-package io.paddock.server;
+package io.paddock.server.replica;
 
 import io.paddock.command.RestoreBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.StateBuilder;
+import io.paddock.server.files.DataDirectory;
 import io.paddock.server.migration.SnapshotRestore;
 import io.paddock.store.Position;
 import io.paddock.store.StateStore;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owned by the apply thread, except for {@link #refusal}.
  */
-final class StateRestorer {
+public final class StateRestorer {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateRestorer.class);
 
@@ -31,7 +32,7 @@ final class StateRestorer {
      * @param work a folder for the unfinished store
      * @param opener opens an empty store there
      */
-    StateRestorer(Path work, Replica.StoreOpener opener) {
+    public StateRestorer(Path work, Replica.StoreOpener opener) {
         this.work = work;
         this.opener = opener;
     }
@@ -71,7 +72,7 @@ final class StateRestorer {
     }
 
     /** Returns why this server has refused the last snapshot, or an empty text. Any thread. */
-    String refusal() {
+    public String refusal() {
         return refusal;
     }
 }
