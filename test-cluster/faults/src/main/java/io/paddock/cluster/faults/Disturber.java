@@ -253,7 +253,8 @@ final class Disturber {
                 .filter(each -> each <= servers.voters())
                 .findFirst()
                 .orElseThrow();
-        try (Members members = Members.connect(servers.connectString())) {
+        Members members = new Members(servers.connectString());
+        try {
             if (fault.kind() == FaultKind.LEAVE) {
                 members.remove(id);
             } else {

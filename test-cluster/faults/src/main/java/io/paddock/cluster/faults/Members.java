@@ -9,7 +9,7 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 
 /** An operator who changes the members of the ensemble while it runs. Owned by one thread. */
-final class Members implements AutoCloseable {
+final class Members {
     /** The setting that makes this operator the super user. */
     static final String SUPER_DIGEST = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
 
@@ -19,54 +19,43 @@ final class Members implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    private final ZooKeeperAdmin admin;
+    private final String connectString;
 
-    private Members(ZooKeeperAdmin admin) {
-        this.admin = admin;
-    }
-
-    /** Connects to any of these servers, as soon as one answers. */
-    static Members connect(String connectString) throws IOException {
-        ZooKeeperAdmin admin = new ZooKeeperAdmin(connectString, TIMEOUT_MS, event -> {});
-        admin.addAuthInfo("digest", AUTH.getBytes(StandardCharsets.UTF_8));
-        return new Members(admin);
+    /** @param connectString the operator uses any of these servers, as soon as one answers */
+    Members(String connectString) {
+        this.connectString = connectString;
     }
 
     /** Adds a server or changes its role. The line is one of zoo.cfg, with the client port. */
-    void add(String line) throws KeeperException, InterruptedException {
+    void add(String line) throws IOException, KeeperException, InterruptedException {
         change(line, null);
     }
 
     /** Removes a server, which keeps running. */
-    void remove(int id) throws KeeperException, InterruptedException {
+    void remove(int id) throws IOException, KeeperException, InterruptedException {
         change(null, Integer.toString(id));
     }
 
-    /** Repeats the request while other faults prevent the change. Doing it twice is harmless. */
-    private void change(String joining, String leaving) throws KeeperException, InterruptedException {
+    /** Repeats the request while other faults prevent the change, or a restore ends the session. Doing it twice is harmless. */
+    private void change(String joining, String leaving) throws IOException, KeeperException, InterruptedException {
         Deadline deadline = Deadline.in(PATIENCE);
         while (true) {
+            ZooKeeperAdmin admin = new ZooKeeperAdmin(connectString, TIMEOUT_MS, event -> {});
             try {
+                admin.addAuthInfo("digest", AUTH.getBytes(StandardCharsets.UTF_8));
                 admin.reconfigure(joining, leaving, null, -1, new Stat());
                 return;
             } catch (KeeperException.ConnectionLossException
+                    | KeeperException.SessionExpiredException
                     | KeeperException.ReconfigInProgress
                     | KeeperException.NewConfigNoQuorum prevented) {
                 if (deadline.hasPassed()) {
                     throw prevented;
                 }
                 Deadline.pause();
+            } finally {
+                admin.close();
             }
-        }
-    }
-
-    /** Ends the session. An interrupt is kept for the caller. */
-    @Override
-    public void close() {
-        try {
-            admin.close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -69,6 +69,9 @@ final class Restoration {
         } finally {
             problems.addAll(FaultThread.join(faults));
         }
+        if (!problems.isEmpty()) {
+            return problems;
+        }
         Recovery.await(servers, options);
         servers.problems().forEach(problem -> problems.add(problem.text()));
         for (ServerProcess server : servers.all()) {

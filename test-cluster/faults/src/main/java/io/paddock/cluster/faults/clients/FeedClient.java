@@ -30,6 +30,10 @@ public final class FeedClient implements AutoCloseable {
     private static final int SILENCE_MS = 2_000;
     private static final String LOGIN =
             "Basic " + Base64.getEncoder().encodeToString("soak:soak".getBytes(StandardCharsets.US_ASCII));
+    /** The answers of a server without a leader, and of one whose release has no HTTP API. */
+    private static final Set<Integer> UNAVAILABLE =
+            Set.of(HttpURLConnection.HTTP_UNAVAILABLE, HttpURLConnection.HTTP_NOT_FOUND);
+
     private static final Pattern ID = Pattern.compile("(?m)^id: (0x(\\p{XDigit}+)\\S*)$");
     private static final Pattern CHANGE = Pattern.compile("\"change\":\"changed\",\"path\":\"([^\"]+)\"");
 
@@ -121,7 +125,10 @@ public final class FeedClient implements AutoCloseable {
             long zxid = Long.parseLong(id.group(2), 16);
             beginZxid = position.isEmpty() ? zxid : beginZxid;
             position = id.group(1);
-            CHANGE.matcher(event).results().forEach(change -> events.add(new Event(connection, change.group(1), zxid)));
+            Matcher change = CHANGE.matcher(event);
+            if (change.find()) {
+                events.add(new Event(connection, change.group(1), zxid));
+            }
         }
     }
 
@@ -129,7 +136,7 @@ public final class FeedClient implements AutoCloseable {
         if (status == HttpURLConnection.HTTP_GONE) {
             connection++;
             position = "";
-        } else if (status != HttpURLConnection.HTTP_UNAVAILABLE) {
+        } else if (!UNAVAILABLE.contains(status)) {
             problems.add(uri + " returned status " + status);
         }
     }
