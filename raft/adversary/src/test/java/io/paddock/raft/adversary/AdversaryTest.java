@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -21,9 +22,12 @@ import org.junit.jupiter.api.Test;
  */
 class AdversaryTest {
 
-    private static final int SECONDS = Integer.getInteger("paddock.adversary.seconds", 45);
+    private static final int SECONDS = Integer.getInteger("paddock.adversary.seconds", 60);
     /** All bugs are found in far less time, unless the machine is very slow. */
     private static final int SEARCH_SECONDS = 600;
+
+    /** Far longer than the runs of one JVM take. */
+    private static final int HANG_MINUTES = 15;
 
     /** For each fix, a kind of fault that triggers the bug if the fix is reverted. */
     private static final Map<String, Fault> FAULTS_BY_FIX = new TreeMap<>(Map.of(
@@ -82,6 +86,8 @@ class AdversaryTest {
                 List.of("-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
                 arguments);
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        // A simulation that hangs must not look like a search without violations.
+        CompletableFuture.delayedExecutor(HANG_MINUTES, TimeUnit.MINUTES).execute(process::destroyForcibly);
         List<String> lines = new ArrayList<>();
         try (BufferedReader output = process.inputReader()) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {

@@ -3,6 +3,7 @@ package io.paddock.raft.adversary;
 import io.paddock.raft.ratis.SnapshotOffers;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.simulation.Buffers;
+import io.paddock.simulation.Maps;
 import io.paddock.simulation.Timeline;
 import io.paddock.simulation.disk.SimulatedFiles;
 import io.paddock.simulation.net.SimulatedServerSocket;
@@ -16,6 +17,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentMap;
 import org.slf4j.LoggerFactory;
 
 /** Weaves Raft: Paddock's part and Ratis. */
@@ -29,6 +32,8 @@ public final class RaftWeaving implements WeavingPlan {
                 .replace(File.class, SimulatedFiles.OldFiles.class)
                 .replace(FileChannel.class, SimulatedFiles.Channels.class)
                 .replace(ByteBuffer.class, Buffers.class)
+                .replace(Map.class, Maps.class)
+                .replace(ConcurrentMap.class, Maps.class)
                 .construct(Socket.class, SimulatedSocket.class)
                 .construct(ServerSocket.class, SimulatedServerSocket.class)
                 .replace(SnapshotOffers.class, OldInstallation.class)
