@@ -1,12 +1,13 @@
-package io.paddock.raft;
+package io.paddock.raft.election;
 
-import io.paddock.raft.election.RoleMonitor;
+import io.paddock.raft.MembersWitness;
+import io.paddock.raft.RaftMember;
 import io.paddock.raft.ratis.RatisAdapter;
 import io.paddock.raft.ratis.SnapshotTrigger;
 import java.util.List;
 
 /** Passes the adapter's events to the parts that need them. */
-record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembersWitness witness)
+public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembersWitness witness)
         implements RatisAdapter.Events {
 
     @Override
