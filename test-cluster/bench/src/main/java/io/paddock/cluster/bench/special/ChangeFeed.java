@@ -88,28 +88,39 @@ final class ChangeFeed {
     }
 
     private void run(PaddockServers servers) throws InterruptedException {
-        String side = servers.name();
-        Figures before = measure(servers, "before");
         int count = plan.amounts().sessions().orElse(READERS);
         try (FollowedZnodes followed = FollowedZnodes.start(servers.addresses(), ROOT + "followed", FOLLOWED)) {
             List<String> paths = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 paths.add(followed.paths().get(i % FOLLOWED));
             }
+            compareRates(servers, paths);
             try (ChangeReaders readers = new ChangeReaders(servers.httpAddresses(), paths, "/")) {
                 awaitOpen(readers, count);
-                plan.progress().println(side + ": " + count + " readers are connected");
-                long begin = System.nanoTime();
-                long events = readers.events();
-                add("with readers", side, List.of(measure(servers, "with")));
-                facts.add("events/s", side, (readers.events() - events) * 1e9 / (System.nanoTime() - begin));
                 killLeader(servers);
                 awaitOpen(readers, count);
-                readers.complete(followed.finish(written("with")));
+                readers.complete(followed.finish(written("killed")));
                 Deadline.in(PATIENCE).await("all readers have the last changes", () -> readers.incomplete() == 0);
                 readers.faults().forEach(plan.progress()::println);
-                facts.add("changes missing or doubled", side, readers.faults().size());
+                facts.add(
+                        "changes missing or doubled",
+                        servers.name(),
+                        readers.faults().size());
             }
+        }
+    }
+
+    /** Measures without readers before and after them, and before any server restarts, so that all are equally warm. */
+    private void compareRates(PaddockServers servers, List<String> paths) throws InterruptedException {
+        String side = servers.name();
+        Figures before = measure(servers, "before");
+        try (ChangeReaders readers = new ChangeReaders(servers.httpAddresses(), paths, "/")) {
+            awaitOpen(readers, paths.size());
+            plan.progress().println(side + ": " + paths.size() + " readers are connected");
+            long begin = System.nanoTime();
+            long events = readers.events();
+            add("with readers", side, List.of(measure(servers, "with")));
+            facts.add("events/s", side, (readers.events() - events) * 1e9 / (System.nanoTime() - begin));
         }
         add("without readers", side, List.of(before, measure(servers, "after")));
     }

@@ -1,5 +1,6 @@
 package io.paddock.cluster.bench.special;
 
+import io.paddock.cluster.bench.load.RowRunner;
 import io.paddock.cluster.bench.measure.BenchFailure;
 import io.paddock.cluster.bench.measure.Facts;
 import io.paddock.cluster.bench.servers.OwnServers;
@@ -27,14 +28,14 @@ final class Reconnection {
     private static final int SERVERS_MIN = 3;
     private static final int TIMEOUT_MS = 30_000;
     private static final int EPHEMERAL = 1;
-    /** Enough for the JIT compiler. */
-    private static final int WARMUP_WRITES = 3_000;
+    private static final int WARMUP_SESSIONS = 6;
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final double NANOS_PER_MS = 1e6;
 
     private final SpecialPlan plan;
     private final Facts facts = new Facts();
+    private int warmUps;
 
     Reconnection(SpecialPlan plan) {
         this.plan = plan;
@@ -45,10 +46,11 @@ final class Reconnection {
             int size = Math.max(SERVERS_MIN, side.setup().size());
             try (OwnServers servers = side.with(side.setup().withSize(size))) {
                 servers.start();
-                warmUp(servers);
                 for (int round = 1; round <= plan.rounds(); round++) {
+                    warmUp(servers);
                     int leader = servers.awaitLeader();
                     killOnce(servers, (leader + 1 + round % (size - 1)) % size, "a follower");
+                    warmUp(servers);
                     killOnce(servers, servers.awaitLeader(), "the leader");
                 }
             } catch (IOException failed) {
@@ -58,14 +60,10 @@ final class Reconnection {
         return facts;
     }
 
-    private static void warmUp(OwnServers servers) throws IOException, InterruptedException {
-        for (InetSocketAddress server : servers.addresses()) {
-            try (RawClient client = RawClient.openSession(server, TIMEOUT_MS)) {
-                for (int xid = 1; xid <= WARMUP_WRITES / servers.addresses().size(); xid++) {
-                    client.call(Requests.setData(xid, "/", ""), soon());
-                }
-            }
-        }
+    /** A server that has just started would still interpret its code. */
+    private void warmUp(OwnServers servers) {
+        new RowRunner(servers, "/paddock-bench-warm-" + warmUps++, plan.span(), 1)
+                .warm(plan.warmup(), WARMUP_SESSIONS, plan.amounts().valueBytes());
     }
 
     private void killOnce(OwnServers servers, int victim, String role) throws IOException, InterruptedException {
@@ -80,8 +78,8 @@ final class Reconnection {
                 // The connection still exists.
             }
             long begin = System.nanoTime();
-            move(Handshake.forSession(client.session(), TIMEOUT_MS, written.zxid()), others);
-            double ms = (System.nanoTime() - begin) / NANOS_PER_MS;
+            long end = move(Handshake.forSession(client.session(), TIMEOUT_MS, written.zxid()), others);
+            double ms = (end - begin) / NANOS_PER_MS;
             facts.add("killed " + role + ": until another server serves its client, ms", servers.name(), ms);
             plan.progress().printf("%s: killed %s, its client is served after %.1f ms%n", servers.name(), role, ms);
         } finally {
@@ -90,8 +88,8 @@ final class Reconnection {
         }
     }
 
-    /** Returns when a server has answered a read. Ends the session. */
-    private void move(Handshake handshake, List<InetSocketAddress> servers) throws IOException, InterruptedException {
+    /** Returns the time at which a server has answered a read. Ends the session. */
+    private long move(Handshake handshake, List<InetSocketAddress> servers) throws IOException, InterruptedException {
         Deadline deadline = Deadline.in(PATIENCE);
         for (int tries = 0; !deadline.hasPassed(); tries++) {
             if (tries >= servers.size()) {
@@ -101,8 +99,9 @@ final class Reconnection {
                 Optional<HandshakeReply> reply = client.handshake(handshake, deadline);
                 if (reply.filter(HandshakeReply::isAccepted).isPresent()) {
                     client.call(Requests.exists(1, "/paddock-bench-move"), deadline);
+                    long answered = System.nanoTime();
                     client.call(Requests.closeSession(2), deadline);
-                    return;
+                    return answered;
                 }
             } catch (IOException refused) {
                 plan.progress().println("the next server refused the client: " + refused.getMessage());
