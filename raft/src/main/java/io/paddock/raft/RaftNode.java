@@ -374,7 +374,7 @@ public final class RaftNode implements AutoCloseable {
     private RoleMonitor.Role look() {
         // Asked once: Raft may end after this, and then the next look finds out why.
         boolean hasEnded = isClosed();
-        if (wasMadeObserver()) {
+        if (wasMadeObserver(hasEnded)) {
             enterAgain("has no vote any more: beginning again as an observer");
             hasEnded = false;
         } else if (hasEnded && wasRemoved()) {
@@ -436,14 +436,14 @@ public final class RaftNode implements AutoCloseable {
      * A follower whose vote was taken stays a follower to Ratis, and when the leader dies it stands for election, finds that it may not, and
      * closes itself.
      */
-    private boolean wasMadeObserver() {
+    private boolean wasMadeObserver(boolean hasEnded) {
         RaftConfiguration members = division.getRaftConf();
-        boolean isObserver = members.getPeer(division.getId(), RaftPeerRole.LISTENER) != null
-                && members.getPeer(division.getId(), RaftPeerRole.FOLLOWER) == null
-                && members.getPreviousPeers(RaftPeerRole.FOLLOWER).isEmpty();
-        return isObserver
-                && division.getInfo().isFollower()
-                && division.getInfo().isAlive();
+        // During a change, getPeer also finds the old voters.
+        boolean isObserver = members.getCurrentPeers(RaftPeerRole.LISTENER).stream()
+                        .anyMatch(peer -> peer.getId().equals(division.getId()))
+                && members.getPeer(division.getId(), RaftPeerRole.FOLLOWER) == null;
+        DivisionInfo info = division.getInfo();
+        return isObserver && (hasEnded ? info.isCandidate() : info.isFollower() && info.isAlive());
     }
 
     /** Whether Raft has ended by itself; the role thread. While it ends, its files are locked. */

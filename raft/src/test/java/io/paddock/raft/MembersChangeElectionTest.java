@@ -11,6 +11,7 @@ import io.paddock.ratis.server.protocol.TermIndex;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,29 @@ final class MembersChangeElectionTest {
             Wait.until(
                     "the server to wait until it is added again",
                     ensemble.node().raft()::isOutside);
+        }
+    }
+
+    @Test
+    void aVoterBecomesAnObserverAlsoIfTheNextChangeHasBegun() throws Exception {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
+            List<RaftMember> old = ensemble.members();
+            RaftMember observer = withRole(old.get(2), true);
+            List<RaftMember> demoted = List.of(old.get(0), old.get(1), observer);
+            append(ensemble, membersEntry(1, 2, demoted, old));
+
+            // The server may restart Raft before it answers.
+            Future<?> unused = ensemble.peer(1)
+                    .append(
+                            1,
+                            LAST,
+                            3,
+                            membersEntry(1, 3, demoted, List.of()),
+                            membersEntry(1, 4, List.of(old.get(0), observer), demoted));
+
+            Wait.until(
+                    "the server to become an observer",
+                    () -> ensemble.node().raft().status().role() == RaftRole.OBSERVER);
         }
     }
 
