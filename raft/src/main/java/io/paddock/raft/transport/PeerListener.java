@@ -2,6 +2,7 @@ package io.paddock.raft.transport;
 
 import io.paddock.raft.PeerProof;
 import io.paddock.raft.ProofExchange;
+import io.paddock.raft.ratis.RaftThreads;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -45,6 +46,7 @@ final class PeerListener implements Closeable {
     private final BooleanSupplier hasAudience;
     private final Senders senders = new Senders();
     private final Set<FrameChannel> channels = ConcurrentHashMap.newKeySet();
+    private final Thread acceptor = new Thread(this::accept, "raft-acceptor");
     private volatile boolean isClosed;
 
     /**
@@ -71,7 +73,6 @@ final class PeerListener implements Closeable {
     }
 
     void start() {
-        Thread acceptor = new Thread(this::accept, "raft-acceptor");
         acceptor.setDaemon(true);
         acceptor.start();
     }
@@ -263,5 +264,7 @@ final class PeerListener implements Closeable {
         for (FrameChannel channel : channels) {
             channel.close();
         }
+        // The kernel keeps the port until this thread has returned from accept, and Raft may restart at once.
+        RaftThreads.join(acceptor);
     }
 }

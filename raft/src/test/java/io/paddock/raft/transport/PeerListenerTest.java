@@ -2,6 +2,7 @@ package io.paddock.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.raft.PeerProof;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,6 +33,23 @@ final class PeerListenerTest {
 
             assertIsClosed(socket.getLocalPort());
             assertIsClosed(socket.getLocalPort());
+        }
+    }
+
+    /** Raft restarts within the process. Linux keeps a closed socket listening while a thread waits in it. */
+    @Test
+    void thePortIsFreeAsSoonAsTheListenerIsClosed() throws IOException {
+        PeerSockets sockets = new PeerSockets("127.0.0.1", Optional.empty(), List.of(), List.of(), PeerProof.NONE);
+        int port = FreePorts.next();
+        for (int restart = 0; restart < 200; restart++) {
+            try (PeerListener listener =
+                    new PeerListener(null, PeerHandlers.NONE, sockets, sockets.listen(port), 1_000, () -> false)) {
+                listener.start();
+                try (Socket peer = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                    peer.shutdownOutput();
+                    assertThat(peer.getInputStream().read()).isEqualTo(-1);
+                }
+            }
         }
     }
 
