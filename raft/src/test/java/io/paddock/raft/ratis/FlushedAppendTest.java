@@ -1,6 +1,7 @@
 package io.paddock.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.ratis.conf.RaftProperties;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
@@ -18,7 +19,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,7 +95,9 @@ final class FlushedAppendTest {
     @AfterEach
     void close() throws IOException {
         disk.release();
-        log.close();
+        if (log.isOpened()) {
+            log.close();
+        }
     }
 
     @Test
@@ -120,6 +125,25 @@ final class FlushedAppendTest {
 
         assertIsAnsweredAfterTheFlush(second);
         first.get(30, TimeUnit.SECONDS);
+    }
+
+    /** Ratis waits three seconds, and then closes the file that its writer still uses. */
+    @Test
+    void closingTheLogWaitsForASlowFlush() throws Exception {
+        disk.hold();
+        CompletableFuture<Void> answer = append(1, 0, 0);
+        disk.awaitFlush();
+        FutureTask<Void> closing = new FutureTask<>(() -> {
+            log.close();
+            return null;
+        });
+
+        new Thread(closing, "closing").start();
+
+        assertThatThrownBy(() -> closing.get(4, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+        disk.release();
+        closing.get(30, TimeUnit.SECONDS);
+        answer.get(30, TimeUnit.SECONDS);
     }
 
     private void assertIsAnsweredAfterTheFlush(CompletableFuture<Void> answer) throws Exception {

@@ -1,9 +1,13 @@
 package io.paddock.ratis.server.raftlog.segmented;
 
+import io.paddock.ratis.util.ConcurrentUtils;
+import io.paddock.ratis.util.TimeDuration;
 import java.io.IOException;
 
 /** Closes a log at once. Ratis' own way takes up to a second, or for ever. */
 final class LogShutdown {
+    private static final TimeDuration FLUSH_TIME_MAX = TimeDuration.ONE_MINUTE;
+
     private LogShutdown() {}
 
     /**
@@ -15,10 +19,14 @@ final class LogShutdown {
         log.close$ratis();
     }
 
-    /** The thread that writes the log waits a second for something to do, unless it is woken. */
+    /**
+     * The thread that writes the log waits a second for something to do, unless it is woken. Ratis gives it three
+     * seconds and then closes its file, so that a slow flush ends as a failed one and stops the server.
+     */
     static void close(SegmentedRaftLogWorker writer) {
         writer.running = false;
         writer.queue.offer(new EmptyTask());
+        ConcurrentUtils.shutdownAndWait(FLUSH_TIME_MAX, writer.workerThreadExecutor, null);
         writer.close$ratis();
     }
 }
