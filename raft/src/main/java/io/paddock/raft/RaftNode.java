@@ -5,6 +5,7 @@ import io.paddock.raft.append.SocketRpcType;
 import io.paddock.raft.election.AdapterEvents;
 import io.paddock.raft.election.ElectionPause;
 import io.paddock.raft.election.LeaderFailureDetector;
+import io.paddock.raft.election.LeadershipTransfer;
 import io.paddock.raft.election.RoleMonitor;
 import io.paddock.raft.election.StalledDiskDetector;
 import io.paddock.raft.election.WithheldVote;
@@ -33,7 +34,6 @@ import io.paddock.ratis.protocol.RaftClientRequest;
 import io.paddock.ratis.protocol.RaftGroup;
 import io.paddock.ratis.protocol.RaftGroupId;
 import io.paddock.ratis.protocol.RaftPeerId;
-import io.paddock.ratis.protocol.TransferLeadershipRequest;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
@@ -92,12 +92,9 @@ public final class RaftNode implements AutoCloseable {
     private final ClientId client;
     private final AtomicLong calls = new AtomicLong();
     private final AtomicBoolean halted = new AtomicBoolean();
-    private volatile RatisAdapter adapter;
-    private volatile RaftServer server;
-    private volatile RaftServer.Division division;
-    private volatile RaftClientAsynchronousProtocol log;
-    private volatile LeaderFailureDetector lostLeader;
-    private volatile SnapshotOffers offers;
+    /** The last run of Ratis that has started. While Ratis restarts, other threads still read the previous one. */
+    private volatile Run run;
+
     private volatile RaftStatus lastStatus = RaftStatus.NONE;
     private volatile boolean isOutside;
     /** Since when Raft has been ending by itself, 0 when it does not; the role thread. */
@@ -168,7 +165,7 @@ public final class RaftNode implements AutoCloseable {
         enter(mode);
         SoleMember sole = new SoleMember(settings, state, snapshots, witness);
         if (isDue(sole, mode)) {
-            leave();
+            run.leave(CLOSE_PATIENCE_S);
             sole.write();
             enter(mode);
         }
@@ -180,56 +177,18 @@ public final class RaftNode implements AutoCloseable {
         try {
             return sole.isDue(members(), mode);
         } catch (IOException refused) {
-            throw afterLeaving(refused);
+            throw run.afterLeaving(refused);
         }
     }
 
     private void enter(StartMode mode) throws IOException {
-        LogPosition begin = new StartupCheck(settings, state, snapshots).run();
-        ApplyBatching pace = new ApplyBatching(
-                () -> !state.hasAudience() && !division.getInfo().isLeader(),
-                () -> division.getRaftLog().getLastCommittedIndex(),
-                LockSupport::parkNanos);
-        adapter = new RatisAdapter(state, volume, pace, fatal, events);
-        adapter.beginAt(begin);
-        server = RaftServer.newBuilder()
-                .setServerId(RatisTypes.peerId(settings.serverId()))
-                .setGroup(RaftGroup.valueOf(group, RatisTypes.peers(firstMembers(mode))))
-                .setOption(RaftStorage.StartupOption.RECOVER)
-                .setStateMachine(adapter)
-                .setProperties(SocketRpcType.selectedIn(RatisSettings.properties(settings)))
-                .setParameters(SocketRpcFactory.Transport.of(settings).asParameters(state))
-                .build();
-        division = server.getDivision(group);
-        log = (RaftClientAsynchronousProtocol) division;
-        SocketRpc rpc = (SocketRpc) server.getServerRpc();
-        lostLeader = new LeaderFailureDetector(
-                server, division, rpc, settings.timeouts().electionMaxMs(), fatal);
-        offers = new SnapshotOffers(server, division, adapter, installation, witness);
-        rpc.answerWith(
-                new PeerHandlers(lostLeader, offers::answer, candidate -> vote.answer(server, division, candidate)));
-        try {
-            server.start();
-        } catch (CompletionException | IllegalStateException e) {
-            throw afterLeaving(
-                    new IOException("could not start replication: " + rootOf(e).getMessage(), e));
-        } catch (IOException e) {
-            throw afterLeaving(e);
-        }
+        Run next = new Run(mode);
+        next.start();
+        run = next;
         if ((isOutside || vote.isWithheld())
-                && division.getInfo().getLifeCycleState().isRunning()) {
+                && next.division.getInfo().getLifeCycleState().isRunning()) {
             pauseElections(true);
         }
-    }
-
-    /** Leaves what was entered in part; an end that fails too does not hide why. */
-    private IOException afterLeaving(IOException reason) {
-        try {
-            leave();
-        } catch (IOException | RuntimeException second) {
-            reason.addSuppressed(second);
-        }
-        return reason;
     }
 
     /** Counts only where there is no history. An observer that is alone in its configuration never stands for election. */
@@ -248,14 +207,8 @@ public final class RaftNode implements AutoCloseable {
         return root;
     }
 
-    private void leave() throws IOException {
-        leave(CLOSE_PATIENCE_S);
-    }
-
-    private void leave(long patienceS) throws IOException {
-        adapter.expectClose();
-        lostLeader.close();
-        new RatisShutdown(server, patienceS).close();
+    RaftServer.Division division() {
+        return run.division;
     }
 
     /**
@@ -267,6 +220,7 @@ public final class RaftNode implements AutoCloseable {
             throw new IllegalArgumentException("expected an entry of at most "
                     + settings.limits().entryBytesMax() + " bytes but got " + entry.length);
         }
+        RaftServer.Division division = run.division;
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(client)
                 .setServerId(division.getId())
@@ -277,7 +231,7 @@ public final class RaftNode implements AutoCloseable {
                 .build();
         CompletableFuture<RaftClientReply> future;
         try {
-            future = log.submitClientRequestAsync(request);
+            future = ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request);
         } catch (IOException | IllegalStateException e) {
             LOG.debug("an entry was refused", e);
             listener.submitted(SubmitOutcome.FAILED);
@@ -290,12 +244,12 @@ public final class RaftNode implements AutoCloseable {
 
     /** Whether this server leads and has applied all entries of earlier terms. */
     public boolean isLeaderReady() {
-        return division.getInfo().isLeaderReady();
+        return division().getInfo().isLeaderReady();
     }
 
     /** The leader, as far as this server knows. */
     public OptionalInt leader() {
-        RaftPeerId leader = division.getInfo().getLeaderId();
+        RaftPeerId leader = division().getInfo().getLeaderId();
         return leader == null || isForgottenObserver()
                 ? OptionalInt.empty()
                 : OptionalInt.of(RatisTypes.serverId(leader));
@@ -303,7 +257,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** A follower that hears nothing stands for election and knows of no leader then; an observer in Ratis goes on believing in the last one. */
     private boolean isForgottenObserver() {
-        DivisionInfo info = division.getInfo();
+        DivisionInfo info = division().getInfo();
         return info.isListener()
                 && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
                         > settings.timeouts().electionMaxMs();
@@ -311,7 +265,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Whether this server follows without a vote. */
     public boolean isObserver() {
-        return division.getInfo().isListener();
+        return division().getInfo().isListener();
     }
 
     /** Whether this server is one of the {@link #members}. */
@@ -321,29 +275,29 @@ public final class RaftNode implements AutoCloseable {
 
     /** The members, unless a change of them is under way. */
     public Optional<List<RaftMember>> settledMembers() {
-        RaftConfiguration configuration = division.getRaftConf();
+        RaftConfiguration configuration = division().getRaftConf();
         boolean isChanging = !configuration
                         .getPreviousPeers(RaftPeerRole.FOLLOWER)
                         .isEmpty()
                 || !configuration.getPreviousPeers(RaftPeerRole.LISTENER).isEmpty();
-        boolean isCommitted = division.getRaftLog().getLastCommittedIndex() >= configuration.getLogEntryIndex();
+        boolean isCommitted = division().getRaftLog().getLastCommittedIndex() >= configuration.getLogEntryIndex();
         return isChanging || !isCommitted ? Optional.empty() : Optional.of(RatisStatus.members(configuration));
     }
 
     /** The newest term that this server has seen. */
     public long term() {
-        return division.getInfo().getCurrentTerm();
+        return division().getInfo().getCurrentTerm();
     }
 
     /** The members as this server knows them, by id; the newest may not be committed yet. */
     public List<RaftMember> members() {
-        RaftConfiguration configuration = division.getRaftConf();
+        RaftConfiguration configuration = division().getRaftConf();
         return RatisStatus.members(configuration);
     }
 
     /** Elections that this server began because it knew its leader to be gone. */
     int promptElections() {
-        return lostLeader.elections();
+        return run.lostLeader.elections();
     }
 
     /** Whether this server starts no elections, because the others have removed it. */
@@ -353,17 +307,17 @@ public final class RaftNode implements AutoCloseable {
 
     /** Elections that other servers wanted to begin early, and that this one refused. */
     int promptElectionsRefused() {
-        return lostLeader.refusals();
+        return run.lostLeader.refusals();
     }
 
     /** How replication stands; {@link RaftStatus#NONE} before {@link #start}. */
     public RaftStatus status() {
-        if (division == null) {
+        if (run == null) {
             return lastStatus;
         }
         long snapshot = snapshots.newest().map(c -> c.position().index()).orElse(LogPosition.START.index());
         try {
-            lastStatus = RatisStatus.of(division, snapshot, volume.bytesSinceSnapshot());
+            lastStatus = RatisStatus.of(division(), snapshot, volume.bytesSinceSnapshot());
         } catch (IllegalStateException e) {
             // The log is closed: this server begins again as an observer, or is about to halt.
             LOG.debug("no status at the moment", e);
@@ -382,16 +336,16 @@ public final class RaftNode implements AutoCloseable {
             hasEnded = false;
         } else if (hasEnded && witness.isDisputed()) {
             hasEnded = false;
-        } else if (!hasEnded && !division.getInfo().isLeader() && installation.isFetched(offers.committed())) {
+        } else if (!hasEnded && !division().getInfo().isLeader() && installation.isFetched(run.offers.committed())) {
             enterAgain("has fetched a snapshot: restarting replication from it");
             witness.membersChanged(members());
-        } else if (isOutside && division.getInfo().getLeaderId() != null) {
+        } else if (isOutside && division().getInfo().getLeaderId() != null) {
             comeBack();
         } else if (!hasEnded && vote.isWithheld()) {
             voteAgainIfCaughtUp();
         }
         lookAtDisk();
-        DivisionInfo info = division.getInfo();
+        DivisionInfo info = division().getInfo();
         while (true) {
             long term = info.getCurrentTerm();
             RoleMonitor.Role role = new RoleMonitor.Role(!hasEnded, leader(), term, info.isLeaderReady());
@@ -404,7 +358,7 @@ public final class RaftNode implements AutoCloseable {
     private void lookAtDisk() {
         StalledDiskDetector.View view;
         try {
-            view = StalledDiskDetector.View.of(division);
+            view = StalledDiskDetector.View.of(division());
         } catch (IllegalStateException e) {
             LOG.debug("there is no log at the moment", e);
             return;
@@ -437,18 +391,18 @@ public final class RaftNode implements AutoCloseable {
      * closes itself.
      */
     private boolean wasMadeObserver(boolean hasEnded) {
-        RaftConfiguration members = division.getRaftConf();
+        RaftConfiguration members = division().getRaftConf();
         // During a change, getPeer also finds the old voters.
         boolean isObserver = members.getCurrentPeers(RaftPeerRole.LISTENER).stream()
-                        .anyMatch(peer -> peer.getId().equals(division.getId()))
-                && members.getPeer(division.getId(), RaftPeerRole.FOLLOWER) == null;
-        DivisionInfo info = division.getInfo();
+                        .anyMatch(peer -> peer.getId().equals(division().getId()))
+                && members.getPeer(division().getId(), RaftPeerRole.FOLLOWER) == null;
+        DivisionInfo info = division().getInfo();
         return isObserver && (hasEnded ? info.isCandidate() : info.isFollower() && info.isAlive());
     }
 
     /** Whether Raft has ended by itself; the role thread. While it ends, its files are locked. */
     private boolean isClosed() {
-        LifeCycle.State state = division.getInfo().getLifeCycleState();
+        LifeCycle.State state = division().getInfo().getLifeCycleState();
         if (!state.isClosingOrClosed()) {
             closingNanos = 0;
             return false;
@@ -466,7 +420,7 @@ public final class RaftNode implements AutoCloseable {
     private boolean wasRemoved() {
         boolean isListed = members().stream().anyMatch(member -> member.id() == settings.serverId());
         // Old voters stand for election until their log has the end of the change.
-        boolean isLeaving = division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) != null;
+        boolean isLeaving = division().getRaftConf().getPeer(division().getId(), RaftPeerRole.FOLLOWER) != null;
         isOutside = (isListed || isLeaving) && witness.saysRemoved();
         return !isListed || isOutside;
     }
@@ -476,7 +430,7 @@ public final class RaftNode implements AutoCloseable {
         LOG.info("server {} {}", settings.serverId(), news);
         try {
             trigger.pauseFor(() -> {
-                leave(RESTART_PATIENCE_S);
+                run.leave(RESTART_PATIENCE_S);
                 installation.keep();
                 enter(StartMode.JOINING);
             });
@@ -497,7 +451,7 @@ public final class RaftNode implements AutoCloseable {
 
     private void voteAgainIfCaughtUp() {
         try {
-            if (vote.endIfCaughtUp(division, adapter.applied())) {
+            if (vote.endIfCaughtUp(division(), run.adapter.applied())) {
                 pauseElections(isOutside);
             }
         } catch (IOException e) {
@@ -506,7 +460,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private void pauseElections(boolean isPause) throws IOException {
-        new ElectionPause(server, division, client, calls.incrementAndGet()).run(isPause);
+        new ElectionPause(division(), client, calls.incrementAndGet()).run(isPause);
     }
 
     /** Gives up the leadership; an ensemble of one elects itself again, in a new term. Completes with whether it worked. */
@@ -539,22 +493,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private CompletionStage<Boolean> transfer(RaftPeerId target, long timeoutMs) {
-        TransferLeadershipRequest request = new TransferLeadershipRequest(
-                client, division.getId(), group, calls.incrementAndGet(), target, timeoutMs);
-        try {
-            return server.transferLeadershipAsync(request).handle((reply, failure) -> {
-                boolean isDone = failure == null && reply.isSuccess();
-                if (!isDone) {
-                    Throwable cause = failure == null ? reply.getException() : failure;
-                    LOG.info("nobody else leads, as far as this server knows: {}", cause.getMessage());
-                    LOG.debug("the leadership was not transferred", cause);
-                }
-                return isDone;
-            });
-        } catch (IOException e) {
-            LOG.info("the leadership was not transferred", e);
-            return CompletableFuture.completedFuture(false);
-        }
+        return new LeadershipTransfer(division(), client, calls.incrementAndGet()).run(target, timeoutMs);
     }
 
     /**
@@ -562,13 +501,13 @@ public final class RaftNode implements AutoCloseable {
      * that is no member any more stops.
      */
     public CompletionStage<MembersOutcome> setMembers(List<RaftMember> expected, List<RaftMember> wanted) {
-        return new MembersChange(server, division, client, calls.incrementAndGet()).run(expected, wanted);
+        return new MembersChange(division(), client, calls.incrementAndGet()).run(expected, wanted);
     }
 
     /** The snapshot thread. */
     private void makeSnapshot() throws IOException, InterruptedException {
         if (volume.isSnapshotDue()) {
-            snapshotMaker.make(server, division, adapter, client, calls.incrementAndGet());
+            snapshotMaker.make(run.server, division(), run.adapter, client, calls.incrementAndGet());
         }
     }
 
@@ -579,11 +518,77 @@ public final class RaftNode implements AutoCloseable {
      */
     @Override
     public void close() throws IOException {
-        if (server == null) {
+        if (run == null) {
             return;
         }
         roleWatch.stop();
         trigger.stop();
-        leave();
+        run.leave(CLOSE_PATIENCE_S);
+    }
+
+    /** One run of Ratis, from its start until it is closed. */
+    private final class Run {
+        private final RatisAdapter adapter;
+        private final RaftServer server;
+        private final RaftServer.Division division;
+        private final LeaderFailureDetector lostLeader;
+        private final SnapshotOffers offers;
+
+        Run(StartMode mode) throws IOException {
+            LogPosition begin = new StartupCheck(settings, state, snapshots).run();
+            ApplyBatching pace = new ApplyBatching(this::isUnwatched, this::committed, LockSupport::parkNanos);
+            adapter = new RatisAdapter(state, volume, pace, fatal, events);
+            adapter.beginAt(begin);
+            server = RaftServer.newBuilder()
+                    .setServerId(RatisTypes.peerId(settings.serverId()))
+                    .setGroup(RaftGroup.valueOf(group, RatisTypes.peers(firstMembers(mode))))
+                    .setOption(RaftStorage.StartupOption.RECOVER)
+                    .setStateMachine(adapter)
+                    .setProperties(SocketRpcType.selectedIn(RatisSettings.properties(settings)))
+                    .setParameters(SocketRpcFactory.Transport.of(settings).asParameters(state))
+                    .build();
+            division = server.getDivision(group);
+            SocketRpc rpc = (SocketRpc) server.getServerRpc();
+            lostLeader = new LeaderFailureDetector(
+                    server, division, rpc, settings.timeouts().electionMaxMs(), fatal);
+            offers = new SnapshotOffers(server, division, adapter, installation, witness);
+            rpc.answerWith(new PeerHandlers(
+                    lostLeader, offers::answer, candidate -> vote.answer(server, division, candidate)));
+        }
+
+        private boolean isUnwatched() {
+            return !state.hasAudience() && !division.getInfo().isLeader();
+        }
+
+        private long committed() {
+            return division.getRaftLog().getLastCommittedIndex();
+        }
+
+        void start() throws IOException {
+            try {
+                server.start();
+            } catch (CompletionException | IllegalStateException e) {
+                throw afterLeaving(new IOException(
+                        "could not start replication: " + rootOf(e).getMessage(), e));
+            } catch (IOException e) {
+                throw afterLeaving(e);
+            }
+        }
+
+        /** Closes Ratis and returns the reason, also if closing fails. */
+        IOException afterLeaving(IOException reason) {
+            try {
+                leave(CLOSE_PATIENCE_S);
+            } catch (IOException | RuntimeException second) {
+                reason.addSuppressed(second);
+            }
+            return reason;
+        }
+
+        void leave(long patienceS) throws IOException {
+            adapter.expectClose();
+            lostLeader.close();
+            new RatisShutdown(server, patienceS).close();
+        }
     }
 }

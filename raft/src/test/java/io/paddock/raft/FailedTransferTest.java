@@ -3,7 +3,6 @@ package io.paddock.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.ratis.server.impl.RaftServerImpl;
-import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
@@ -73,9 +72,7 @@ final class FailedTransferTest {
             Wait.until(
                     "all copies",
                     () -> followers.get(0).last() == followers.get(1).last());
-            Field division = RaftNode.class.getDeclaredField("division");
-            division.setAccessible(true);
-            RaftServerImpl server = (RaftServerImpl) division.get(leader.raft());
+            RaftServerImpl server = (RaftServerImpl) leader.raft().division();
             server.serverExecutor = new QuickThread(server.serverExecutor);
             ensemble.peer(1).close();
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -154,6 +155,27 @@ class MembersTest {
             Wait.until("the observer to know its role", () -> isObserver(demoted));
             ensemble.awaitEverywhere(written);
             assertThat(demoted.halts()).isEmpty();
+        }
+    }
+
+    /** A server that believes that it is no member disconnects its clients. */
+    @Test
+    void aServerKnowsItsMembersAndItsTermWhileRaftRestarts() throws Exception {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+            ensemble.awaitEverywhere(RaftNodeTest.writeMany(ensemble.leader(), "x", 5));
+            TestNode demoted = ensemble.follower();
+            FutureTask<Void> asking = new FutureTask<>(() -> {
+                while (!isObserver(demoted)) {
+                    assertThat(demoted.raft().isMember()).isTrue();
+                    assertThat(demoted.raft().term()).isPositive();
+                }
+                return null;
+            });
+            new Thread(asking, "asking").start();
+
+            change(ensemble, ensemble.members(), withObserver(ensemble.members(), demoted));
+
+            asking.get(60, TimeUnit.SECONDS);
         }
     }
 

@@ -9,7 +9,6 @@ import io.paddock.ratis.server.impl.RaftServerImpl;
 import io.paddock.ratis.server.leader.FollowerInfo;
 import io.paddock.ratis.server.protocol.TermIndex;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,10 +29,8 @@ final class RoleChangeTest {
     @TempDir
     private Path directory;
 
-    private static RaftServerImpl server(PlayedEnsemble ensemble) throws ReflectiveOperationException {
-        Field division = RaftNode.class.getDeclaredField("division");
-        division.setAccessible(true);
-        return (RaftServerImpl) division.get(ensemble.node().raft());
+    private static RaftServerImpl server(PlayedEnsemble ensemble) {
+        return (RaftServerImpl) ensemble.node().raft().division();
     }
 
     private PlayedEnsemble started() throws Exception {

@@ -23,8 +23,8 @@ public final class ElectionPause {
     private final long callId;
 
     /** @param callId a number that the client has not used */
-    public ElectionPause(RaftServer server, RaftServer.Division division, ClientId client, long callId) {
-        this.server = server;
+    public ElectionPause(RaftServer.Division division, ClientId client, long callId) {
+        this.server = division.getRaftServer();
         this.division = division;
         this.client = client;
         this.callId = callId;

@@ -36,8 +36,8 @@ public final class MembersChange {
     private final ClientId client;
     private final long call;
 
-    public MembersChange(RaftServer server, RaftServer.Division division, ClientId client, long call) {
-        this.server = server;
+    public MembersChange(RaftServer.Division division, ClientId client, long call) {
+        this.server = division.getRaftServer();
         this.division = division;
         this.client = client;
         this.call = call;
