@@ -169,6 +169,23 @@ public final class ServerProcess {
         }
     }
 
+    /**
+     * Waits until the server reports this role, such as {@code follower}.
+     *
+     * @throws IllegalStateException if the process exits or the time is up; the message contains the end of its log
+     */
+    public void awaitRole(String role, Deadline deadline) throws IOException, InterruptedException {
+        Optional<String> found = words().role();
+        while (!found.equals(Optional.of(role))) {
+            if (!isAlive() || deadline.hasPassed()) {
+                throw new IllegalStateException("expected " + this + " to be " + role + " but it "
+                        + (isAlive() ? "is " + found.orElse("not serving") : "ended") + ": " + files.logTail());
+            }
+            Deadline.pause();
+            found = words().role();
+        }
+    }
+
     /** Returns a future that completes when the process that was started last has ended. */
     public CompletableFuture<Process> onExit() {
         return running().onExit();

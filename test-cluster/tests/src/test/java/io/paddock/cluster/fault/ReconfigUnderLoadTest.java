@@ -36,7 +36,7 @@ final class ReconfigUnderLoadTest {
             load.awaitRounds(ROUNDS, FaultTrial.soon());
             four.start();
             assertThat(admin.add(ensemble.line(FOUR, "participant"))).contains(ensemble.line(FOUR, "participant"));
-            awaitRole(four, "follower");
+            four.awaitRole("follower", FaultTrial.soon());
             load.awaitRounds(ROUNDS, FaultTrial.soon());
 
             ServerProcess removed = follower(ensemble);
@@ -46,14 +46,14 @@ final class ReconfigUnderLoadTest {
 
             ServerProcess changing = follower(ensemble);
             admin.add(ensemble.line(changing.id(), "observer"));
-            awaitRole(changing, "observer");
+            changing.awaitRole("observer", FaultTrial.soon());
             load.awaitRounds(ROUNDS, FaultTrial.soon());
             admin.add(ensemble.line(changing.id(), "participant"));
-            awaitRole(changing, "follower");
+            changing.awaitRole("follower", FaultTrial.soon());
             load.awaitRounds(ROUNDS, FaultTrial.soon());
 
             admin.add(ensemble.line(removed.id(), "participant"));
-            awaitRole(removed, "follower");
+            removed.awaitRole("follower", FaultTrial.soon());
             load.awaitRounds(ROUNDS, FaultTrial.soon());
 
             FaultTrial.assertNothingLost(ensemble.servers(), load);
@@ -79,7 +79,7 @@ final class ReconfigUnderLoadTest {
             FaultTrial.assertNothingLost(
                     running(ensemble).stream().filter(it -> it != leader).toList(), load);
             admin.add(ensemble.line(leader.id(), "participant"));
-            awaitRole(leader, "follower");
+            leader.awaitRole("follower", FaultTrial.soon());
         }
     }
 
@@ -115,7 +115,7 @@ final class ReconfigUnderLoadTest {
                 assertThat(removed.isAlive()).isTrue();
                 assertThat(removed.words().role()).isEmpty();
                 admin.add(ensemble.line(removed.id(), "participant"));
-                awaitRole(removed, "follower");
+                removed.awaitRole("follower", FaultTrial.soon());
             }
             FaultTrial.assertNothingLost(ensemble.servers(), load);
         }
@@ -139,7 +139,7 @@ final class ReconfigUnderLoadTest {
             replacement.start();
 
             admin.add(ensemble.line(dead.id(), "participant"));
-            awaitRole(replacement, "follower");
+            replacement.awaitRole("follower", FaultTrial.soon());
             load.awaitRounds(ROUNDS, FaultTrial.soon());
             ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
             leader.kill9();
@@ -179,13 +179,6 @@ final class ReconfigUnderLoadTest {
             return !found.isEmpty();
         });
         return found.get(0);
-    }
-
-    private static void awaitRole(ServerProcess server, String role) throws InterruptedException {
-        FaultTrial.soon()
-                .await(
-                        server + " is " + role + ", its log is " + server.log(),
-                        () -> server.words().role().equals(Optional.of(role)));
     }
 
     /** Waits until the server runs but serves no clients. */

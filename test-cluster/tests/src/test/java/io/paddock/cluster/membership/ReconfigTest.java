@@ -179,9 +179,9 @@ final class ReconfigTest {
                 OfficialClient watcher = OfficialClient.connect(leader.connectString(), TIMEOUT_MS)) {
             watcher.zookeeper().getConfig(event -> heard.add(event.getType()), new Stat());
             String observed = admin.add(ensemble.line(changing.id(), "observer"));
-            awaitRole(changing, "observer");
+            changing.awaitRole("observer", Deadline.in(PATIENCE));
             String voting = admin.add(ensemble.line(changing.id(), "participant"));
-            awaitRole(changing, "follower");
+            changing.awaitRole("follower", Deadline.in(PATIENCE));
 
             assertThat(observed).contains(ensemble.line(changing.id(), "observer"));
             assertThat(voting).contains(ensemble.line(changing.id(), "participant"));
@@ -340,12 +340,5 @@ final class ReconfigTest {
                 .findFirst();
         assumeTrue(found.isPresent(), "a rule of Paddock's, which is not among the kinds asked for");
         return found.orElseThrow();
-    }
-
-    private static void awaitRole(ServerProcess server, String role) throws InterruptedException {
-        Deadline.in(PATIENCE)
-                .await(
-                        server + " is " + role + ", its log is " + server.log(),
-                        () -> server.words().role().equals(Optional.of(role)));
     }
 }
