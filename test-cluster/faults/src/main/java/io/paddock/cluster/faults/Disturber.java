@@ -114,7 +114,7 @@ final class Disturber {
         servers.release(ids);
     }
 
-    private void delayDisk(Disk state, Fault fault) throws InterruptedException {
+    private void delayDisk(Disk state, Fault fault) throws IOException, InterruptedException {
         List<Integer> ids = servers.reserve(1, fault.choice());
         for (int id : ids) {
             servers.machine(id).setDisk(state);
@@ -165,7 +165,7 @@ final class Disturber {
         servers.release(ids);
     }
 
-    private void cut(Collection<Way> ways, long lastingMs) throws InterruptedException {
+    private void cut(Collection<Way> ways, long lastingMs) throws IOException, InterruptedException {
         network.block(ways);
         try {
             last(lastingMs);
@@ -174,7 +174,7 @@ final class Disturber {
         }
     }
 
-    private void cutOneWay(Fault fault) throws InterruptedException {
+    private void cutOneWay(Fault fault) throws IOException, InterruptedException {
         List<Integer> order = servers.order(fault.choice());
         int server = order.get(0);
         boolean isMute = fault.choice() % 3 > 0;
@@ -185,7 +185,7 @@ final class Disturber {
                 fault.lastingMs());
     }
 
-    private void flap(Fault fault) throws InterruptedException {
+    private void flap(Fault fault) throws IOException, InterruptedException {
         List<Integer> order = servers.order(fault.choice());
         List<Way> ways = Network.between(order.subList(0, 1), order);
         Random random = new Random(fault.choice());
@@ -214,7 +214,7 @@ final class Disturber {
         }
     }
 
-    private void losePackets(Fault fault) throws InterruptedException {
+    private void losePackets(Fault fault) throws IOException, InterruptedException {
         List<Way> ways = Network.between(servers.ids(), servers.ids());
         int percent = 1 + fault.choice() % LOSS_PERCENT_MAX;
         network.addLoss(ways, percent);

@@ -3,12 +3,14 @@ package io.paddock.cluster.faults;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
+import io.paddock.cluster.ensemble.Host;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.Setup.Feature;
 import io.paddock.cluster.faults.check.VoteChecker;
+import io.paddock.cluster.faults.kernel.Namespaces;
 import io.paddock.cluster.faults.machine.FaultyMachine;
 import io.paddock.cluster.faults.network.Endpoint;
 import io.paddock.cluster.faults.network.Network;
@@ -39,6 +41,7 @@ final class Servers implements AutoCloseable {
     private final LocalEnsemble ensemble;
     private final Network network;
     private final Setup setup;
+    private final Optional<Namespaces> hosts;
     private final List<InetSocketAddress> httpAddresses = new ArrayList<>();
     private final Map<Integer, VoteChecker> votes = new TreeMap<>();
     private final Map<Integer, FaultyMachine> machines = new TreeMap<>();
@@ -49,7 +52,8 @@ final class Servers implements AutoCloseable {
     @GuardedBy("this")
     private final List<Violation> problems = new ArrayList<>();
 
-    private Servers(LocalEnsemble ensemble, Network network, Setup setup) {
+    private Servers(LocalEnsemble ensemble, Network network, Setup setup, Optional<Namespaces> hosts) {
+        this.hosts = hosts;
         this.ensemble = ensemble;
         this.network = network;
         this.setup = setup;
@@ -58,11 +62,16 @@ final class Servers implements AutoCloseable {
     /** Starts an ensemble and waits until all servers serve clients. An empty build is the current one. */
     static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build)
             throws IOException, InterruptedException {
-        LocalEnsemble ensemble = LocalEnsemble.prepare(settings(options, setup));
+        Optional<Namespaces> hosts = options.hosts() == SoakOptions.Hosts.OWN
+                ? Optional.of(new Namespaces(options.home().resolve("test-cluster/faults/target/mounts")))
+                : Optional.empty();
+        LocalEnsemble ensemble =
+                LocalEnsemble.prepare(settings(options, setup), hosts.isPresent() ? hosts.get() : Host::local);
         List<Endpoint> endpoints = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {
             endpoints.add(new Endpoint(
                     server.id(),
+                    server.address().getAddress(),
                     ensemble.peerPorts(server.id()),
                     server.address().getPort()));
         }
@@ -70,7 +79,7 @@ final class Servers implements AutoCloseable {
         for (ServerProcess server : ensemble.servers()) {
             useNames(server.config(), endpoints, tls);
         }
-        Servers servers = new Servers(ensemble, new Network(endpoints, ensemble.folder()), setup);
+        Servers servers = new Servers(ensemble, new Network(endpoints, ensemble.folder()), setup, hosts);
         try {
             if (options.faults().stream().anyMatch(FaultKind::needsFaultyMachine)) {
                 servers.useFaultyMachines();
@@ -101,7 +110,6 @@ final class Servers implements AutoCloseable {
                 .withConfig("DigestAuthenticationProvider.superDigest", Members.SUPER_DIGEST)
                 .withConfig("paddock.linearizableReads", Boolean.toString(setup.has(Feature.LINEARIZABLE)))
                 .withConfig("paddock.httpApi", "true")
-                .withConfig("admin.serverAddress", "127.0.0.1")
                 // So small that snapshots and purges of the log happen all the time.
                 .withConfig("paddock.snapshotLogBytes", "1m")
                 .withConfig("paddock.logEntriesKept", "200");
@@ -112,15 +120,23 @@ final class Servers implements AutoCloseable {
 
     private void serveHttp(ServerProcess server) throws IOException {
         int port = FreePorts.next();
-        Files.writeString(server.config(), "admin.serverPort=" + port + "\n", StandardOpenOption.APPEND);
-        httpAddresses.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        InetAddress address = server.address().getAddress();
+        Files.write(
+                server.config(),
+                List.of("admin.serverAddress=" + address.getHostAddress(), "admin.serverPort=" + port),
+                StandardOpenOption.APPEND);
+        httpAddresses.add(new InetSocketAddress(address, port));
     }
 
-    private void useFaultyMachines() throws IOException, InterruptedException {
+    private void useFaultyMachines() throws IOException {
         Path library = FaultyMachine.compile(folder());
         for (ServerProcess server : all()) {
-            FaultyMachine machine =
-                    new FaultyMachine(library, server.dataFolder(), folder().resolve("machine-" + server.id()));
+            FaultyMachine machine = new FaultyMachine(
+                    library,
+                    server.dataFolder(),
+                    folder().resolve("machine-" + server.id()),
+                    hosts.map(own -> own.disk(server.id())));
+            machine.flush();
             server.useEnvironment(machine.environment());
             machines.put(server.id(), machine);
         }
@@ -267,7 +283,7 @@ final class Servers implements AutoCloseable {
         ensemble.server(id).wipe();
         votes.get(id).forget();
         if (machines.containsKey(id)) {
-            machines.get(id).forget();
+            machines.get(id).flush();
         }
     }
 
@@ -320,5 +336,8 @@ final class Servers implements AutoCloseable {
     public void close() throws IOException {
         ensemble.close();
         network.close();
+        if (hosts.isPresent()) {
+            hosts.get().close();
+        }
     }
 }

@@ -2,11 +2,11 @@ package io.paddock.cluster.faults;
 
 import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.faults.Setup.Feature;
+import io.paddock.cluster.faults.kernel.Namespaces;
 import io.paddock.cluster.faults.machine.FaultyMachine;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +42,9 @@ public final class SoakMain {
     static int run(List<String> arguments, PrintStream out, PrintStream progress) {
         try {
             SoakOptions options = SoakOptions.parse(arguments);
+            if (options.task() != SoakOptions.Task.HELP && canIsolate(options, progress)) {
+                return IsolatedRun.run(arguments, options, out, progress);
+            }
             return switch (options.task()) {
                 case HELP -> {
                     out.print(SoakOptions.usage());
@@ -64,9 +67,19 @@ public final class SoakMain {
         }
     }
 
+    private static boolean canIsolate(SoakOptions options, PrintStream progress) {
+        if (options.hosts() != SoakOptions.Hosts.BEST) {
+            return false;
+        }
+        Optional<String> obstacle = Namespaces.obstacle();
+        progress.println(obstacle.map(reason -> "the servers share this machine's network and disk; hosts of their own"
+                        + " need root, iproute2, nftables, e2fsprogs and cc (" + reason + ")")
+                .orElse("each server gets its own network namespace and disk"));
+        return obstacle.isEmpty();
+    }
+
     /** Leaves faults of disks and clocks out if this machine cannot simulate them. */
-    private static SoakOptions withPossibleFaults(SoakOptions options, PrintStream progress)
-            throws IOException, InterruptedException {
+    private static SoakOptions withPossibleFaults(SoakOptions options, PrintStream progress) {
         List<FaultKind> others = options.faults().stream()
                 .filter(kind -> !kind.needsFaultyMachine())
                 .toList();
@@ -92,10 +105,9 @@ public final class SoakMain {
         return 0;
     }
 
-    /** Only the history of the repository has the previous release. */
     private Setup drawSetup() {
         Setup drawn = Setup.draw(seed);
-        return Files.exists(options.home().resolve(".git")) ? drawn : drawn.without(Feature.UPGRADE);
+        return options.mayUpgrade() ? drawn : drawn.without(Feature.UPGRADE);
     }
 
     /** Runs the rounds of one ensemble. Prints the report and returns false after a violation. */

@@ -4,6 +4,7 @@ import io.paddock.cluster.faults.Setup.Feature;
 import io.paddock.cluster.faults.clients.Pace;
 import io.paddock.cluster.faults.planted.PlantedBug;
 import io.paddock.cluster.time.Deadline;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
  * @param faults the kinds of faults to draw from
  * @param pace how often clients send requests
  * @param recoverySeconds in which time each server must accept writes after the faults have ended
+ * @param hosts where the servers run
  * @param home the folder with the product's sources
  * @param bugs the planted bugs to look for
  * @param task what to do
@@ -40,6 +42,7 @@ record SoakOptions(
         List<FaultKind> faults,
         Pace pace,
         int recoverySeconds,
+        Hosts hosts,
         Path home,
         List<PlantedBug> bugs,
         Task task) {
@@ -51,12 +54,23 @@ record SoakOptions(
     private static final String DEFAULT_WAVES = "5";
     private static final String DEFAULT_PACE = "10";
     private static final int PACE_MS_MAX = 1_000;
+    private static final String UNPRIVILEGED = "--unprivileged";
     private static final String YES = "yes";
 
     /** Copies the list. */
     SoakOptions {
         faults = List.copyOf(faults);
         bugs = List.copyOf(bugs);
+    }
+
+    /** Where the servers run. */
+    enum Hosts {
+        /** On hosts of their own if this user can create them. */
+        BEST,
+        /** On the network and the disk of this machine. */
+        SHARED,
+        /** On hosts of their own. Only for the process that {@link IsolatedRun} starts. */
+        OWN
     }
 
     /** The tasks of the command. */
@@ -96,7 +110,7 @@ record SoakOptions(
                 Arrays.stream(PlantedBug.values()).map(PlantedBug::title).collect(Collectors.joining(",")),
                 "--home",
                 "."));
-        Set<String> flags = new TreeSet<>(List.of("--planted", "--help"));
+        Set<String> flags = new TreeSet<>(List.of("--planted", "--help", UNPRIVILEGED, IsolatedRun.OPTION));
         Arrays.stream(Feature.values()).map(Feature::option).forEach(flags::add);
         int at = 0;
         while (at < arguments.size()) {
@@ -128,6 +142,7 @@ record SoakOptions(
 
     private static SoakOptions of(Map<String, String> values, Optional<Setup> setup) {
         Task task = values.containsKey("--planted") ? Task.FIND_PLANTED_BUGS : Task.TEST;
+        Hosts wanted = values.containsKey(UNPRIVILEGED) ? Hosts.SHARED : Hosts.BEST;
         return new SoakOptions(
                 number(values, "--seconds", 1, Integer.MAX_VALUE),
                 setup,
@@ -136,14 +151,21 @@ record SoakOptions(
                 kinds(values.get("--faults")),
                 new Pace(Duration.ofMillis(number(values, "--pace", 1, PACE_MS_MAX))),
                 number(values, "--recovery", 1, RECOVERY_SECONDS_MAX),
+                values.containsKey(IsolatedRun.OPTION) ? Hosts.OWN : wanted,
                 Path.of(values.get("--home")),
                 bugs(values.get("--bugs")),
                 values.containsKey("--help") ? Task.HELP : task);
     }
 
+    /** Returns whether an ensemble may begin with the previous release, which only the history of the repository has. */
+    boolean mayUpgrade() {
+        return task == Task.TEST
+                && setup.map(given -> given.has(Feature.UPGRADE)).orElseGet(() -> Files.exists(home.resolve(".git")));
+    }
+
     /** Returns a copy that draws only from these faults. */
     SoakOptions withFaults(List<FaultKind> kinds) {
-        return new SoakOptions(seconds, setup, seed, waves, kinds, pace, recoverySeconds, home, bugs, task);
+        return new SoakOptions(seconds, setup, seed, waves, kinds, pace, recoverySeconds, hosts, home, bugs, task);
     }
 
     /**
@@ -206,7 +228,7 @@ record SoakOptions(
         if (faults.size() < FaultKind.values().length) {
             command += " --faults " + titles(faults);
         }
-        return command;
+        return hosts == Hosts.SHARED ? command + " " + UNPRIVILEGED : command;
     }
 
     /** Returns the text of {@code --help}. */
@@ -224,6 +246,7 @@ record SoakOptions(
               --pace N         milliseconds between two requests of each client (10)
               --recovery N     each server must accept writes within N seconds after the faults (10);
                                allow more on a busy machine
+              --unprivileged   also as root, do without a network namespace and a disk for each server
               --planted        test servers with deliberate bugs instead, one bug after the other;
                                prints which check finds each
               --bugs LIST      only these planted bugs (all)

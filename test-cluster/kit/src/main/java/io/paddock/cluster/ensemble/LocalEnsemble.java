@@ -28,12 +28,14 @@ public final class LocalEnsemble implements AutoCloseable {
     private final Path folder;
     private final List<ServerProcess> servers;
     private final List<Ports> ports;
+    private final Host.Source hosts;
     private final Thread atExit;
     private volatile boolean isKept;
     private volatile boolean isExiting;
 
-    private LocalEnsemble(EnsembleSettings settings, Path folder, List<Ports> ports) {
+    private LocalEnsemble(EnsembleSettings settings, Path folder, List<Ports> ports, Host.Source hosts) {
         this.settings = settings;
+        this.hosts = hosts;
         this.folder = folder;
         this.ports = ports;
         this.servers = new CopyOnWriteArrayList<>();
@@ -43,6 +45,11 @@ public final class LocalEnsemble implements AutoCloseable {
 
     /** Creates the folders and configuration files of an ensemble without starting a server. */
     public static LocalEnsemble prepare(EnsembleSettings settings) throws IOException {
+        return prepare(settings, Host::local);
+    }
+
+    /** Does the same for servers on other hosts. The caller must put their addresses into the {@code server.N} lines. */
+    public static LocalEnsemble prepare(EnsembleSettings settings, Host.Source hosts) throws IOException {
         Path folder = Files.createTempDirectory("paddock-ensemble-");
         List<Ports> ports = new ArrayList<>();
         for (int id = 1; id <= settings.size(); id++) {
@@ -50,7 +57,7 @@ public final class LocalEnsemble implements AutoCloseable {
             ports.add(new Ports(isObserver, FreePorts.next(), FreePorts.next(), FreePorts.next()));
         }
         try {
-            LocalEnsemble ensemble = new LocalEnsemble(settings, folder, ports);
+            LocalEnsemble ensemble = new LocalEnsemble(settings, folder, ports, hosts);
             for (int id = 1; id <= settings.size(); id++) {
                 ensemble.layOut(id);
             }
@@ -62,12 +69,15 @@ public final class LocalEnsemble implements AutoCloseable {
     }
 
     private ServerProcess layOut(int id) throws IOException {
-        Path home = Files.createDirectory(folder.resolve("server-" + id));
-        ServerFiles files = new ServerFiles(home);
-        files.write(id, configLines(files, id));
-        ServerProcess server = new ServerProcess(id, settings, ports.get(id - 1).client(), files);
+        ServerProcess server = layOut(id, Files.createDirectory(folder.resolve("server-" + id)));
         servers.add(server);
         return server;
+    }
+
+    private ServerProcess layOut(int id, Path home) throws IOException {
+        ServerFiles files = new ServerFiles(home, hosts.of(id, home));
+        files.write(id, configLines(files, id));
+        return new ServerProcess(id, settings, ports.get(id - 1).client(), files);
     }
 
     /**
@@ -89,9 +99,7 @@ public final class LocalEnsemble implements AutoCloseable {
         ports.set(
                 id - 1,
                 new Ports(ports.get(id - 1).isObserver(), FreePorts.next(), FreePorts.next(), FreePorts.next()));
-        ServerFiles files = new ServerFiles(Files.createTempDirectory(folder, "server-" + id + "-"));
-        files.write(id, configLines(files, id));
-        ServerProcess server = new ServerProcess(id, settings, ports.get(id - 1).client(), files);
+        ServerProcess server = layOut(id, Files.createTempDirectory(folder, "server-" + id + "-"));
         servers.set(id - 1, server);
         return server;
     }
@@ -136,7 +144,7 @@ public final class LocalEnsemble implements AutoCloseable {
         lines.put("syncLimit", "5");
         lines.put("dataDir", files.data().toString());
         lines.put("clientPort", Integer.toString(ports.get(id - 1).client()));
-        lines.put("clientPortAddress", "127.0.0.1");
+        lines.put("clientPortAddress", files.host().address().getHostAddress());
         lines.put("maxClientCnxns", "0");
         lines.put("4lw.commands.whitelist", "*");
         if (settings.kind() == ServerKind.ZOOKEEPER) {

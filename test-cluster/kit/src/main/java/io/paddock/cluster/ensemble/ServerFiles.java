@@ -14,9 +14,15 @@ final class ServerFiles {
     private static final int LOG_TAIL_LINES = 30;
 
     private final Path folder;
+    private final Host host;
 
-    ServerFiles(Path folder) {
+    ServerFiles(Path folder, Host host) {
         this.folder = folder;
+        this.host = host;
+    }
+
+    Host host() {
+        return host;
     }
 
     /** Returns the server's folder, which {@link #write} creates. */
@@ -29,7 +35,7 @@ final class ServerFiles {
     }
 
     Path data() {
-        return folder.resolve("data");
+        return host.disk().resolve("data");
     }
 
     Path log() {

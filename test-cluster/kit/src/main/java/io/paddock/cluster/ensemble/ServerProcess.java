@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.cluster.admin.FourLetterWords;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,12 +51,12 @@ public final class ServerProcess {
 
     /** Returns the address for clients. */
     public InetSocketAddress address() {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), clientPort);
+        return new InetSocketAddress(files.host().address(), clientPort);
     }
 
     /** Returns {@code host:port}, as in a client's connect string. */
     public String connectString() {
-        return "127.0.0.1:" + clientPort;
+        return files.host().address().getHostAddress() + ":" + clientPort;
     }
 
     /** Returns a client for the server's four-letter commands. */
@@ -138,7 +137,7 @@ public final class ServerProcess {
     }
 
     private List<String> command(List<String> jvmArguments) {
-        List<String> command = new ArrayList<>();
+        List<String> command = new ArrayList<>(files.host().launcher());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx512m");
         command.add("-Dlog4j2.level=INFO");

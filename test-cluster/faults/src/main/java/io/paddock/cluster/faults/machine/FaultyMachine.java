@@ -1,7 +1,8 @@
 package io.paddock.cluster.faults.machine;
 
+import io.paddock.cluster.faults.kernel.LoopDisk;
+import io.paddock.cluster.faults.kernel.Programs;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +21,6 @@ import java.util.stream.Stream;
  * <p>{@code machine.c} explains how it works.
  */
 public final class FaultyMachine {
-    private static final String SOURCE = "machine.c";
     /** The layout of the control file: three numbers of 8 bytes. */
     private static final int CLOCK_AT = 0;
 
@@ -29,6 +31,7 @@ public final class FaultyMachine {
     private final Path library;
     private final Path data;
     private final Path flushed;
+    private final Optional<LoopDisk> ownDisk;
     private final Path controlFile;
     private final MappedByteBuffer control;
 
@@ -58,8 +61,10 @@ public final class FaultyMachine {
      * @param library the library from {@link #compile}
      * @param data the server's data folder
      * @param folder a new folder for this machine, on the same disk
+     * @param ownDisk the disk with the data folder, if it can really fill up and lose power
      */
-    public FaultyMachine(Path library, Path data, Path folder) throws IOException {
+    public FaultyMachine(Path library, Path data, Path folder, Optional<LoopDisk> ownDisk) throws IOException {
+        this.ownDisk = ownDisk;
         this.library = library;
         this.data = data;
         this.flushed = Files.createDirectories(folder.resolve("flushed"));
@@ -82,62 +87,50 @@ public final class FaultyMachine {
     }
 
     /** Changes the state of the disk. */
-    public void setDisk(Disk state) {
+    public void setDisk(Disk state) throws IOException {
+        if (ownDisk.isPresent() && state == Disk.IS_FULL) {
+            ownDisk.get().fill();
+            return;
+        }
+        if (ownDisk.isPresent()) {
+            ownDisk.get().free();
+        }
         control.putLong(DISK_AT, state.number);
     }
 
     /** Returns whether this machine can run the library: it needs Linux and a C compiler. */
-    public static boolean isPossible() throws IOException, InterruptedException {
-        if (!System.getProperty("os.name").equals("Linux")) {
-            return false;
-        }
+    public static boolean isPossible() {
         try {
-            return new ProcessBuilder("cc", "--version")
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .waitFor()
-                    == 0;
+            Programs.run("cc", "--version");
+            return System.getProperty("os.name").equals("Linux");
         } catch (IOException noCompiler) {
             return false;
         }
     }
 
     /** Compiles the library and returns it. */
-    public static Path compile(Path folder) throws IOException, InterruptedException {
-        Path source = folder.resolve(SOURCE);
-        Path library = folder.resolve("machine.so");
-        Path log = folder.resolve("cc.log");
-        try (InputStream in = FaultyMachine.class.getResourceAsStream(SOURCE)) {
-            Files.copy(in, source);
-        }
-        int status = new ProcessBuilder(
-                        "cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl")
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start()
-                .waitFor();
-        if (status != 0) {
-            throw new IOException("cc exited with status " + status + ", see " + log);
-        }
-        return library;
+    public static Path compile(Path folder) throws IOException {
+        return Programs.compile(FaultyMachine.class, "machine", folder, "-shared", "-fPIC", "-ldl");
     }
 
     /** Returns the environment variables that the server needs. */
     public Map<String, String> environment() throws IOException {
-        return Map.of(
-                "LD_PRELOAD",
-                library.toString(),
-                "SOAK_DATA",
-                data.toRealPath().toString(),
-                "SOAK_FLUSHED",
-                flushed.toString(),
-                "SOAK_CONTROL",
-                controlFile.toString());
+        Map<String, String> variables = new TreeMap<>();
+        variables.put("LD_PRELOAD", library.toString());
+        variables.put("SOAK_DATA", data.toRealPath().toString());
+        variables.put("SOAK_CONTROL", controlFile.toString());
+        if (ownDisk.isEmpty()) {
+            variables.put("SOAK_FLUSHED", flushed.toString());
+        }
+        return variables;
     }
 
     /** Takes back all data that the server did not flush. The server must be down. */
     public void cutPower() throws IOException {
+        if (ownDisk.isPresent()) {
+            ownDisk.get().cutPower();
+            return;
+        }
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = flushed.resolve(Files.getAttribute(file, "unix:ino").toString());
@@ -146,7 +139,7 @@ public final class FaultyMachine {
                 }
             }
         }
-        forget();
+        flush();
     }
 
     private static void overwrite(Path file, Path copy) throws IOException {
@@ -160,8 +153,11 @@ public final class FaultyMachine {
         }
     }
 
-    /** Forgets all copies, because the server's data has been deleted or is on the disk. The server must be down. */
-    public void forget() throws IOException {
+    /** Makes the current content of the data folder survive a power cut. The server must be down. */
+    public void flush() throws IOException {
+        if (ownDisk.isPresent()) {
+            ownDisk.get().flush();
+        }
         try (Stream<Path> copies = Files.list(flushed)) {
             for (Path copy : copies.toList()) {
                 Files.delete(copy);

@@ -1,15 +1,17 @@
 package io.paddock.cluster.faults.network;
 
+import java.net.InetAddress;
 import java.util.List;
 
 /**
- * The ports of 127.0.0.1 on which one server accepts connections.
+ * The address and the ports on which one server accepts connections.
  *
  * @param id the server's id, from 1
+ * @param address the address on which the server listens
  * @param ports the ports for other servers
  * @param clientPort the port for clients
  */
-public record Endpoint(int id, List<Integer> ports, int clientPort) {
+public record Endpoint(int id, InetAddress address, List<Integer> ports, int clientPort) {
     /** Copies the list. */
     public Endpoint {
         ports = List.copyOf(ports);

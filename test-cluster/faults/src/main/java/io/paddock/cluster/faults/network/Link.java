@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The address at which one server reaches a port of another one. It forwards every connection to that port on 127.0.0.1.
+ * The address at which one server reaches a port of another one. It forwards every connection to that port.
  *
  * <p>Thread-safe. Two daemon threads serve each connection. They end when both sides have closed it and the ways are
  * open.
@@ -22,6 +22,8 @@ final class Link {
     private static final int CHUNK_BYTES = 64 << 10;
 
     private final InetSocketAddress address;
+    private final InetAddress source;
+    private final InetAddress target;
     private final Flow there;
     private final Flow back;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -33,11 +35,15 @@ final class Link {
      * Creates a link that refuses connections until {@link #accept}.
      *
      * @param address the address to listen on; its port is also the target's port
+     * @param source the address from which connections reach the target
+     * @param target the address of the listening server
      * @param there the data from the connecting server
      * @param back the data to the connecting server
      */
-    Link(InetSocketAddress address, Flow there, Flow back) {
+    Link(InetSocketAddress address, InetAddress source, InetAddress target, Flow there, Flow back) {
         this.address = address;
+        this.source = source;
+        this.target = target;
         this.there = there;
         this.back = back;
     }
@@ -93,7 +99,7 @@ final class Link {
             // A connection needs packets in both directions.
             there.awaitPassage();
             back.awaitPassage();
-            Socket far = new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), address.getPort());
+            Socket far = new Socket(target, address.getPort(), source, 0);
             sockets.add(far);
             Thread unused = start(() -> pump(far, near, back));
             pump(near, far, there);

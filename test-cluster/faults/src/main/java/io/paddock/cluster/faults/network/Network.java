@@ -1,5 +1,7 @@
 package io.paddock.cluster.faults.network;
 
+import io.paddock.cluster.faults.kernel.Namespaces;
+import io.paddock.cluster.faults.kernel.PacketFilter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,16 +21,20 @@ import java.util.stream.Stream;
  * The connections between all servers of an ensemble, and those of clients that use {@link #clientConnectString}.
  *
  * <p>All servers have the same {@code server.N} lines, with host names. Each server's JVM reads its own hosts file, in
- * which the names of the others stand for different addresses of the loopback interface. So the address
- * identifies both servers of a connection. Thread-safe.
+ * which the names of the others stand for different addresses of this process. So the address identifies both servers
+ * of a connection.
+ *
+ * <p>If the servers have their own hosts, the kernel drops the packets that they send to such an address. Otherwise the
+ * proxy imitates that by holding data back. Thread-safe.
  */
 public final class Network implements AutoCloseable {
     /** The machine of all clients, like the id of a server. */
     public static final int CLIENTS = 0;
 
     /** The first two bytes of all addresses. The others are the ids of the connecting and of the listening server. */
-    private static final byte[] PREFIX = {127, 77};
+    private final String prefix;
 
+    private final Optional<PacketFilter> filter;
     private final Path folder;
     private final List<Endpoint> servers;
     private final Map<Integer, Map<Integer, Flow>> flows = new TreeMap<>();
@@ -41,6 +49,9 @@ public final class Network implements AutoCloseable {
     public Network(List<Endpoint> servers, Path folder) throws IOException {
         this.servers = List.copyOf(servers);
         this.folder = folder;
+        boolean isOneHost = servers.stream().allMatch(server -> server.address().isLoopbackAddress());
+        this.prefix = isOneHost ? "127.77" : Namespaces.OWN_ADDRESSES;
+        this.filter = isOneHost ? Optional.empty() : Optional.of(new PacketFilter());
         List<Integer> ids = new ArrayList<>(List.of(CLIENTS));
         servers.forEach(server -> ids.add(server.id()));
         for (int from : ids) {
@@ -49,7 +60,7 @@ public final class Network implements AutoCloseable {
         }
         for (Endpoint to : servers) {
             linksTo.put(to.id(), links(to));
-            clientLinksTo.put(to.id(), link(CLIENTS, to.id(), to.clientPort()));
+            clientLinksTo.put(to.id(), link(CLIENTS, to, to.clientPort()));
         }
         for (Endpoint server : servers) {
             Files.write(hostsFile(server.id()), hosts(server.id()));
@@ -61,28 +72,29 @@ public final class Network implements AutoCloseable {
         for (Endpoint from : servers) {
             if (from.id() != to.id()) {
                 for (int port : to.ports()) {
-                    links.add(link(from.id(), to.id(), port));
+                    links.add(link(from.id(), to, port));
                 }
             }
         }
         return links;
     }
 
-    private Link link(int from, int to, int port) throws IOException {
+    private Link link(int from, Endpoint to, int port) throws IOException {
+        Way there = new Way(from, to.id());
+        Way back = new Way(to.id(), from);
         return new Link(
-                new InetSocketAddress(address(from, to), port), flow(new Way(from, to)), flow(new Way(to, from)));
+                new InetSocketAddress(address(there), port), address(back), to.address(), flow(there), flow(back));
     }
 
-    private static InetAddress address(int from, int to) throws IOException {
-        return InetAddress.getByAddress(new byte[] {PREFIX[0], PREFIX[1], (byte) from, (byte) to});
+    private InetAddress address(Way way) throws IOException {
+        return InetAddress.getByName(prefix + "." + way.from() + "." + way.to());
     }
 
     private List<String> hosts(int id) throws IOException {
         List<String> lines = new ArrayList<>(List.of("127.0.0.1 localhost"));
         for (Endpoint other : servers) {
-            String address =
-                    other.id() == id ? "127.0.0.1" : address(id, other.id()).getHostAddress();
-            lines.add(address + " " + other.host());
+            InetAddress address = other.id() == id ? other.address() : address(new Way(id, other.id()));
+            lines.add(address.getHostAddress() + " " + other.host());
         }
         return lines;
     }
@@ -103,8 +115,7 @@ public final class Network implements AutoCloseable {
     /** Returns the addresses at which clients reach the servers through this network. */
     public String clientConnectString() {
         return servers.stream()
-                .map(server ->
-                        PREFIX[0] + "." + PREFIX[1] + "." + CLIENTS + "." + server.id() + ":" + server.clientPort())
+                .map(server -> prefix + "." + CLIENTS + "." + server.id() + ":" + server.clientPort())
                 .collect(Collectors.joining(","));
     }
 
@@ -135,13 +146,13 @@ public final class Network implements AutoCloseable {
     }
 
     /** Holds back all data on these ways. Like packets that are sent again, the data arrives after {@link #unblock}. */
-    public void block(Collection<Way> ways) {
-        ways.forEach(way -> flow(way).block());
+    public void block(Collection<Way> ways) throws IOException {
+        lose(ways, PacketFilter.ALL, Flow::block);
     }
 
     /** Takes back one {@link #block} of the same ways. */
-    public void unblock(Collection<Way> ways) {
-        ways.forEach(way -> flow(way).unblock());
+    public void unblock(Collection<Way> ways) throws IOException {
+        lose(ways, -PacketFilter.ALL, Flow::unblock);
     }
 
     /** Delays data on these ways by {@code delayMs} more; a negative number takes an earlier delay back. */
@@ -150,8 +161,23 @@ public final class Network implements AutoCloseable {
     }
 
     /** Loses {@code percent} more of the packets on these ways; a negative number takes an earlier loss back. */
-    public void addLoss(Collection<Way> ways, int percent) {
-        ways.forEach(way -> flow(way).addLoss(percent));
+    public void addLoss(Collection<Way> ways, int percent) throws IOException {
+        lose(ways, percent, flow -> flow.addLoss(percent));
+    }
+
+    /** The clients run in this process, so their packets do not pass the filter. */
+    private void lose(Collection<Way> ways, int percent, Consumer<Flow> imitation) throws IOException {
+        List<InetAddress> filtered = new ArrayList<>();
+        for (Way way : ways) {
+            if (filter.isPresent() && way.from() != CLIENTS) {
+                filtered.add(address(way));
+            } else {
+                imitation.accept(flow(way));
+            }
+        }
+        if (!filtered.isEmpty()) {
+            filter.get().addLoss(filtered, percent);
+        }
     }
 
     /** Closes all connections of other servers to this one. */

@@ -3,7 +3,8 @@
  *
  * Power cuts: for each file below SOAK_DATA, the folder SOAK_FLUSHED has a file named after the inode. It has the content
  * as of the last fsync or fdatasync. Writes are recorded as ranges, and a flush copies these ranges. The process does not
- * wait for the real disk. Names are not taken back: a created, renamed or deleted file stays so.
+ * wait for the real disk. Names are not taken back: a created, renamed or deleted file stays so. Without SOAK_FLUSHED
+ * there are no copies and flushes are real, because the server has a disk of its own that can lose power.
  *
  * Other faults: the test changes the file SOAK_CONTROL, which has the layout of struct control.
  */
@@ -92,6 +93,10 @@ static struct control *control(void) {
     return found;
 }
 
+static int keeps_copies(void) {
+    return getenv("SOAK_FLUSHED") != NULL;
+}
+
 static void copy_path(char *path, size_t size, ino_t inode) {
     snprintf(path, size, "%s/%llu", getenv("SOAK_FLUSHED"), (unsigned long long)inode);
 }
@@ -163,6 +168,7 @@ static struct file *find(int fd) {
     file->next = *bucket;
     *bucket = file;
     if (!file->is_data) return NULL;
+    if (!keeps_copies()) return file;
     char path[PATH_MAX];
     copy_path(path, sizeof path, file->inode);
     int is_known = access(path, F_OK) == 0;
@@ -174,7 +180,7 @@ static struct file *find(int fd) {
 
 static void written(int fd, long long from, long long to) {
     struct file *file = find(fd);
-    if (file) mark(file, from, to);
+    if (file && keeps_copies()) mark(file, from, to);
 }
 
 static void forget(int folder, const char *path) {
@@ -189,6 +195,7 @@ static void forget(int folder, const char *path) {
             break;
         }
     }
+    if (!keeps_copies()) return;
     char copy[PATH_MAX];
     typedef int (*unlink_type)(const char *);
     NEXT("unlink", unlink_type);
@@ -274,13 +281,15 @@ static int flush_all(int fd, const char *name) {
     pthread_mutex_lock(&lock);
     int is_data = find(fd) != NULL;
     pthread_mutex_unlock(&lock);
-    if (!is_data) {
+    if (is_data) {
+        wait_for_disk();
+        if (control()->disk == CANNOT_FLUSH) return refuse(EIO);
+    }
+    if (!is_data || !keeps_copies()) {
         typedef int (*sync_type)(int);
         sync_type next = (sync_type)dlsym(RTLD_NEXT, name);
         return next(fd);
     }
-    wait_for_disk();
-    if (control()->disk == CANNOT_FLUSH) return refuse(EIO);
     pthread_mutex_lock(&lock);
     struct file *file = find(fd);
     if (file) flush(fd, file);

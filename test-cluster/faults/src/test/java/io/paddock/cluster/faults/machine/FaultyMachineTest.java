@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Year;
 import java.time.ZoneId;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,8 @@ final class FaultyMachineTest {
         assumeTrue(FaultyMachine.isPossible(), "it needs a C compiler");
         Path data = Files.createDirectory(folder.resolve("data"));
         Files.writeString(data.resolve("old"), "old");
-        FaultyMachine machine = new FaultyMachine(FaultyMachine.compile(folder), data, folder.resolve("machine"));
+        FaultyMachine machine =
+                new FaultyMachine(FaultyMachine.compile(folder), data, folder.resolve("host"), Optional.empty());
 
         String script =
                 "cd data; printf one > a; sync a; printf two >> a; printf three > b; printf new > old; printf x > c; rm c";
@@ -37,7 +39,8 @@ final class FaultyMachineTest {
     void diskAndClockFailAsRequested() throws Exception {
         assumeTrue(FaultyMachine.isPossible(), "it needs a C compiler");
         Path data = Files.createDirectory(folder.resolve("data"));
-        FaultyMachine machine = new FaultyMachine(FaultyMachine.compile(folder), data, folder.resolve("machine"));
+        FaultyMachine machine =
+                new FaultyMachine(FaultyMachine.compile(folder), data, folder.resolve("host"), Optional.empty());
 
         machine.setClockOffset(-365L * 24 * 60 * 60 * 1000);
         assertThat(run(machine, "test $(date +%Y) -lt " + Year.now(ZoneId.systemDefault())))

@@ -75,8 +75,8 @@ final class NetworkTest {
         int clientPort = FreePorts.next();
         try (Network network = new Network(
                         List.of(
-                                new Endpoint(1, List.of(), FreePorts.next()),
-                                new Endpoint(2, List.of(port), clientPort)),
+                                new Endpoint(1, InetAddress.getLoopbackAddress(), List.of(), FreePorts.next()),
+                                new Endpoint(2, InetAddress.getLoopbackAddress(), List.of(port), clientPort)),
                         folder);
                 ServerSocket server = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
                 ServerSocket clients = new ServerSocket(clientPort, 1, InetAddress.getLoopbackAddress())) {
@@ -101,7 +101,9 @@ final class NetworkTest {
 
     private Network network(int port) throws IOException {
         return new Network(
-                List.of(new Endpoint(1, List.of(), FreePorts.next()), new Endpoint(2, List.of(port), FreePorts.next())),
+                List.of(
+                        new Endpoint(1, InetAddress.getLoopbackAddress(), List.of(), FreePorts.next()),
+                        new Endpoint(2, InetAddress.getLoopbackAddress(), List.of(port), FreePorts.next())),
                 folder);
     }
 
