@@ -6,37 +6,25 @@ import io.paddock.raft.RaftNode;
 import io.paddock.server.admin.EnvironmentListing;
 import io.paddock.server.admin.FourLetterCommands;
 import io.paddock.server.admin.ProcessWords;
-import io.paddock.server.admin.ProductVersion;
 import io.paddock.server.admin.ServerStatus;
-import io.paddock.server.api.ChangeEvents;
 import io.paddock.server.audit.AuditLog;
 import io.paddock.server.auth.AccessPolicy;
-import io.paddock.server.backup.Backups;
 import io.paddock.server.changes.ChangeFeed;
-import io.paddock.server.config.ChangeFeedSettings;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.ConfigNode;
 import io.paddock.server.ensemble.Reconfigurations;
 import io.paddock.server.files.DataDirectory;
 import io.paddock.server.files.DirectoryLock;
-import io.paddock.server.io.NamedThreads;
-import io.paddock.server.io.Opening;
 import io.paddock.server.io.ServerTimer;
-import io.paddock.server.limits.ProcessLimits;
 import io.paddock.server.metrics.ServerStatistics;
-import io.paddock.server.net.ClientConnection;
 import io.paddock.server.net.ClientListener;
 import io.paddock.server.net.ClientPort;
 import io.paddock.server.net.ConnectionTable;
 import io.paddock.server.net.StartupPorts;
 import io.paddock.server.operations.Features;
-import io.paddock.server.overview.ClientAddresses;
 import io.paddock.server.overview.Figures;
-import io.paddock.server.overview.Inquiries;
-import io.paddock.server.overview.Members;
 import io.paddock.server.overview.Overview;
-import io.paddock.server.overview.SessionOverview;
 import io.paddock.server.replica.DivergenceDetector;
 import io.paddock.server.replica.Leadership;
 import io.paddock.server.replica.StateOpener;
@@ -47,12 +35,10 @@ import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.tls.KeyFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,10 +71,8 @@ public final class PaddockServer implements AutoCloseable {
     private final Optional<ChangeFeed> changes;
     private final Replication replication;
     private final ServerGate gate;
-    private final Backups backups;
-    private final Opening<ClientListener> clientPorts;
-    /** The members of the ensemble, once this server can ask them. */
-    private volatile Optional<Members> members = Optional.empty();
+    private final OperatorServices services;
+    private final ClientListener clientListener;
 
     private PaddockServer(
             ServerConfig config,
@@ -111,56 +95,38 @@ public final class PaddockServer implements AutoCloseable {
         operators = new OperatorPorts(config, words, threads.loops(), fatal, threads.handshakes());
         operators.open(keys);
 
-        // The store opens while this server asks the others whether it may take part.
         StateOpener opener = new StateOpener(config.storage(), statistics, budget, fatal);
-        Opening<PublishedState> state = Opening.by(threads.loaders(), () -> opener.open(data));
+        published = opener.open(data);
         PeerRequestHandler peerRequests =
                 new PeerRequestHandler(MembershipPlan.forwardedBytesMax(config), startListener::waitingForPeers);
         StartupPorts startupPorts = new StartupPorts(config, ports, threads.loops(), words);
         membership = Membership.join(config, data, keys, peerRequests, threads.loops(), fatal, startupPorts);
-        published = state.await();
         membership.formats().require(published.machine().format());
-        changes = changes(data, fatal);
+        changes = ChangeFeedPlan.open(config, data, published, this::servesNowOrSoon, fatal);
         ConnectionTable connections = new ConnectionTable(ConnectionPlan.limits(config));
         replication = replication(data, opener, connections, fatal);
         ConfigNode configNode = new ConfigNode(published);
         EnsembleDuties ensemble = new EnsembleDuties(
                 config.ensemble(), membership, replication, published, configNode, threads.operations());
+        services = new OperatorServices(config.backups(), membership, replication, published, connections, fatal);
         gate = gate(connections, requestPath(configNode, ensemble));
-        backups = backups(fatal);
-        ServerStatus status = status(data, configNode, words);
-        clientPorts = Opening.by(
-                threads.loaders(),
-                () -> ClientListener.open(
-                        ports, threads.loops(), config.clientPort().listenBacklog(), gate));
+        ServerStatus status =
+                new LiveStatus(config, published, replication, gate, configNode, data, services.backups(), changes);
+        gate.answerWordsWith(new FourLetterCommands(words, status, statistics));
+        clientListener =
+                ClientListener.open(ports, threads.loops(), config.clientPort().listenBacklog(), gate);
         Quarantine quarantine = new Quarantine(data, replication, connections, fatal);
         replication.start();
         Figures figures = operators.serve(status, statistics);
-        Overview overview = overview(status, figures);
-        members = Optional.of(overview.members());
-        serveClients(overview);
+        Overview overview = services.overview(status, figures);
+        changes.ifPresent(feed -> operators.serveApi(gate, feed, overview, new ChildNames(published)));
         membership.peers().membersRemembered(replication.raft().members());
         peerRequests.open(replication, published, ensemble, figures, overview.inquiries());
         runTimer(ensemble, quarantine);
     }
 
-    /** Without the HTTP API, deletes what was recorded with it. */
-    private Optional<ChangeFeed> changes(DataDirectory data, FatalHandler fatal) throws IOException {
-        if (!config.admin().server().servesApi()
-                || config.admin().server().listen().isNone()) {
-            DataDirectory.delete(data.changes());
-            return Optional.empty();
-        }
-        ChangeFeedSettings settings = config.changeFeed();
-        int readersMax =
-                Math.min(settings.readersMax(), ProcessLimits.ofThisProcess().connectionsMax() / 2);
-        return Optional.of(new ChangeFeed(
-                data.changes(),
-                new ChangeFeed.Limits(settings.bytesMax(), readersMax),
-                published.machine().position(),
-                new ChangeEvents(),
-                () -> gate.isServing() || gate.servesSoon(),
-                new NamedThreads("changes", fatal)));
+    private boolean servesNowOrSoon() {
+        return gate.isServing() || gate.servesSoon();
     }
 
     private Replication replication(
@@ -198,16 +164,7 @@ public final class PaddockServer implements AutoCloseable {
                 new RecordLoader(threads.loaders(), threads.scans()),
                 new ServerFeatures(() -> Features.of(config, id, published, changes.isPresent())),
                 reconfigurations,
-                OperatorRequests.create(
-                        id,
-                        published,
-                        ensemble,
-                        replication,
-                        changes,
-                        threads.operations(),
-                        timer,
-                        this::beginBackup,
-                        new ClientAddresses(() -> members.map(Members::collect).orElse(List.of()))),
+                services.requests(ensemble, changes, threads.operations(), timer),
                 statistics,
                 audit,
                 budget);
@@ -225,56 +182,6 @@ public final class PaddockServer implements AutoCloseable {
                 statistics,
                 budget,
                 new ServerGate.WordThreads(threads.scans(), threads.words()));
-    }
-
-    private void beginBackup() {
-        backups.begin();
-    }
-
-    private Backups backups(FatalHandler fatal) {
-        return Backups.schedule(
-                config.backups(),
-                membership.id(),
-                () -> published.store().freeze(),
-                ProductVersion.release(),
-                // A new server has no znodes until it has applied the first entry.
-                () -> gate.isServing() && published.zxid() > 0,
-                Executors.newSingleThreadExecutor(new NamedThreads("backup", fatal)));
-    }
-
-    private ServerStatus status(DataDirectory data, ConfigNode configNode, ProcessWords words) {
-        ServerStatus status = new LiveStatus(config, published, replication, gate, configNode, data, backups, changes);
-        gate.answerWordsWith(new FourLetterCommands(words, status, statistics));
-        return status;
-    }
-
-    private Overview overview(ServerStatus status, Figures figures) {
-        int id = membership.id();
-        SessionOverview sessions = new SessionOverview(published, this::addressOf);
-        return new Overview(
-                new Members(id, status, figures, membership.peers()::status),
-                sessions,
-                replication.elections(),
-                backups,
-                new Inquiries(id, status, sessions, backups, membership.peers()::ask));
-    }
-
-    private String addressOf(long session) {
-        return gate.connections().all().stream()
-                .filter(connection -> connection.pipeline().sessionId() == session)
-                .map(ClientConnection::address)
-                .findFirst()
-                .orElse("");
-    }
-
-    private void serveClients(Overview overview) throws IOException {
-        try {
-            clientPorts.await();
-        } catch (IOException failed) {
-            replication.stop();
-            throw failed;
-        }
-        changes.ifPresent(feed -> operators.serveApi(gate, feed, overview, new ChildNames(published)));
     }
 
     private void runTimer(EnsembleDuties ensemble, Quarantine quarantine) {
@@ -296,7 +203,7 @@ public final class PaddockServer implements AutoCloseable {
                 () -> keys.follow(threads.loaders()),
                 divergence::compareIfDue,
                 gate::logRefusals,
-                backups::runIfDue));
+                services.backups()::runIfDue));
         if (config.admin().hasJmx()) {
             timer.every(BEANS_MS, () -> threads.loaders().execute(operators::updateBeans));
         }
@@ -347,15 +254,7 @@ public final class PaddockServer implements AutoCloseable {
 
     /** Where clients connect: the unencrypted port if there is one. */
     public InetSocketAddress clientAddress() {
-        return clientListener().addresses().get(0);
-    }
-
-    private ClientListener clientListener() {
-        try {
-            return clientPorts.await();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return clientListener.addresses().get(0);
     }
 
     /** Stops serving, and writes everything to disk that is not there yet. */
@@ -365,10 +264,10 @@ public final class PaddockServer implements AutoCloseable {
         timer.stopPeriodic();
         replication.transferLeadership();
         timer.close();
-        clientListener().close();
+        clientListener.close();
         changes.ifPresent(ChangeFeed::endStreams);
         operators.close();
-        backups.close();
+        services.backups().close();
         boolean isStoreUnused = replication.stop();
         membership.peers().close();
         threads.close();

@@ -30,7 +30,7 @@ public record StoreSettings(
 
     private static final long MIB = 1L << 20;
 
-    /** For a server with 512 MB of heap and two processors. */
+    /** For a server with 512 MB of heap. */
     public static final StoreSettings DEFAULT =
             new StoreSettings(64 * MIB, 24 * MIB, 64 * MIB, 32 * MIB, 2 * MIB, 2_000, 48 * MIB, 30_000, 2, -1);
 

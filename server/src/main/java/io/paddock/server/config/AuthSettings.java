@@ -56,10 +56,7 @@ public record AuthSettings(
             PROVIDERS + "IPAuthenticationProvider", "ip",
             PROVIDERS + "EnsembleAuthenticationProvider", "ensemble");
     private static final String DIGEST_ALGORITHM = "DigestAuthenticationProvider.digestAlg";
-    /** Every JVM has it. Checking would load the providers of all digests at startup. */
     private static final String USUAL_DIGEST = "SHA1";
-
-    private static final int USUAL_DIGEST_BYTES = 20;
     private static final String SUPER = "super:";
 
     private static final String SUPER_DIGEST = "DigestAuthenticationProvider.superDigest";
@@ -111,9 +108,7 @@ public record AuthSettings(
     private static boolean isDigest(String text, String algorithm) {
         try {
             return Base64.getDecoder().decode(text).length
-                    == (algorithm.equals(USUAL_DIGEST)
-                            ? USUAL_DIGEST_BYTES
-                            : MessageDigest.getInstance(algorithm).getDigestLength());
+                    == MessageDigest.getInstance(algorithm).getDigestLength();
         } catch (IllegalArgumentException | NoSuchAlgorithmException plainText) {
             return false;
         }
@@ -125,9 +120,6 @@ public record AuthSettings(
 
     private static String digestAlgorithm(SettingSource source) throws ConfigException {
         String name = source.text(DIGEST_ALGORITHM, USUAL_DIGEST);
-        if (name.equals(USUAL_DIGEST)) {
-            return name;
-        }
         try {
             return MessageDigest.getInstance(name).getAlgorithm();
         } catch (NoSuchAlgorithmException e) {

@@ -10,6 +10,7 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.store.StateStore;
+import io.paddock.store.StoreException;
 import io.paddock.store.StoreSettings;
 import io.paddock.store.WriteBehindStore;
 import java.io.IOException;
@@ -29,9 +30,12 @@ public record StateOpener(
      * @throws IOException if the store cannot be read
      */
     public PublishedState open(DataDirectory data) throws IOException {
-        StateStore store = open(data.store(data.newestStore()));
-        CoordinationMachine machine = CoordinationMachine.open(store);
-        return new PublishedState(store, machine, budget);
+        try {
+            StateStore store = open(data.store(data.newestStore()));
+            return new PublishedState(store, CoordinationMachine.open(store), budget);
+        } catch (StoreException unreadable) {
+            throw new IOException(unreadable.getMessage(), unreadable);
+        }
     }
 
     /** The store in this folder. */

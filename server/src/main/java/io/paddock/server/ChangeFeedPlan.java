@@ -1,0 +1,45 @@
+package io.paddock.server;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.api.ChangeEvents;
+import io.paddock.server.changes.ChangeFeed;
+import io.paddock.server.config.ChangeFeedSettings;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.files.DataDirectory;
+import io.paddock.server.io.NamedThreads;
+import io.paddock.server.limits.ProcessLimits;
+import io.paddock.server.request.state.PublishedState;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Derives the change feed from the configuration. */
+final class ChangeFeedPlan {
+
+    private ChangeFeedPlan() {}
+
+    /** Opens the feed if the HTTP API is on. Otherwise deletes the changes that an earlier run has recorded. */
+    static Optional<ChangeFeed> open(
+            ServerConfig config,
+            DataDirectory data,
+            PublishedState published,
+            BooleanSupplier isServing,
+            FatalHandler fatal)
+            throws IOException {
+        if (!config.admin().server().servesApi()
+                || config.admin().server().listen().isNone()) {
+            DataDirectory.delete(data.changes());
+            return Optional.empty();
+        }
+        ChangeFeedSettings settings = config.changeFeed();
+        int readersMax =
+                Math.min(settings.readersMax(), ProcessLimits.ofThisProcess().connectionsMax() / 2);
+        return Optional.of(new ChangeFeed(
+                data.changes(),
+                new ChangeFeed.Limits(settings.bytesMax(), readersMax),
+                published.machine().position(),
+                new ChangeEvents(),
+                isServing,
+                new NamedThreads("changes", fatal)));
+    }
+}
