@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Takes over the data of a ZooKeeper server that is stopped, znodes with their ACLs, versions and times. Its files stay as they are.
+# Imports the znodes of a stopped ZooKeeper server, with their ACLs, versions and times. ZooKeeper's files stay unchanged.
 #   import-zookeeper.sh [CONFIG]
-# CONFIG is that server's zoo.cfg; without it, its data is under ./data. Of an ensemble, one server's data is enough: that of the
-# leader, or of the one that was stopped last; the others start without data, after it (docs/migrate.md).
+# CONFIG is that server's zoo.cfg; without it, its data is under ./data. For an ensemble, import only the leader, or the server
+# that was stopped last. Start that one first, and then the others without data (docs/migrate.md).
 # PADDOCK_HEAP (1g) must hold the tree, as ZooKeeper's heap did.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"

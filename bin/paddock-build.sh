@@ -8,8 +8,8 @@ find_server_jar() {
   find_jar "$PADDOCK_TARGET" paddock-server && PADDOCK_SERVER_JAR=$JAR
 }
 
-# Whether the jars are there and no source is newer than the last build. A build leaves jars alone whose content did not
-# change, therefore the time that counts is that of the stamp, or that of the jar if it is from a build of another kind.
+# Whether the jars are there and no source is newer than the last build. Maven does not touch a jar whose content is
+# unchanged, so this uses the time of the stamp, or that of the jar if Maven was run by hand.
 is_server_built() {
   local reference
   find_server_jar && [ -d "$PADDOCK_TARGET/lib" ] || return 1
@@ -22,7 +22,7 @@ is_server_built() {
 build_server() {
   is_server_built && is_start_prepared && return
   (
-    # One at a time; who waited finds the work done.
+    # One build at a time. A script that has waited finds the jars up to date.
     if [ -w "$PADDOCK_ROOT" ] && command -v flock >/dev/null; then
       exec 9>"$PADDOCK_ROOT/.build.lock"
       flock 9
@@ -41,7 +41,7 @@ run_maven() {
   printf 'Building Paddock, which takes half a minute, and longer while Maven downloads libraries ...\n' >&2
   mkdir -p "$PADDOCK_TARGET"
   touch "$PADDOCK_TARGET/.built.begin"
-  # Maven leaves files there that the sources have no more, and libraries of other versions.
+  # Maven does not remove the classes of deleted sources, or libraries of other versions.
   rm -rf "$PADDOCK_TARGET/lib"
   # A server that runs keeps its jar when that is moved; it would fail if Maven wrote into the file.
   mkdir -p "$before"
@@ -71,9 +71,9 @@ server_class_path() {
   printf '%s\n' "$path"
 }
 
-# Two steps after the build save each start half of its time; without them a server starts all the same.
+# Two optional steps after the build halve the time of each start.
 
-# Whether they were tried since the last build, or cannot be.
+# Whether the steps were tried since the last build, or are impossible here.
 is_start_prepared() {
   local archive=$PADDOCK_TARGET/server.jsa
   { [ "$archive" -nt "$PADDOCK_SERVER_JAR" ] && [ "$archive" -nt "$PADDOCK_TARGET/lib" ]; } || [ ! -w "$PADDOCK_TARGET" ]

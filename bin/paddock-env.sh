@@ -34,8 +34,8 @@ find_jar() {
   [ -n "$JAR" ]
 }
 
-# Java reads arguments, variables and the names of files by the locale: one that knows ASCII alone would spoil the rest. There
-# both bytes of an umlaut are characters, and none above ASCII is a letter. On macOS Java takes UTF-8 by itself.
+# Java decodes arguments, variables and file names with the locale, so an ASCII locale would damage other characters. In such
+# a locale an umlaut counts as two characters, and neither is a letter. On macOS Java always uses UTF-8.
 use_utf8() {
   local umlaut=$'\303\274'
   if [[ ${#umlaut} -eq 2 && $'\374' != [[:alpha:]] && ${OSTYPE:-} != darwin* ]]; then

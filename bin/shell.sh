@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The shell. bin/shell.sh --help tells how it is used.
+# The shell. bin/shell.sh --help explains its use.
 set -euo pipefail
 home=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." && pwd)
 . "$home/bin/paddock-env.sh"
@@ -40,7 +40,7 @@ for file in "$target"/lib/*.jar; do class_path+=:$file; done
 options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=off -Djdk.console=java.base)
 archive=${PADDOCK_SHELL_ARCHIVE:-$target/shell.jsa}
 if [ ! -f "$archive" ] || [ "$JAR" -nt "$archive" ]; then
-  # The first run writes the archive, beside it and then in place, so that two first runs do not meet.
+  # The first run writes the archive under another name and renames it, because two runs may do so at once.
   if [ -w "$(dirname "$archive")" ]; then
     "$JAVA" "${options[@]}" -XX:ArchiveClassesAtExit="$archive.$$" -cp "$class_path" \
       io.paddock.shell.StartUpRehearsal >/dev/null 2>&1 || true

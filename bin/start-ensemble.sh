@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Starts N servers (3 unless said) on this machine, for trying things, with their data in ./data/ensemble/serverI.
+# Starts N servers (default: 3) on this machine, for experiments, with their data in ./data/ensemble/serverI.
 #   start-ensemble.sh [N]
-# Clients find them on 127.0.0.1, ports 2181, 2182, ... (from PADDOCK_CLIENT_PORT on). What an earlier start wrote is
-# kept: the settings, the number of servers, the data. Remove ./data/ensemble for a new one. Servers that run are left
-# alone, so that it also brings back one that died.
+# They listen on 127.0.0.1, ports 2181, 2182, ... (or from PADDOCK_CLIENT_PORT on). A later start keeps the settings, the
+# number of servers and the data, and starts only the servers that are down. Remove ./data/ensemble for a new ensemble.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
 . "$PADDOCK_ROOT/bin/paddock-build.sh"
@@ -47,7 +46,7 @@ for i in $(seq "$count"); do
   hosts=$hosts,127.0.0.1:$(sed -n 's/^clientPort=//p' "$dir/zoo.cfg")
 done
 
-# Whether the server in $1 says that it serves.
+# Whether the server in $1 reports that it serves.
 serves() {
   local status=
   [ ! -f "$1/data/paddock.status" ] || read -r status <"$1/data/paddock.status" || true

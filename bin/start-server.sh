@@ -82,7 +82,7 @@ while [ -z "$status" ]; do
   elif [ -n "$ended" ]; then
     break
   elif ! kill -0 "$pid" 2>/dev/null; then
-    # What it reported last may have come after the last look.
+    # Its last report may have arrived after the last check.
     ended=yes
   fi
 done

@@ -18,6 +18,6 @@ left=0
 for config in "$home"/server*/zoo.cfg; do
   if server_process "${config%/*}/data" >/dev/null; then left=$((left + 1)); fi
 done
-# One that had ended before is no reason to fail: what was asked for is that none runs.
+# A server that is already down is no error.
 [ "$left" -eq 0 ] || fail "$left of ${#pids[@]} servers still run."
 [ "$stopped" -gt 0 ] || fail "No server of the ensemble ran."

@@ -10,7 +10,7 @@ set -euo pipefail
 stop_seconds=${PADDOCK_STOP_SECONDS:-60}
 require_number PADDOCK_STOP_SECONDS "$stop_seconds"
 find_java
-# A server that runs was built; it is not built anew only to stop it.
+# A running server has its jars, so stopping it needs no build.
 find_server_jar || build_server
 data_dir=$(data_directory "$@") || exit $?
 pid_file=$data_dir/paddock.pid

@@ -27,7 +27,7 @@ done
 for candidate in a b; do wait "$(cat "$work/$candidate")"; done
 [ "$(tr '\n' ' ' <"$log")" = "begin end begin end " ]
 
-echo "== who does not want to wait is told"
+echo "== with --timeout 0, a busy lock gives status 1"
 status=0
 "$shell" lock "$root/busy" -- "$shell" lock --timeout 0 "$root/busy" -- true || status=$?
 echo "status $status"

@@ -193,10 +193,10 @@ final class BesideZooKeeperTest {
         Set<String> missing = without(zookeeper, paddock);
         Set<String> own = without(paddock, zookeeper);
 
-        assertThat(missing).isSubsetOf(named("## Not told"));
+        assertThat(missing).isSubsetOf(named("## ZooKeeper's keys that Paddock lacks"));
         assertThat(own).isSubsetOf(named("## Paddock's own"));
         if (part == Part.LEADER) {
-            assertThat(named("## Not told")).isEqualTo(missing);
+            assertThat(named("## ZooKeeper's keys that Paddock lacks")).isEqualTo(missing);
             assertThat(named("## Paddock's own")).isEqualTo(own);
         }
     }
