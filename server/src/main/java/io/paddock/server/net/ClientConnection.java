@@ -219,7 +219,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private boolean isQueueFull() {
-        return pipeline.waiting() >= gate.limits().queuedMax();
+        return gate.limits().isQueueFull(pipeline.waiting(), pipeline.waitingBytes());
     }
 
     /** Passes requests to the pipeline, and answers those that need not wait. Returns false if some must still wait. */

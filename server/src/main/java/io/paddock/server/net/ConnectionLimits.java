@@ -24,6 +24,14 @@ public record ConnectionLimits(
         int timeoutMsMin,
         int timeoutMsMax) {
 
+    /** The writes of other clients wait in the log behind those of a connection, and long ones take longer to apply. */
+    private static final long QUEUED_BYTES_MAX = 1 << 20;
+
+    /** Returns whether a connection with these waiting requests must not be read further. */
+    boolean isQueueFull(int requests, long bytes) {
+        return requests >= queuedMax || bytes > QUEUED_BYTES_MAX;
+    }
+
     /** Returns the limit that a refusal because of too many connections refers to. */
     int connectionsMax(Refusal refusal) {
         return refusal == Refusal.CONNECTIONS_OF_ADDRESS ? connectionsPerAddressMax : connectionsMax;

@@ -69,6 +69,24 @@ final class BackPressureTest {
     }
 
     @Test
+    void aboutOneMegabyteOfAClientsWritesIsAheadOfOtherClients() throws Exception {
+        whileFollowersArePaused(settings(), (leader, followers) -> {
+            try (SocketChannel flooding = SocketChannel.open(leader.address())) {
+                openSession(flooding);
+                flooding.configureBlocking(false);
+                followers.pause();
+                Request write = Requests.setData(1, "/flood", "x".repeat(10_000));
+
+                floodUntilNoMoreIsTaken(flooding, ByteBuffer.wrap(write.frame().toArray()));
+
+                assertThat(Integer.parseInt(leader.words().monitor().get("zk_outstanding_requests")))
+                        .isLessThan(150);
+                followers.resume();
+            }
+        });
+    }
+
+    @Test
     void whatTheThrottleKeptWaitingTooLongIsRefusedInItsPlace() throws Exception {
         EnsembleSettings settings = settings()
                 .withJvmArgument("-Dzookeeper.request_throttle_max_requests=5")
