@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.KeeperException;
 
 /**
@@ -26,6 +27,8 @@ public final class SoakMain {
     private final Summary summary = new Summary();
     private final long startNanos = System.nanoTime();
     private long seed;
+    /** The report of the rounds so far, until the run prints it. */
+    private final AtomicReference<String> report = new AtomicReference<>("");
 
     private SoakMain(SoakOptions options, PrintStream out, PrintStream progress) {
         this.options = options;
@@ -95,14 +98,20 @@ public final class SoakMain {
 
     private int run() throws IOException, InterruptedException, KeeperException {
         Deadline end = Deadline.in(Duration.ofSeconds(options.seconds()));
+        // Ctrl-C ends a long run.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::printReport, "report-at-exit"));
         do {
             if (!survives(options.setup().orElseGet(this::drawSetup), end)) {
                 return 1;
             }
         } while (!end.hasPassed());
-        out.print(summary.report());
+        printReport();
         out.println("\nno violation");
         return 0;
+    }
+
+    private void printReport() {
+        out.print(report.getAndSet(""));
     }
 
     private Setup drawSetup() {
@@ -121,10 +130,11 @@ public final class SoakMain {
             do {
                 RoundResult round = runRound(servers, setup);
                 summary.add(round);
+                report.set(summary.report());
                 progress.println(summary.progress(Duration.ofNanos(System.nanoTime() - startNanos), seed, round));
                 if (!round.violations().isEmpty()) {
                     servers.keepFiles();
-                    out.print(summary.report());
+                    printReport();
                     print(round.violations(), servers, setup);
                     return false;
                 }

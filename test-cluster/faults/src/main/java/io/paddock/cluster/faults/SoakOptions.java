@@ -275,7 +275,8 @@ record SoakOptions(
         return text.append("""
 
             In half of the waves there is one fault, in the others up to four at once. After each wave all
-            servers must recover. The first violation ends the run. Its logs are kept.
+            servers must recover. The first violation ends the run. Its logs are kept. Ctrl-C ends the run
+            with the report of the completed rounds.
 
             examples:
               bin/soak                                    one minute, all faults

@@ -14,14 +14,6 @@ final class SoakMainTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream progress = new ByteArrayOutputStream();
 
-    @Test
-    void aShortRunFindsNoViolation() {
-        int status = run("--seconds 1 --servers 3 --seed 20261224 --waves 1 --faults kill,isolate --recovery 300");
-
-        assertThat(status).as("%s%n%s", progress, out).isZero();
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains(" operations in 1 rounds", "\nno violation\n");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"--fast", "--seconds", "--seconds x", "--servers 2", "--faults kill,fire"})
     void anInvalidCommandLineIsExplained(String line) {

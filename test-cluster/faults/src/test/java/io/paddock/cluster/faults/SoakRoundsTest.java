@@ -1,0 +1,41 @@
+package io.paddock.cluster.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+
+/** Runs single rounds of {@code bin/soak}. Other tests share the machine, so the servers may recover slowly. */
+final class SoakRoundsTest {
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream progress = new ByteArrayOutputStream();
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "failed-rounds.txt", delimiter = ';')
+    void aRoundThatOnceFailedFindsNoViolation(String options) {
+        assertNoViolation(options);
+    }
+
+    /** A failure prints the command that repeats the round. */
+    @Test
+    void aRoundWithANewSeedFindsNoViolation() {
+        assertNoViolation("--servers 3 --waves 2 --pace 50");
+    }
+
+    private void assertNoViolation(String options) {
+        String line = "--home ../.. --seconds 1 --recovery 300 " + options;
+
+        int status = SoakMain.run(
+                List.of(line.split(" ", -1)),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(progress, true, StandardCharsets.UTF_8));
+
+        assertThat(status).as("%s%n%s", progress, out).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains(" operations in 1 rounds", "\nno violation\n");
+    }
+}
