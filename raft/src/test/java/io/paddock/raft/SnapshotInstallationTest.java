@@ -55,6 +55,11 @@ class SnapshotInstallationTest {
         }
     }
 
+    /** A follower that fetches the snapshot at once may restart Raft before it answers. */
+    private static void offerOnce(PlayedLeader leader, long first) {
+        boolean unused = isOver(leader, first);
+    }
+
     private static boolean asksForEntries(PlayedLeader leader, long first) {
         try {
             return PlayedLeader.hasSnapshot(leader.offerSnapshot(first));
@@ -102,7 +107,7 @@ class SnapshotInstallationTest {
             try (PlayedLeader old = new PlayedLeader(1, 1, SnapshotInstallationTest::termOf, follower);
                     PlayedLeader next = new PlayedLeader(2, 2, SnapshotInstallationTest::termOf, follower)) {
                 old.replicate(0, 2);
-                old.offerSnapshot(80);
+                offerOnce(old, 80);
 
                 assertHas(follower, 99);
 
@@ -120,7 +125,7 @@ class SnapshotInstallationTest {
             try (PlayedLeader old = new PlayedLeader(1, 1, SnapshotInstallationTest::termOf, follower);
                     PlayedLeader next = new PlayedLeader(2, 2, SnapshotInstallationTest::termOf, follower)) {
                 old.replicate(0, 2);
-                old.offerSnapshot(80);
+                offerOnce(old, 80);
 
                 next.replicate(50, 120);
 
