@@ -18,6 +18,7 @@ import io.paddock.tree.Bytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -97,7 +98,7 @@ class WriteBatcherTest {
 
     @Test
     void whatTheLeaderDidNotTakeIsSentAgainInOrder() {
-        batcher.follow();
+        follow();
         add(write(1));
         add(write(2));
         Wait.until("both batches to be sent", () -> sent.size() >= BATCHES_MAX);
@@ -113,7 +114,7 @@ class WriteBatcherTest {
 
     @Test
     void aRefusalOfAnEarlierLeaderMeansNothingToTheLeader() {
-        batcher.lead();
+        lead();
         add(write(1));
         awaitEntries(1);
 
@@ -126,7 +127,7 @@ class WriteBatcherTest {
 
     @Test
     void aLoneWriteBecomesAnEntryOfItsOwn() {
-        batcher.lead();
+        lead();
         add(write(1));
         awaitEntries(1);
         assertThat(log.entries.get(0).timeMs()).isEqualTo(TIME_MS);
@@ -141,7 +142,7 @@ class WriteBatcherTest {
 
     @Test
     void whatComesWhileTheWindowIsFullBecomesOneBatchInTheOrderOfArrival() {
-        batcher.lead();
+        lead();
         for (int i = 1; i <= BATCHES_MAX; i++) {
             add(write(i));
             awaitEntries(i);
@@ -162,7 +163,7 @@ class WriteBatcherTest {
 
     @Test
     void noMoreEntriesAreInFlightThanAllowed() {
-        batcher.lead();
+        lead();
         for (int i = 1; i <= ENTRIES_MAX; i++) {
             assertThat(batcher.addForwarded(foreign(i))).isTrue();
             batcher.move();
@@ -210,9 +211,7 @@ class WriteBatcherTest {
 
     @Test
     void whatFillsAnEntryDoesNotWaitForTheOnesBeforeUpToABound() throws Exception {
-        batcher.lead();
-        // What this has set off is over then, and only the test moves.
-        timer.submit(() -> {}).get();
+        lead();
         int half = BATCH_BYTES / 2;
         for (int i = 1; i <= 12; i++) {
             batcher.addForwarded(foreign(i, half));
@@ -246,7 +245,7 @@ class WriteBatcherTest {
     @Test
     void whatGathersWhereOneEntryIsInFlightLeavesAlsoWhenNobodyElseComes() {
         batcher = batcher(1);
-        batcher.lead();
+        lead();
         batcher.addForwarded(foreign(1));
         batcher.addForwarded(foreign(2));
         batcher.move();
@@ -260,12 +259,25 @@ class WriteBatcherTest {
         assertThat(log.batches()).extracting(Batch::sequence).containsExactly(1L, 2L, 3L);
     }
 
+    private void lead() {
+        batcher.lead();
+        awaitTimer();
+    }
+
+    private void follow() {
+        batcher.follow();
+        awaitTimer();
+    }
+
+    /** A change of role makes the timer's thread move the batcher, which must not overlap with the test's next step. */
+    private void awaitTimer() {
+        CompletableFuture.runAsync(() -> {}, timer).join();
+    }
+
     /** One entry in flight, and only the test moves. */
     private void leadWithoutTimer() throws Exception {
         batcher = batcher(1);
-        batcher.lead();
-        // What this has set off is over then.
-        timer.submit(() -> {}).get();
+        lead();
         timer.shutdown();
     }
 
@@ -348,9 +360,7 @@ class WriteBatcherTest {
     @Test
     void nothingIsSaidToComeAtOnceUnlessEnoughWaits() throws Exception {
         batcher = batcher(1);
-        batcher.lead();
-        // What this has set off is over then, and only the test moves.
-        timer.submit(() -> {}).get();
+        lead();
         IntStream.rangeClosed(1, 3).forEach(i -> batcher.addForwarded(foreign(i)));
         batcher.move();
         awaitEntries(1);
@@ -364,7 +374,7 @@ class WriteBatcherTest {
 
     @Test
     void aFollowerSendsItsBatchesToTheLeaderAndTakesNobodyElses() {
-        batcher.follow();
+        follow();
         assertThat(batcher.addForwarded(foreign(1))).isFalse();
         add(write(1));
         awaitSent(1);
@@ -375,45 +385,46 @@ class WriteBatcherTest {
     @Test
     void withoutALeaderWritesWaitAndGoOutWhenThereIsOne() {
         batcher.waitForLeader();
+        awaitTimer();
         add(write(1));
         assertThat(log.entries).isEmpty();
         assertThat(sent).isEmpty();
-        batcher.follow();
+        follow();
         awaitSent(1);
         assertThat(sent.get(0).sequence()).isEqualTo(1);
     }
 
     @Test
     void anotherLeaderIsSentAllThatIsNotAppliedInOrderAndTheSameBytes() {
-        batcher.follow();
+        follow();
         add(write(1));
         awaitSent(1);
         add(write(2));
         awaitSent(2);
-        batcher.follow();
+        follow();
         awaitSent(4);
         assertThat(sent.subList(2, 4)).isEqualTo(sent.subList(0, 2));
     }
 
     @Test
     void aNewLeaderProposesWhatItHadSentAsAFollower() {
-        batcher.follow();
+        follow();
         add(write(1));
         awaitSent(1);
-        batcher.lead();
+        lead();
         awaitEntries(1);
         assertThat(log.batches()).isEqualTo(sent);
     }
 
     @Test
     void whatIsAppliedIsNotSentAgain() {
-        batcher.follow();
+        follow();
         add(write(1));
         awaitSent(1);
         assertThat(batcher.applied(1)).hasSize(1);
         add(write(2));
         awaitSent(2);
-        batcher.follow();
+        follow();
         awaitSent(3);
         assertThat(sent.stream().map(Batch::sequence)).containsExactly(1L, 2L, 2L);
         assertThat(batcher.outstanding()).isEqualTo(1);
@@ -421,7 +432,7 @@ class WriteBatcherTest {
 
     @Test
     void whatASnapshotBroughtIsNotWaitedForAnyMore() {
-        batcher.follow();
+        follow();
         add(write(1));
         awaitSent(1);
         add(write(2));
@@ -434,7 +445,7 @@ class WriteBatcherTest {
 
     @Test
     void anEntryOfUnknownFateIsProposedAgain() {
-        batcher.lead();
+        lead();
         add(write(1));
         awaitEntries(1);
         log.waiting.get(0).done(false);
@@ -444,7 +455,7 @@ class WriteBatcherTest {
 
     @Test
     void aBatchThatIsAppliedOutOfOrderIsAnError() {
-        batcher.lead();
+        lead();
         add(write(1));
         awaitEntries(1);
         assertThatThrownBy(() -> batcher.applied(2))
@@ -454,7 +465,7 @@ class WriteBatcherTest {
 
     @Test
     void writesOfManyThreadsAllGoOutOnceAndEachThreadsInItsOrder() throws InterruptedException {
-        batcher.lead();
+        lead();
         int threads = 4;
         int each = 500;
         List<Thread> writers = new ArrayList<>();
@@ -487,7 +498,7 @@ class WriteBatcherTest {
 
     @Test
     void aLogThatRefusesIsAskedAgainAndNotInALoopThatNeverEnds() {
-        batcher.lead();
+        lead();
         log.refuses = 3;
         add(write(1));
         awaitEntries(4);
@@ -498,7 +509,7 @@ class WriteBatcherTest {
     @Test
     void aBatchIsAsLongAsWhatIsInItAndNotAsWhatCameOverTheWire() {
         String halfOfABatch = "x".repeat(BATCH_BYTES / 4);
-        batcher.lead();
+        lead();
         for (int i = 1; i <= BATCHES_MAX; i++) {
             add(write(i));
         }
