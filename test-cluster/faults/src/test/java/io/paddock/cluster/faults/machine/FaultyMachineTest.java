@@ -32,7 +32,7 @@ final class FaultyMachineTest {
         assertThat(data.resolve("a")).hasContent("one");
         assertThat(data.resolve("b")).isEmptyFile();
         assertThat(data.resolve("c")).doesNotExist();
-        assertThat(folder.resolve("machine/flushed")).isEmptyDirectory();
+        assertThat(folder.resolve("host/flushed")).isEmptyDirectory();
     }
 
     @Test
