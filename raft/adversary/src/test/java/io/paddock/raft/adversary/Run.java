@@ -15,6 +15,8 @@ final class Run {
     private static final long NANOS_PER_MS = 1_000_000;
     private static final int GAP_MS_MAX = 1_000;
     private static final int RECOVERY_MS_MAX = 60_000;
+    /** Ten times as many as a whole run needs. Servers that repeat a request without a pause reach this first. */
+    private static final long RECOVERY_SWITCHES_MAX = 300_000;
 
     private final Plan plan;
     private final World world;
@@ -108,8 +110,9 @@ final class Run {
     private void recover() {
         int before = ledger.acknowledged();
         int waitedMs = 0;
+        long lastSwitch = world.simulation().switches() + RECOVERY_SWITCHES_MAX;
         while (ledger.acknowledged() == before || !areEqual()) {
-            if (waitedMs > RECOVERY_MS_MAX) {
+            if (waitedMs > RECOVERY_MS_MAX || world.simulation().switches() > lastSwitch) {
                 ledger.violated(
                         ledger.acknowledged() == before
                                 ? "no entry can be written any more"
