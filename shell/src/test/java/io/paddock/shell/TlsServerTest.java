@@ -118,6 +118,23 @@ class TlsServerTest {
                 .doesNotContain("netty");
     }
 
+    /** ZooKeeper's client has logged its settings (CVE-2026-24308). In a process of its own, to see all output. */
+    @Test
+    void thePasswordsOfTheStoresAreNotPrinted() throws Exception {
+        Path settings = new TestKeys(folder).clientSettings("bob", "server");
+        Path output = folder.resolve("listing");
+
+        Process program = new ProcessBuilder(JavaCommand.ofShellWithoutLog4j(
+                        "-s", secure, "--connect-timeout=60000", "--client-configuration", settings.toString(), "ls", "/"))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        assertThat(program.waitFor(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+
+        assertThat(settings).content().contains(TestKeys.PASSWORD);
+        assertThat(output).content().contains("zookeeper]").doesNotContain(TestKeys.PASSWORD);
+    }
+
     @Test
     void withoutAnyTlsSettingsTheShellSaysWhatIsMissing() {
         assertThat(shell.run("-s", secure, "--connect-timeout", "60000", "ls", "/"))

@@ -157,6 +157,20 @@ class HttpApiTest {
         assertThat(server.sendAs("", "GET /znodes/", new byte[0]).statusCode()).isEqualTo(401);
     }
 
+    /** ZooKeeper has trusted such a header (CVE-2024-51504). */
+    @Test
+    void aCallerCannotClaimAnotherAddress() throws Exception {
+        send("PUT /znodes/for-here", "", "Paddock-Acl", "ip:127.0.0.1:r");
+        send("PUT /znodes/for-elsewhere", "", "Paddock-Acl", "ip:192.0.2.7:r");
+        String[] claims = {"X-Forwarded-For", "192.0.2.7", "X-Real-IP", "192.0.2.7", "Forwarded", "for=192.0.2.7"};
+
+        HttpResponse<String> here = server.sendAs("claimant:x", "GET /znodes/for-here", new byte[0], claims);
+        HttpResponse<String> elsewhere = server.sendAs("claimant:x", "GET /znodes/for-elsewhere", new byte[0], claims);
+
+        assertThat(here.statusCode()).isEqualTo(200);
+        assertThat(elsewhere.statusCode()).isEqualTo(403);
+    }
+
     @Test
     void aTransactionTakesEffectCompletelyOrNotAtAll() throws Exception {
         String begin = """
