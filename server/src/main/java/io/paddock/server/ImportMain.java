@@ -1,5 +1,6 @@
 package io.paddock.server;
 
+import io.paddock.server.plan.ClientPorts;
 import io.paddock.machine.StateBuilder;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.SnapshotFiles;

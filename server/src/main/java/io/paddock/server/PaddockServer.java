@@ -1,5 +1,20 @@
 package io.paddock.server;
 
+import io.paddock.server.plan.AccessPlan;
+import io.paddock.server.plan.ChangeFeedPlan;
+import io.paddock.server.plan.ClientPorts;
+import io.paddock.server.plan.ConnectionPlan;
+import io.paddock.server.plan.MembershipPlan;
+import io.paddock.server.member.Membership;
+import io.paddock.server.member.Replication;
+import io.paddock.server.member.EnsembleDuties;
+import io.paddock.server.member.PeerRequestHandler;
+import io.paddock.server.member.Quarantine;
+import io.paddock.server.serving.ServerGate;
+import io.paddock.server.serving.ServiceLevel;
+import io.paddock.server.management.LiveStatus;
+import io.paddock.server.management.OperatorPorts;
+import io.paddock.server.management.OperatorServices;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;

@@ -114,7 +114,7 @@ public enum PlantedBug {
     STALE_READ(
             "a server answers linearizable reads without the leader",
             "delay,isolate",
-            new Edit(Paths.SERVER + "Replication.java", "return isLinearizable ?", "return false ?")),
+            new Edit(Paths.SERVER + "member/Replication.java", "return isLinearizable ?", "return false ?")),
     LOST_CHANGE(
             "the change feed resumes at its end, not where the reader left",
             "kill,restart",

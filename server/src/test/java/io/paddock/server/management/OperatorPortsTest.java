@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

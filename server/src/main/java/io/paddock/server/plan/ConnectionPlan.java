@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.plan;
 
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.limits.ProcessLimits;
@@ -7,14 +7,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The limits of connections that follow from the configuration and from what the system grants this process. */
-final class ConnectionPlan {
+public final class ConnectionPlan {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionPlan.class);
     private static final int QUEUED_REQUESTS_MAX = 1000;
 
     private ConnectionPlan() {}
 
-    static ConnectionLimits limits(ServerConfig config) {
+    /** Returns the limits, and logs those of the process. */
+    public static ConnectionLimits limits(ServerConfig config) {
         ProcessLimits process = ProcessLimits.ofThisProcess();
         LOG.info(
                 "limits of this process: {}; clients may hold {} MB (paddock.clientBytesMax)",

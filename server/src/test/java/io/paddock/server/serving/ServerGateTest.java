@@ -1,7 +1,9 @@
-package io.paddock.server;
+package io.paddock.server.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.plan.AccessPlan;
+import io.paddock.server.plan.ConnectionPlan;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;

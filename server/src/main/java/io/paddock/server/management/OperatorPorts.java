@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.management;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.AdminPages;
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * The optional interfaces for operators: HTTP ports for commands, metrics and the HTTP API, and management beans for JMX. The ports open before the
  * server serves clients. Owned by the thread that starts the server.
  */
-final class OperatorPorts implements AutoCloseable {
+public final class OperatorPorts implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorPorts.class);
 
@@ -66,7 +66,8 @@ final class OperatorPorts implements AutoCloseable {
     private final List<HttpListener> listeners = new ArrayList<>();
     private volatile Optional<ManagementBeans> beans = Optional.empty();
 
-    OperatorPorts(ServerConfig config, ProcessWords words, EventLoops loops, FatalHandler fatal, Executor handshakes) {
+    /** Creates the ports without opening them. */
+    public OperatorPorts(ServerConfig config, ProcessWords words, EventLoops loops, FatalHandler fatal, Executor handshakes) {
         this.settings = config.admin();
         this.apiThreads = PassingThreads.atMost(HttpApi.THREADS, new NamedThreads("http-api", fatal));
         this.api = settings.server().servesApi()
@@ -88,7 +89,7 @@ final class OperatorPorts implements AutoCloseable {
      *
      * @throws IOException when a key cannot be read or does not fit
      */
-    void open(KeyFiles keys) throws IOException {
+    public void open(KeyFiles keys) throws IOException {
         if (!settings.server().listen().isNone()) {
             AdminPages commands = new AdminPages(settings.server().commandPath(), words);
             pages.add(commands::serve);
@@ -156,12 +157,12 @@ final class OperatorPorts implements AutoCloseable {
     }
 
     /** The HTTP API serves programs from here on. */
-    void serveApi(ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children) {
+    public void serveApi(ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children) {
         api.ifPresent(served -> served.serve(gate, changes, overview, children));
     }
 
     /** The pages report on this server from here on. Returns its figures for other servers. */
-    Figures serve(ServerStatus status, ServerStatistics statistics) {
+    public Figures serve(ServerStatus status, ServerStatistics statistics) {
         pages.forEach(page -> page.accept(status, statistics));
         if (settings.hasJmx()) {
             beans = Optional.of(new ManagementBeans(status, statistics, ManagementFactory.getPlatformMBeanServer()));
@@ -171,7 +172,7 @@ final class OperatorPorts implements AutoCloseable {
     }
 
     /** Adapts the management beans to the role of this server. Any thread; may wait for the disk. */
-    void updateBeans() {
+    public void updateBeans() {
         beans.ifPresent(ManagementBeans::update);
     }
 

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.plan;
 
 import io.paddock.raft.LogLimits;
 import io.paddock.raft.MovedAddresses;
@@ -25,7 +25,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /** The settings of replication that follow from the configuration: members, addresses, and limits of the log. */
-final class MembershipPlan {
+public final class MembershipPlan {
 
     private static final int STANDALONE_ID = 1;
     private static final String LOOPBACK = "127.0.0.1";
@@ -44,7 +44,7 @@ final class MembershipPlan {
      *
      * @param storedId the id in this server's data, if it has any. A standalone server takes it before the one in myid and ZooKeeper 3.9.5's default
      */
-    static RaftSettings raft(
+    public static RaftSettings raft(
             ServerConfig config, OptionalInt storedId, Path logDirectory, KeyFiles keys, MovedAddresses moved)
             throws IOException {
         EnsembleSettings ensemble = config.ensemble();
@@ -120,7 +120,7 @@ final class MembershipPlan {
     }
 
     /** The longest batch of another server that fits into an entry together with one of this server. */
-    static int forwardedBytesMax(ServerConfig config) {
+    public static int forwardedBytesMax(ServerConfig config) {
         return entryBytesMax(config) - config.requests().batchBytesMax() - ENTRY_HEADER_BYTES;
     }
 
@@ -129,7 +129,7 @@ final class MembershipPlan {
     }
 
     /** For {@link io.paddock.server.peer.PeerChannel}. */
-    static PeerSettings peers(ServerConfig config, RaftSettings raft) {
+    public static PeerSettings peers(ServerConfig config, RaftSettings raft) {
         RaftMember self = self(raft.members(), raft.serverId());
         Map<Integer, PeerAddress> others = raft.members().stream()
                 .filter(member -> member.id() != self.id())

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.plan;
 
 import io.paddock.acl.AclScheme;
 import io.paddock.server.auth.AccessPolicy;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The authentication of clients that follows from the configuration. */
-final class AccessPlan {
+public final class AccessPlan {
 
     private AccessPlan() {}
 
@@ -30,7 +30,7 @@ final class AccessPlan {
      * @param statistics counts clients that name an ensemble
      * @throws IOException if that cannot be read, or if clients must use SASL and it is not configured
      */
-    static AccessPolicy policy(ServerConfig config, ServerStatistics statistics) throws IOException {
+    public static AccessPolicy policy(ServerConfig config, ServerStatistics statistics) throws IOException {
         AuthSettings auth = config.auth();
         Optional<SaslPolicy> sasl = SaslPolicy.read(auth);
         if (sasl.isEmpty() && auth.enforcedSchemes().equals(List.of(AclScheme.SASL))) {
@@ -62,7 +62,7 @@ final class AccessPlan {
      * The schemes that an ACL may name: those with which a client can authenticate here. ZooKeeper 3.9.5 needs an {@code authProvider.*} line for
      * sasl, and that or a {@code secureClientPort} for x509. Here, users in a JAAS file or TLS on any port are enough.
      */
-    static Set<String> aclSchemes(ServerConfig config, AccessPolicy policy) {
+    public static Set<String> aclSchemes(ServerConfig config, AccessPolicy policy) {
         Set<String> schemes = new TreeSet<>(config.auth().providedSchemes());
         schemes.remove(EnsembleAuthenticator.SCHEME);
         schemes.add(AclScheme.WORLD);

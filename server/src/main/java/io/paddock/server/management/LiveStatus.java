@@ -1,5 +1,7 @@
-package io.paddock.server;
+package io.paddock.server.management;
 
+import io.paddock.server.member.Replication;
+import io.paddock.server.serving.ServerGate;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.compact.Texts;
 import io.paddock.machine.CoordinationMachine;
@@ -45,7 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Collects the current state of this server for operators. Any thread but the apply thread. */
-final class LiveStatus implements ServerStatus {
+public final class LiveStatus implements ServerStatus {
 
     private static final int SYNCED_MS_MAX = 10_000;
     private static final int INTEREST_READ = 1;
@@ -62,7 +64,8 @@ final class LiveStatus implements ServerStatus {
     private final SessionDuties sessions;
     private final EnsembleTime time;
 
-    LiveStatus(
+    /** Creates a view of these parts, which reads them on each call. */
+    public LiveStatus(
             ServerConfig config,
             PublishedState published,
             Replication replication,

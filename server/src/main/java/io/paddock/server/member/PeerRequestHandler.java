@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.member;
 
 import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.EnsembleTime;
@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles requests from other servers. Until this server has started, it answers "not ready". Any thread. */
-final class PeerRequestHandler implements PeerHandler {
+public final class PeerRequestHandler implements PeerHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerRequestHandler.class);
 
@@ -40,18 +40,18 @@ final class PeerRequestHandler implements PeerHandler {
      * @param batchBytesMax the longest batch that fits into an entry together with one of this server
      * @param onWaiting runs when this server has had no leader for some seconds
      */
-    PeerRequestHandler(int batchBytesMax, Runnable onWaiting) {
+    public PeerRequestHandler(int batchBytesMax, Runnable onWaiting) {
         this.batchBytesMax = batchBytesMax;
         this.onWaiting = onWaiting;
     }
 
     /** Sets whether this server has a log already. Call before other servers connect. */
-    void begin(boolean isOldServer) {
+    public void begin(boolean isOldServer) {
         hasHistory = isOldServer;
     }
 
     /** This server has started. */
-    void open(
+    public void open(
             Replication replication,
             PublishedState published,
             EnsembleDuties ensemble,

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.member;
 
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owned by the timer's thread.
  */
-final class EnsembleDuties {
+public final class EnsembleDuties {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleDuties.class);
     /** The counter of a zxid has 32 bits. This leaves about 270 million transactions for the change of terms. */
@@ -42,7 +42,7 @@ final class EnsembleDuties {
     /**
      * @param worker has one thread, for changes of members
      */
-    EnsembleDuties(
+    public EnsembleDuties(
             EnsembleSettings settings,
             Membership membership,
             Replication replication,
@@ -69,17 +69,17 @@ final class EnsembleDuties {
     }
 
     /** Changes the members. */
-    MembersLeader members() {
+    public MembersLeader members() {
         return members;
     }
 
     /** Upgrades the format of log entries. */
-    FormatAgreement formats() {
+    public FormatAgreement formats() {
         return formats;
     }
 
     /** Does what is due. Does nothing on other servers. */
-    void run() {
+    public void run() {
         if (leadership.standing() != Leadership.Standing.LEADING) {
             return;
         }

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.member;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Takes this server out of service when its state is wrong: it leaves Raft, serves no client, and refuses to start again with this data. The process
  * goes on, so that operators can read its metrics and other servers its digests.
  */
-final class Quarantine {
+public final class Quarantine {
 
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
 
@@ -25,7 +25,8 @@ final class Quarantine {
     private final FatalHandler fatal;
     private volatile boolean isActive;
 
-    Quarantine(DataDirectory data, Replication replication, ConnectionTable connections, FatalHandler fatal) {
+    /** Creates a quarantine that is not active. */
+    public Quarantine(DataDirectory data, Replication replication, ConnectionTable connections, FatalHandler fatal) {
         this.data = data;
         this.raft = replication.raft();
         this.replica = replication.replica();
@@ -34,12 +35,12 @@ final class Quarantine {
     }
 
     /** Whether this server is out of service. Any thread. */
-    boolean isActive() {
+    public boolean isActive() {
         return isActive;
     }
 
     /** Takes this server out of service. Returns when Raft has stopped, after a few seconds at most. */
-    void begin(String reason) {
+    public void begin(String reason) {
         isActive = true;
         try {
             data.condemn(reason);

@@ -1,10 +1,10 @@
-package io.paddock.server;
+package io.paddock.server.plan;
 
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.request.write.BatchSettings;
 
 /** The limits of batches and entries that follow from the configuration and the heap. */
-final class BatchPlan {
+public final class BatchPlan {
 
     private static final int REQUESTS_MAX = 1000;
     /** Heap for each ephemeral that an entry may remove with its sessions: ten times what its removal takes. */
@@ -15,11 +15,11 @@ final class BatchPlan {
 
     private BatchPlan() {}
 
-    /** For the batcher of this server and this start. */
-    static BatchSettings settings(ServerConfig config, Membership membership) {
+    /** Returns the settings for the batcher of this server and this start. */
+    public static BatchSettings settings(ServerConfig config, int serverId, long incarnation) {
         return new BatchSettings(
-                membership.id(),
-                membership.incarnation(),
+                serverId,
+                incarnation,
                 config.znodes().enforcesQuota(),
                 REQUESTS_MAX,
                 config.requests().batchBytesMax(),

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.plan;
 
 import io.paddock.server.config.ClientPortSettings;
 import io.paddock.server.net.ClientPort;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /** The client ports that follow from the configuration. */
-final class ClientPorts {
+public final class ClientPorts {
 
     private ClientPorts() {}
 
@@ -23,7 +23,7 @@ final class ClientPorts {
      * @param handshakes runs handshakes that may take long
      * @throws IOException if a key cannot be read or does not fit, or if a port is in use
      */
-    static List<ClientPort> of(ClientPortSettings settings, KeyFiles keys, Executor handshakes) throws IOException {
+    public static List<ClientPort> of(ClientPortSettings settings, KeyFiles keys, Executor handshakes) throws IOException {
         List<ClientPort> ports = configured(settings, keys, handshakes);
         for (ClientPort port : ports) {
             checkFree(port.address());
@@ -32,7 +32,7 @@ final class ClientPorts {
     }
 
     /** Finds a port that is in use at once, and not when everything else has started. */
-    static void checkFree(InetSocketAddress address) throws IOException {
+    public static void checkFree(InetSocketAddress address) throws IOException {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(address);

@@ -1,5 +1,6 @@
-package io.paddock.server;
+package io.paddock.server.serving;
 
+import io.paddock.server.member.Quarantine;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.replica.Leadership;
@@ -8,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Decides whom this server serves while it has no leader: only clients that read, or nobody. Owned by the timer's thread. */
-final class ServiceLevel {
+public final class ServiceLevel {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceLevel.class);
     /** ZooKeeper 3.9.5 waits as long until it becomes read-only, or one tick if that is longer. */
@@ -20,7 +21,8 @@ final class ServiceLevel {
     private final Quarantine quarantine;
     private final ServerGate gate;
 
-    ServiceLevel(
+    /** Creates the decision, which {@link #check} applies. */
+    public ServiceLevel(
             EnsembleSettings settings, Leadership leadership, RaftNode raft, Quarantine quarantine, ServerGate gate) {
         this.settings = settings;
         this.leadership = leadership;
@@ -30,7 +32,7 @@ final class ServiceLevel {
     }
 
     /** If this server has had no leader for long, asks its clients to connect to another server. */
-    void check() {
+    public void check() {
         if (leadership.standing() != Leadership.Standing.ALONE) {
             return;
         }

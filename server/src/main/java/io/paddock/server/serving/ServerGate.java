@@ -1,5 +1,6 @@
-package io.paddock.server;
+package io.paddock.server.serving;
 
+import io.paddock.server.plan.AccessPlan;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.admin.FourLetterCommand;
 import io.paddock.server.admin.FourLetterCommands;
@@ -36,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connects the client ports with the rest of this server: it admits connections and hands out limits and rules. Any thread. */
-final class ServerGate implements ClientGate {
+public final class ServerGate implements ClientGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerGate.class);
     /** After this time without a leader, clients are asked to connect to another server. */
@@ -70,9 +71,10 @@ final class ServerGate implements ClientGate {
      * @param listings for long lists, so that short answers need not wait for them
      * @param others for all other answers
      */
-    record WordThreads(Executor listings, Executor others) {}
+    public record WordThreads(Executor listings, Executor others) {}
 
-    ServerGate(
+    /** Creates the gate of a server that is not read-only. */
+    public ServerGate(
             ServerConfig config,
             ConnectionTable connections,
             RequestPath path,
@@ -134,12 +136,12 @@ final class ServerGate implements ClientGate {
     }
 
     /** Logs recent refusals and delays. The timer's thread. */
-    void logRefusals() {
+    public void logRefusals() {
         memoryRefusals.run(System.nanoTime());
     }
 
     /** The clients that are connected. */
-    ConnectionTable connections() {
+    public ConnectionTable connections() {
         return connections;
     }
 
@@ -182,7 +184,7 @@ final class ServerGate implements ClientGate {
     }
 
     /** Serves everybody again. Returns false if it was not read-only. */
-    boolean endReadOnly() {
+    public boolean endReadOnly() {
         boolean ends = isReadOnly;
         isReadOnly = false;
         return ends;
@@ -224,7 +226,7 @@ final class ServerGate implements ClientGate {
     }
 
     /** Sets the answers to four-letter commands. Call before the client ports open. */
-    void answerWordsWith(FourLetterCommands fourLetterWords) {
+    public void answerWordsWith(FourLetterCommands fourLetterWords) {
         words = fourLetterWords;
     }
 

@@ -1,5 +1,8 @@
-package io.paddock.server;
+package io.paddock.server.management;
 
+import io.paddock.server.member.Membership;
+import io.paddock.server.member.Replication;
+import io.paddock.server.member.EnsembleDuties;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.ProductVersion;
@@ -36,7 +39,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
 /** Creates what operators use in a running server: backups, their own requests, and the overview of the ensemble. Any thread. */
-final class OperatorServices {
+public final class OperatorServices {
 
     private static final long IDLE_SNAPSHOTS_MS = 30_000;
 
@@ -49,7 +52,8 @@ final class OperatorServices {
     /** The members of the ensemble, once this server can ask them. */
     private volatile Optional<Members> members = Optional.empty();
 
-    OperatorServices(
+    /** Creates the services of a server that has joined its ensemble. */
+    public OperatorServices(
             BackupSettings settings,
             Membership membership,
             Replication replication,
@@ -71,7 +75,8 @@ final class OperatorServices {
                 Executors.newSingleThreadExecutor(new NamedThreads("backup", fatal)));
     }
 
-    Backups backups() {
+    /** Returns the backups of this server. */
+    public Backups backups() {
         return backups;
     }
 
@@ -81,7 +86,7 @@ final class OperatorServices {
      * @param changes the recorded changes, if there are any
      * @param worker a single thread that runs them
      */
-    Operations requests(EnsembleDuties ensemble, Optional<ChangeFeed> changes, Executor worker, ServerTimer timer) {
+    public Operations requests(EnsembleDuties ensemble, Optional<ChangeFeed> changes, Executor worker, ServerTimer timer) {
         SnapshotReading snapshots =
                 new SnapshotReading(() -> published.store().freeze(), ProductVersion.release(), System::nanoTime);
         RestoreRequest restore = new RestoreRequest(
@@ -117,7 +122,7 @@ final class OperatorServices {
     }
 
     /** Creates the overview. From now on, the requests can name the other servers. */
-    Overview overview(ServerStatus status, Figures figures) {
+    public Overview overview(ServerStatus status, Figures figures) {
         SessionOverview sessions = new SessionOverview(published, this::addressOf);
         Overview overview = new Overview(
                 new Members(id, status, figures, peers::status),

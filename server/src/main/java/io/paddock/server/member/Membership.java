@@ -1,5 +1,6 @@
-package io.paddock.server;
+package io.paddock.server.member;
 
+import io.paddock.server.plan.MembershipPlan;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftSettings;
@@ -28,7 +29,7 @@ import java.io.IOException;
  * @param incarnation of this start
  * @param mode whether it founds the ensemble or joins it
  */
-record Membership(
+public record Membership(
         RaftSettings raft,
         ListedServers listed,
         SnapshotFiles snapshots,
@@ -37,7 +38,7 @@ record Membership(
         StartMode mode) {
 
     /** This server's id. */
-    int id() {
+    public int id() {
         return raft.serverId();
     }
 
@@ -47,7 +48,7 @@ record Membership(
     }
 
     /** Checks that this release knows the format of the ensemble. */
-    FormatCheck formats() {
+    public FormatCheck formats() {
         return new FormatCheck(ProductVersion.release(), peers::announceExit);
     }
 
@@ -60,7 +61,7 @@ record Membership(
      * @param startupPorts answers four-letter commands while this server waits
      * @throws IOException when it must not take part, or cannot
      */
-    static Membership join(
+    public static Membership join(
             ServerConfig config,
             DataDirectory data,
             KeyFiles keys,

@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.server.plan;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.api.ChangeEvents;
@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Derives the change feed from the configuration. */
-final class ChangeFeedPlan {
+public final class ChangeFeedPlan {
 
     private ChangeFeedPlan() {}
 
     /** Opens the feed if the HTTP API is on. Otherwise deletes the changes that an earlier run has recorded. */
-    static Optional<ChangeFeed> open(
+    public static Optional<ChangeFeed> open(
             ServerConfig config,
             DataDirectory data,
             PublishedState published,

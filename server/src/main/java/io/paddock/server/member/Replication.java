@@ -1,5 +1,6 @@
-package io.paddock.server;
+package io.paddock.server.member;
 
+import io.paddock.server.plan.BatchPlan;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.SubmitOutcome;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>These parts need each other, so this class creates them together. Any thread may use them once {@link #start} has returned.
  */
-final class Replication {
+public final class Replication {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
     private static final int TRANSFER_PATIENCE_S = 3;
@@ -67,7 +68,7 @@ final class Replication {
      * @param changes records what is applied, if the HTTP API is on
      * @param onStanding runs after each change of {@link Leadership#standing}
      */
-    Replication(
+    public Replication(
             ServerConfig config,
             Membership membership,
             DataDirectory data,
@@ -86,7 +87,7 @@ final class Replication {
         int tickMs = config.ensemble().tickTimeMs();
         time = new EnsembleTime(membership.id(), tickMs, membership.peers());
         batcher = new WriteBatcher(
-                BatchPlan.settings(config, membership),
+                BatchPlan.settings(config, membership.id(), membership.incarnation()),
                 this::submit,
                 membership.peers()::send,
                 published::ephemeralsEndedBy,
@@ -137,12 +138,12 @@ final class Replication {
      *
      * @throws IOException if its files are missing or damaged
      */
-    void start() throws IOException {
+    public void start() throws IOException {
         raft.start(membership.mode());
     }
 
     /** Does the work of each tick. The timer's thread. */
-    void tick() {
+    public void tick() {
         time.compare(raft);
         sessions.run(leadership.standing(), raft.term());
     }
@@ -153,67 +154,67 @@ final class Replication {
     }
 
     /** Proposes writes. */
-    WriteBatcher batcher() {
+    public WriteBatcher batcher() {
         return batcher;
     }
 
     /** Proposes batches that belong to no server's own sequence. */
-    BatchProposer proposer() {
+    public BatchProposer proposer() {
         return new BatchProposer(leadership, batcher, membership.peers());
     }
 
     /** Restores snapshots. */
-    StateRestorer restorer() {
+    public StateRestorer restorer() {
         return restorer;
     }
 
     /** Wakes clients whose writes were answered. */
-    ClientWakeups wakeups() {
+    public ClientWakeups wakeups() {
         return wakeups;
     }
 
     /** Lets reads wait for a marker in the log if they are linearizable. */
-    ReadMarks readMarks(boolean isLinearizable) {
+    public ReadMarks readMarks(boolean isLinearizable) {
         return isLinearizable ? ReadMarks.through(batcher, membership.owner(), wakeups) : ReadMarks.off();
     }
 
     /** Whether this server leads or follows. */
-    Leadership leadership() {
+    public Leadership leadership() {
         return leadership;
     }
 
     /** The clock of this server and those of the others. */
-    EnsembleTime time() {
+    public EnsembleTime time() {
         return time;
     }
 
     /** The elections that this server has noticed. */
-    Elections elections() {
+    public Elections elections() {
         return elections;
     }
 
     /** Expires sessions. */
-    SessionDuties sessions() {
+    public SessionDuties sessions() {
         return sessions;
     }
 
     /** Removes containers and TTL znodes. */
-    UnusedZnodes unused() {
+    public UnusedZnodes unused() {
         return unused;
     }
 
     /** Applies entries. */
-    Replica replica() {
+    public Replica replica() {
         return replica;
     }
 
     /** This server's part in Raft. */
-    RaftNode raft() {
+    public RaftNode raft() {
         return raft;
     }
 
     /** If this server leads, transfers the leadership, so that clients find a leader when they reconnect. */
-    void transferLeadership() {
+    public void transferLeadership() {
         try {
             if (raft.handOver().toCompletableFuture().get(TRANSFER_PATIENCE_S, TimeUnit.SECONDS)) {
                 LOG.info("transferred the leadership to another server");
@@ -226,7 +227,7 @@ final class Replication {
     }
 
     /** Stops. Returns false if Raft may still use the store. */
-    boolean stop() {
+    public boolean stop() {
         batcher.stop();
         try {
             raft.close();
