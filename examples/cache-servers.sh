@@ -5,14 +5,14 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 shell=${PADDOCK_SHELL:-$here/../bin/shell.sh}
 root=/example-cache-$$
 seen=$(mktemp)
-said=$(mktemp)
-trap '"$shell" rm -r -f "$root"; rm -f "$seen" "$said"' EXIT
+messages=$(mktemp)
+trap '"$shell" rm -r -f "$root"; rm -f "$seen" "$messages"' EXIT
 
 "$shell" create "$root"
 echo "== a client follows the list of caches, four changes of it"
-"$shell" watch -f -n 4 "$root" >"$seen" 2>"$said" &
+"$shell" watch -f -n 4 "$root" >"$seen" 2>"$messages" &
 client=$!
-until grep -q Watching "$said"; do sleep 0.1; done
+until grep -q Watching "$messages"; do sleep 0.1; done
 
 echo "== two caches come; each is there for as long as its session"
 mkfifo "$seen.one" "$seen.two"

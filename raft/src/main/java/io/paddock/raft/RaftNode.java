@@ -426,8 +426,8 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /** The role thread. The files on disk and {@link #isOutside} determine the new role. */
-    private void enterAgain(String news) {
-        LOG.info("server {} {}", settings.serverId(), news);
+    private void enterAgain(String change) {
+        LOG.info("server {} {}", settings.serverId(), change);
         try {
             trigger.pauseFor(() -> {
                 run.leave(RESTART_PATIENCE_S);
@@ -435,7 +435,7 @@ public final class RaftNode implements AutoCloseable {
                 enter(StartMode.JOINING);
             });
         } catch (IOException e) {
-            fatal.halt("could not begin again as a server that " + news, e);
+            fatal.halt("could not begin again as a server that " + change, e);
         }
     }
 
@@ -557,7 +557,7 @@ public final class RaftNode implements AutoCloseable {
         }
 
         private boolean isUnwatched() {
-            return !state.hasAudience() && !division.getInfo().isLeader();
+            return !state.hasClients() && !division.getInfo().isLeader();
         }
 
         private long committed() {

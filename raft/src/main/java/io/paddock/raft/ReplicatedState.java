@@ -59,7 +59,7 @@ public interface ReplicatedState {
     }
 
     /** Returns whether clients are connected, who would notice a later commit. Thread-safe; called often. */
-    default boolean hasAudience() {
+    default boolean hasClients() {
         return true;
     }
 

@@ -39,7 +39,7 @@ final class InlineCommitTest {
     @Test
     void itIsEnoughAlsoWhereNobodyListensToEither() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
-            ensemble.running().forEach(node -> node.state().loseAudience());
+            ensemble.running().forEach(node -> node.state().loseClients());
             ensemble.awaitEverywhere(RaftNodeTest.writeMany(ensemble.leader(), "x", 200));
 
             leaveOutEachFollower(ensemble);

@@ -29,7 +29,7 @@ public final class ListState implements ReplicatedState {
     private int installs;
     private final AtomicInteger flushes = new AtomicInteger();
     private volatile boolean expectsToSubmit;
-    private volatile boolean hasAudience = true;
+    private volatile boolean hasClients = true;
 
     @Override
     public void logFlushed(long nanos) {
@@ -135,13 +135,13 @@ public final class ListState implements ReplicatedState {
     }
 
     @Override
-    public boolean hasAudience() {
-        return hasAudience;
+    public boolean hasClients() {
+        return hasClients;
     }
 
     /** Reports from now on that no clients are connected. */
-    void loseAudience() {
-        hasAudience = false;
+    void loseClients() {
+        hasClients = false;
     }
 
     /** Reports from now on that another entry is about to be submitted, even if none is. */

@@ -39,7 +39,7 @@ class MembersTest {
     void aFollowerThatNobodyListensToLearnsOfItTooALittleLater() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL, SILENT).start()) {
             Wait.until("the only voter to lead", () -> ensemble.node(1).raft().isLeaderReady());
-            ensemble.node(2).state().loseAudience();
+            ensemble.node(2).state().loseClients();
 
             List<String> written = new ArrayList<>();
             for (int i = 0; i < 20; i++) {

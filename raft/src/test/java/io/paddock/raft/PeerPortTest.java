@@ -30,7 +30,7 @@ class PeerPortTest {
 
     private static final int APPEND = 1;
     private static final int FAILED = 5;
-    private static final int APPENDED_UNHEARD = 7;
+    private static final int APPENDED_WITHOUT_CLIENTS = 7;
     private static final int HEADER_BYTES = 9;
 
     private static final ByteString NO_ID = ByteString.copyFrom(new byte[16]);
@@ -72,10 +72,10 @@ class PeerPortTest {
                 ask(out, 1, group);
                 assertThat(answerKind(in)).isEqualTo((byte) APPEND);
 
-                observer.state().loseAudience();
+                observer.state().loseClients();
 
                 ask(out, 2, group);
-                assertThat(answerKind(in)).isEqualTo((byte) APPENDED_UNHEARD);
+                assertThat(answerKind(in)).isEqualTo((byte) APPENDED_WITHOUT_CLIENTS);
                 ask(out, 3, NO_ID);
                 assertThat(answerKind(in)).isEqualTo((byte) FAILED);
             }

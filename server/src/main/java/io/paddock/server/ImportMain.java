@@ -1,6 +1,5 @@
 package io.paddock.server;
 
-import io.paddock.server.plan.ClientPorts;
 import io.paddock.machine.StateBuilder;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.SnapshotFiles;
@@ -13,6 +12,7 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.files.DataDirectory;
 import io.paddock.server.files.DirectoryLock;
 import io.paddock.server.migration.ZooKeeperData;
+import io.paddock.server.plan.ClientPorts;
 import io.paddock.server.report.SystemErrors;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreSettings;

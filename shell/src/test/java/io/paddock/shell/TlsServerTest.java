@@ -125,7 +125,13 @@ class TlsServerTest {
         Path output = folder.resolve("listing");
 
         Process program = new ProcessBuilder(JavaCommand.ofShellWithoutLog4j(
-                        "-s", secure, "--connect-timeout=60000", "--client-configuration", settings.toString(), "ls", "/"))
+                        "-s",
+                        secure,
+                        "--connect-timeout=60000",
+                        "--client-configuration",
+                        settings.toString(),
+                        "ls",
+                        "/"))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -177,7 +177,8 @@ final class ZnodeCodec {
             case NULL_DATA -> Bytes.NULL;
             case DATA_HERE -> Bytes.of(in.readSized());
             case DATA_ELSEWHERE -> CachedZnode.NO_DATA;
-            default -> throw new StoreException("the " + WHAT + " says " + place + " of its data: it is damaged");
+            default ->
+                throw new StoreException("the " + WHAT + " is damaged: unknown location " + place + " of its data");
         };
     }
 

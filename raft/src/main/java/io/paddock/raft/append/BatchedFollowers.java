@@ -26,7 +26,7 @@ final class BatchedFollowers {
         boolean isVoter();
 
         /** Returns whether it has clients, as far as known. */
-        boolean hasAudience();
+        boolean hasClients();
 
         /** Returns whether it has failed since its last reply. */
         boolean hasFailed();
@@ -51,7 +51,7 @@ final class BatchedFollowers {
      * @param neededCount the number of followers that form a majority with the leader
      */
     boolean include(Follower one, int neededCount) {
-        if (one.hasAudience() || one.hasFailed()) {
+        if (one.hasClients() || one.hasFailed()) {
             return false;
         }
         // No stream, because this runs several times per write.
@@ -63,7 +63,7 @@ final class BatchedFollowers {
     }
 
     private static boolean isPreferred(Follower other, Follower one) {
-        return (other.hasAudience() || other.id() < one.id())
+        return (other.hasClients() || other.id() < one.id())
                 && other.matchIndex() >= one.matchIndex()
                 && !other.hasFailed()
                 && other.isVoter();

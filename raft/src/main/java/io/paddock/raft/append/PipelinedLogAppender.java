@@ -66,9 +66,9 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     /** How long a commit notification waits for an entry that can carry it. */
     private static final long HELD_MS_MAX = 3;
     /** The same for a follower without clients. */
-    private static final long UNHEARD_MS_MAX = 20;
+    private static final long HELD_WITHOUT_CLIENTS_MS_MAX = 20;
     /** How long entries are batched for a follower that is not needed for a majority. */
-    private static final long GATHERED_MS_MAX = 5;
+    private static final long BATCHED_MS_MAX = 5;
     /** The longest request that other threads than the appender's send. It fits into an empty socket buffer. */
     private static final int SHORT_BYTES = 8 * 1024;
 
@@ -77,7 +77,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     private final AppenderSignal signal;
     private final PeerLink link;
     private final BooleanSupplier expectsMore;
-    private final BatchedFollowers bystanders;
+    private final BatchedFollowers batched;
     private final AtomicLong callId = new AtomicLong();
 
     /** Held while a request is built and sent, so that requests stay in order. Taken before {@link #window}. */
@@ -100,7 +100,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     private boolean hasAnswered;
 
     @GuardedBy("window")
-    private long toldCommit = -1;
+    private long notifiedCommit = -1;
 
     private final AtomicInteger failures = new AtomicInteger();
 
@@ -112,7 +112,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     private long nextLookNanos = System.nanoTime();
 
     /** Whether the follower has clients, according to its last reply. */
-    private volatile boolean hasAudience = true;
+    private volatile boolean hasClients = true;
 
     /** The result of an attempt to send a request. */
     private enum Sending {
@@ -136,19 +136,19 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
             LeaderState state,
             FollowerInfo follower,
             BooleanSupplier expectsMore,
-            BatchedFollowers bystanders) {
+            BatchedFollowers batched) {
         super(server, state, follower);
         this.log = server.getRaftLog();
         this.id = RatisTypes.serverId(follower.getId());
         this.expectsMore = expectsMore;
-        this.bystanders = bystanders;
+        this.batched = batched;
         this.signal = new AppenderSignal(follower.getName());
         this.link = ((SocketRpc) server.getRaftServer().getServerRpc()).newLink(follower.getPeer());
     }
 
     @Override
     public void run() throws InterruptedException {
-        bystanders.add(this);
+        batched.add(this);
         try {
             while (isRunning()) {
                 long waitMs = step();
@@ -156,7 +156,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
                 signal.await(waitMs, TimeUnit.MILLISECONDS);
             }
         } finally {
-            bystanders.remove(this);
+            batched.remove(this);
             link.close();
         }
     }
@@ -204,19 +204,19 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         if (held.isHolding()) {
             return held.leftMs(now);
         }
-        if (hasAudience || !hasPendingDataRequests()) {
+        if (hasClients || !hasPendingDataRequests()) {
             return Long.MAX_VALUE;
         }
-        return isBystander() ? GATHERED_MS_MAX : UNHEARD_MS_MAX;
+        return isBatched() ? BATCHED_MS_MAX : HELD_WITHOUT_CLIENTS_MS_MAX;
     }
 
-    private boolean isBystander() {
-        if (hasAudience) {
+    private boolean isBatched() {
+        if (hasClients) {
             return false;
         }
         RaftConfiguration members = getServer().getRaftConf();
         int voters = members.getCurrentPeers(RaftPeerRole.FOLLOWER).size();
-        return members.getPreviousPeers(RaftPeerRole.FOLLOWER).isEmpty() && bystanders.include(this, voters / 2);
+        return members.getPreviousPeers(RaftPeerRole.FOLLOWER).isEmpty() && batched.include(this, voters / 2);
     }
 
     /**
@@ -236,9 +236,9 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
             return false;
         }
         try {
-            if (isRunning() && isBystander()) {
+            if (isRunning() && isBatched()) {
                 // If the appender's thread is about to check anyway, it sends the whole batch then.
-                return nextLookNanos - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(GATHERED_MS_MAX);
+                return nextLookNanos - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(BATCHED_MS_MAX);
             }
             return isRunning() && (isSentByAnAnswer() || (hasAnsweredAll() && sendShort()));
         } catch (IOException unreachable) {
@@ -312,7 +312,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
             record = request == null ? null : recorded(request);
         }
         if (record == null) {
-            return sendNews();
+            return sendCommit();
         }
         getFollower().updateLastRpcSendTime(!record.hasEntries());
         try {
@@ -352,28 +352,28 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
 
     /** Sends a commit notification if the follower does not know the newest commit and no entry will carry it. */
     @GuardedBy("turn")
-    private Sending sendNews() throws IOException {
-        AppendEntriesRequestProto news;
+    private Sending sendCommit() throws IOException {
+        AppendEntriesRequestProto notification;
         synchronized (window) {
             long commit = getRaftLog().getLastCommittedIndex();
-            if (entriesSent > 0 || commit <= getFollower().getCommitIndex() || commit <= toldCommit) {
+            if (entriesSent > 0 || commit <= getFollower().getCommitIndex() || commit <= notifiedCommit) {
                 return Sending.NOTHING;
             }
-            if (held.holds(commit, patienceMs(), System.nanoTime())) {
+            if (held.holds(commit, holdMs(), System.nanoTime())) {
                 return nextLookNanos - held.endNanos() <= 0 ? Sending.NOTHING : Sending.LEFT;
             }
-            toldCommit = commit;
-            news = newAppendEntriesRequest(callId.getAndIncrement(), true);
+            notifiedCommit = commit;
+            notification = newAppendEntriesRequest(callId.getAndIncrement(), true);
         }
         getFollower().updateLastRpcSendTime(true);
-        link.tell(Frame.Kind.APPEND, news);
+        link.tell(Frame.Kind.APPEND, notification);
         return Sending.SENT;
     }
 
     /** Returns how long a commit notification may wait for an entry that can carry it, in ms. */
-    private long patienceMs() {
-        if (!hasAudience) {
-            return UNHEARD_MS_MAX;
+    private long holdMs() {
+        if (!hasClients) {
+            return HELD_WITHOUT_CLIENTS_MS_MAX;
         }
         return expectsMore.getAsBoolean() ? HELD_MS_MAX : 0;
     }
@@ -388,7 +388,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
 
         @Override
         public void arrived(Frame.Kind kind, byte[] body) {
-            hasAudience = kind != Frame.Kind.APPENDED_UNHEARD;
+            hasClients = kind != Frame.Kind.APPENDED_WITHOUT_CLIENTS;
             try {
                 answered(request, AppendEntriesReplyProto.parseFrom(body));
             } catch (InvalidProtocolBufferException malformed) {
@@ -446,7 +446,8 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         synchronized (window) {
             return follower.getNextIndex() < getRaftLog().getNextIndex()
                     || (entriesSent == 0
-                            && getRaftLog().getLastCommittedIndex() > Math.max(toldCommit, follower.getCommitIndex()));
+                            && getRaftLog().getLastCommittedIndex()
+                                    > Math.max(notifiedCommit, follower.getCommitIndex()));
         }
     }
 
@@ -490,8 +491,8 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         entriesSent = 0;
         bytesSent = 0;
         hasAnswered = false;
-        toldCommit = -1;
-        hasAudience = true;
+        notifiedCommit = -1;
+        hasClients = true;
     }
 
     /** Offers a snapshot, which the follower then fetches. Returns how long to wait before the next offer, in ms. */
@@ -553,8 +554,8 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
     }
 
     @Override
-    public boolean hasAudience() {
-        return hasAudience;
+    public boolean hasClients() {
+        return hasClients;
     }
 
     @Override

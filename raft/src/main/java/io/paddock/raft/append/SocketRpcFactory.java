@@ -30,7 +30,7 @@ public final class SocketRpcFactory implements ServerFactory {
 
     private final RpcType type;
     private final Parameters parameters;
-    private final BatchedFollowers bystanders = new BatchedFollowers();
+    private final BatchedFollowers batched = new BatchedFollowers();
 
     /**
      * The settings for connections to other servers.
@@ -104,7 +104,7 @@ public final class SocketRpcFactory implements ServerFactory {
                 transport.port(),
                 transport.answerMs(),
                 transport.messageBytesMax(),
-                state()::hasAudience);
+                state()::hasClients);
     }
 
     private ReplicatedState state() {
@@ -113,6 +113,6 @@ public final class SocketRpcFactory implements ServerFactory {
 
     @Override
     public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        return new PipelinedLogAppender(server, state, follower, state()::expectsToSubmit, bystanders);
+        return new PipelinedLogAppender(server, state, follower, state()::expectsToSubmit, batched);
     }
 }

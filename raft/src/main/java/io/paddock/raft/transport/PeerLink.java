@@ -102,8 +102,8 @@ public final class PeerLink implements Closeable {
      *
      * @throws IOException if it could not be sent
      */
-    public void tell(Frame.Kind kind, MessageLite news) throws IOException {
-        connected().tell(kind, news);
+    public void tell(Frame.Kind kind, MessageLite message) throws IOException {
+        connected().tell(kind, message);
     }
 
     private Connection connected() throws IOException {
@@ -226,9 +226,9 @@ public final class PeerLink implements Closeable {
             }
         }
 
-        void tell(Frame.Kind kind, MessageLite news) throws IOException {
+        void tell(Frame.Kind kind, MessageLite message) throws IOException {
             try {
-                channel.send(kind, Frame.NO_ANSWER, news);
+                channel.send(kind, Frame.NO_ANSWER, message);
             } catch (IOException broken) {
                 end(broken);
                 throw broken;

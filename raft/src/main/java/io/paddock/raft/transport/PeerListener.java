@@ -43,7 +43,7 @@ final class PeerListener implements Closeable {
     private final PeerSockets sockets;
     private final ServerSocket socket;
     private final int bodyBytesMax;
-    private final BooleanSupplier hasAudience;
+    private final BooleanSupplier hasClients;
     private final Senders senders = new Senders();
     private final Set<FrameChannel> channels = ConcurrentHashMap.newKeySet();
     private final Thread acceptor = new Thread(this::accept, "raft-acceptor");
@@ -55,7 +55,7 @@ final class PeerListener implements Closeable {
      * @param handlers answer what does not go to Ratis directly
      * @param sockets the factory of the bound socket
      * @param bodyBytesMax the longest request
-     * @param hasAudience whether this server needs commit notifications at once
+     * @param hasClients whether this server needs commit notifications at once
      */
     PeerListener(
             RaftServer server,
@@ -63,13 +63,13 @@ final class PeerListener implements Closeable {
             PeerSockets sockets,
             ServerSocket socket,
             int bodyBytesMax,
-            BooleanSupplier hasAudience) {
+            BooleanSupplier hasClients) {
         this.server = server;
         this.handlers = handlers;
         this.sockets = sockets;
         this.socket = socket;
         this.bodyBytesMax = bodyBytesMax;
-        this.hasAudience = hasAudience;
+        this.hasClients = hasClients;
     }
 
     void start() {
@@ -196,7 +196,7 @@ final class PeerListener implements Closeable {
                             handlers.offers().answer(InstallSnapshotRequestProto.parseFrom(frame.body())));
                 case LEADER_LOST ->
                     answer(channel, frame, handlers.watch().asked(RequestVoteRequestProto.parseFrom(frame.body())));
-                case FAILED, APPENDED_UNHEARD -> throw new IOException(frame.kind() + " is no question");
+                case FAILED, APPENDED_WITHOUT_CLIENTS -> throw new IOException(frame.kind() + " is no question");
             }
         } catch (IOException | RuntimeException refused) {
             fail(channel, frame, refused);
@@ -227,7 +227,11 @@ final class PeerListener implements Closeable {
     private void appended(FrameChannel channel, Frame frame, AppendEntriesReplyProto reply, Throwable failure) {
         try {
             if (failure == null) {
-                answer(channel, frame, hasAudience.getAsBoolean() ? frame.kind() : Frame.Kind.APPENDED_UNHEARD, reply);
+                answer(
+                        channel,
+                        frame,
+                        hasClients.getAsBoolean() ? frame.kind() : Frame.Kind.APPENDED_WITHOUT_CLIENTS,
+                        reply);
             } else {
                 fail(channel, frame, failure);
             }

@@ -37,7 +37,7 @@ public final class SocketRpc implements RaftServerRpc {
     private final int port;
     private final int answerMs;
     private final int bodyBytesMax;
-    private final BooleanSupplier hasAudience;
+    private final BooleanSupplier hasClients;
     private final BiFunction<RaftPeerId, String, String> current;
     private final Map<RaftPeerId, String> addresses = new ConcurrentHashMap<>();
     private final Map<RaftPeerId, PeerLink> links = new ConcurrentHashMap<>();
@@ -51,7 +51,7 @@ public final class SocketRpc implements RaftServerRpc {
      * @param port the port to listen on, 0 for none
      * @param answerMs the timeout for replies
      * @param bodyBytesMax the longest message
-     * @param hasAudience returns whether this server needs commit notifications at once; called for each reply
+     * @param hasClients returns whether this server needs commit notifications at once; called for each reply
      */
     public SocketRpc(
             RpcType type,
@@ -61,7 +61,7 @@ public final class SocketRpc implements RaftServerRpc {
             int port,
             int answerMs,
             int bodyBytesMax,
-            BooleanSupplier hasAudience) {
+            BooleanSupplier hasClients) {
         this.current = current;
         this.type = type;
         this.server = server;
@@ -69,7 +69,7 @@ public final class SocketRpc implements RaftServerRpc {
         this.port = port;
         this.answerMs = answerMs;
         this.bodyBytesMax = bodyBytesMax;
-        this.hasAudience = hasAudience;
+        this.hasClients = hasClients;
     }
 
     /** Sets the handlers. Call it before the start. */
@@ -83,7 +83,7 @@ public final class SocketRpc implements RaftServerRpc {
             return;
         }
         try {
-            listener = new PeerListener(server, handlers, sockets, sockets.listen(port), bodyBytesMax, hasAudience);
+            listener = new PeerListener(server, handlers, sockets, sockets.listen(port), bodyBytesMax, hasClients);
         } catch (IOException taken) {
             throw new IOException("cannot listen for peers on port " + port + ": " + taken.getMessage(), taken);
         }

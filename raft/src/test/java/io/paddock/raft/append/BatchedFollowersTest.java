@@ -10,7 +10,7 @@ final class BatchedFollowersTest {
     private static final Server TWO = new Server(2, true, false, false, 100);
     private static final Server THREE = new Server(3, true, false, false, 100);
 
-    private record Server(int id, boolean isVoter, boolean hasAudience, boolean hasFailed, long matchIndex)
+    private record Server(int id, boolean isVoter, boolean hasClients, boolean hasFailed, long matchIndex)
             implements BatchedFollowers.Follower {
 
         Server heard() {
@@ -18,15 +18,15 @@ final class BatchedFollowersTest {
         }
 
         Server failed() {
-            return new Server(id, isVoter, hasAudience, true, matchIndex);
+            return new Server(id, isVoter, hasClients, true, matchIndex);
         }
 
         Server at(long index) {
-            return new Server(id, isVoter, hasAudience, hasFailed, index);
+            return new Server(id, isVoter, hasClients, hasFailed, index);
         }
 
         Server observing() {
-            return new Server(id, false, hasAudience, hasFailed, matchIndex);
+            return new Server(id, false, hasClients, hasFailed, matchIndex);
         }
     }
 
@@ -69,21 +69,21 @@ final class BatchedFollowersTest {
 
     @Test
     void nobodyWaitsForWhoIsNoFollowerAnyMore() {
-        BatchedFollowers bystanders = new BatchedFollowers();
-        bystanders.add(TWO);
-        bystanders.add(THREE);
-        assertThat(bystanders.include(THREE, 1)).isTrue();
+        BatchedFollowers batched = new BatchedFollowers();
+        batched.add(TWO);
+        batched.add(THREE);
+        assertThat(batched.include(THREE, 1)).isTrue();
 
-        bystanders.remove(TWO);
+        batched.remove(TWO);
 
-        assertThat(bystanders.include(THREE, 1)).isFalse();
+        assertThat(batched.include(THREE, 1)).isFalse();
     }
 
     private static List<Server> waiting(int neededCount, Server... followers) {
-        BatchedFollowers bystanders = new BatchedFollowers();
-        List.of(followers).forEach(bystanders::add);
+        BatchedFollowers batched = new BatchedFollowers();
+        List.of(followers).forEach(batched::add);
         return List.of(followers).stream()
-                .filter(one -> bystanders.include(one, neededCount))
+                .filter(one -> batched.include(one, neededCount))
                 .toList();
     }
 }

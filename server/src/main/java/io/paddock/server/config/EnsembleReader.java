@@ -172,7 +172,7 @@ final class EnsembleReader {
         if (!role.equals(self.role().text())) {
             source.warn(
                     source.find("peerType").orElseThrow(),
-                    "is not what server." + self.id() + " says; it starts as "
+                    "differs from server." + self.id() + "; the server starts as "
                             + self.role().text());
         }
     }

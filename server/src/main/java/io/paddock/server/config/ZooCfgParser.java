@@ -118,12 +118,12 @@ public final class ZooCfgParser {
         Optional<Setting> port = source.find("clientPort");
         if (port.isPresent() && fromKeys.port() != fromLine.port()) {
             throw SettingSource.wrong(
-                    port.get(), "expected " + fromLine.port() + ", which server." + ensemble.serverId() + " says,");
+                    port.get(), "expected " + fromLine.port() + ", as in server." + ensemble.serverId() + ",");
         }
         Optional<Setting> host = source.find("clientPortAddress");
         if (host.isPresent() && !fromKeys.isAnyHost() && !fromKeys.resolve().equals(fromLine.resolve())) {
             throw SettingSource.wrong(
-                    host.get(), "expected " + fromLine.host() + ", which server." + ensemble.serverId() + " says,");
+                    host.get(), "expected " + fromLine.host() + ", as in server." + ensemble.serverId() + ",");
         }
         return fromLine;
     }

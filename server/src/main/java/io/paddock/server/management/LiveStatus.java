@@ -1,7 +1,5 @@
 package io.paddock.server.management;
 
-import io.paddock.server.member.Replication;
-import io.paddock.server.serving.ServerGate;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.compact.Texts;
 import io.paddock.machine.CoordinationMachine;
@@ -18,11 +16,13 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.ConfigNode;
 import io.paddock.server.ensemble.EnsembleTime;
 import io.paddock.server.files.DataDirectory;
+import io.paddock.server.member.Replication;
 import io.paddock.server.net.ClientConnection;
 import io.paddock.server.replica.Leadership;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.serving.ServerGate;
 import io.paddock.server.session.SessionDuties;
 import io.paddock.store.Position;
 import io.paddock.watch.WatchTable;

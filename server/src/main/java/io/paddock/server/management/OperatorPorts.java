@@ -67,7 +67,8 @@ public final class OperatorPorts implements AutoCloseable {
     private volatile Optional<ManagementBeans> beans = Optional.empty();
 
     /** Creates the ports without opening them. */
-    public OperatorPorts(ServerConfig config, ProcessWords words, EventLoops loops, FatalHandler fatal, Executor handshakes) {
+    public OperatorPorts(
+            ServerConfig config, ProcessWords words, EventLoops loops, FatalHandler fatal, Executor handshakes) {
         this.settings = config.admin();
         this.apiThreads = PassingThreads.atMost(HttpApi.THREADS, new NamedThreads("http-api", fatal));
         this.api = settings.server().servesApi()

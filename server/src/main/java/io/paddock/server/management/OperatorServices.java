@@ -1,8 +1,5 @@
 package io.paddock.server.management;
 
-import io.paddock.server.member.Membership;
-import io.paddock.server.member.Replication;
-import io.paddock.server.member.EnsembleDuties;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.ProductVersion;
@@ -12,6 +9,9 @@ import io.paddock.server.changes.ChangeFeed;
 import io.paddock.server.config.BackupSettings;
 import io.paddock.server.io.NamedThreads;
 import io.paddock.server.io.ServerTimer;
+import io.paddock.server.member.EnsembleDuties;
+import io.paddock.server.member.Membership;
+import io.paddock.server.member.Replication;
 import io.paddock.server.net.ClientConnection;
 import io.paddock.server.net.ConnectionTable;
 import io.paddock.server.operations.ChangeReading;
@@ -86,7 +86,8 @@ public final class OperatorServices {
      * @param changes the recorded changes, if there are any
      * @param worker a single thread that runs them
      */
-    public Operations requests(EnsembleDuties ensemble, Optional<ChangeFeed> changes, Executor worker, ServerTimer timer) {
+    public Operations requests(
+            EnsembleDuties ensemble, Optional<ChangeFeed> changes, Executor worker, ServerTimer timer) {
         SnapshotReading snapshots =
                 new SnapshotReading(() -> published.store().freeze(), ProductVersion.release(), System::nanoTime);
         RestoreRequest restore = new RestoreRequest(

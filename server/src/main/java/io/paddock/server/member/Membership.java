@@ -1,6 +1,5 @@
 package io.paddock.server.member;
 
-import io.paddock.server.plan.MembershipPlan;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftSettings;
@@ -14,6 +13,7 @@ import io.paddock.server.io.EventLoops;
 import io.paddock.server.net.StartupPorts;
 import io.paddock.server.peer.IdentityMarker;
 import io.paddock.server.peer.PeerChannel;
+import io.paddock.server.plan.MembershipPlan;
 import io.paddock.server.tls.KeyFiles;
 import io.paddock.server.upgrade.FormatCheck;
 import io.paddock.session.Owner;

@@ -1,6 +1,5 @@
 package io.paddock.server.member;
 
-import io.paddock.server.plan.BatchPlan;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.SubmitOutcome;
@@ -14,6 +13,7 @@ import io.paddock.server.io.ServerTimer;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.net.ConnectionTable;
 import io.paddock.server.overview.Elections;
+import io.paddock.server.plan.BatchPlan;
 import io.paddock.server.replica.BatchProposer;
 import io.paddock.server.replica.Leadership;
 import io.paddock.server.replica.Replica;

@@ -201,9 +201,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         isWorking = true;
         boolean isBehind = pipeline.isBehind();
-        if (state != State.CLOSING && !isPaused && isTaking() && handOver() && !isBehind) {
+        if (state != State.CLOSING && !isPaused && isTaking() && dispatch() && !isBehind) {
             takeFrames();
-            handOver();
+            dispatch();
         }
         frames.trim();
         isWorking = false;
@@ -223,7 +223,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /** Passes requests to the pipeline, and answers those that need not wait. Returns false if some must still wait. */
-    private boolean handOver() {
+    private boolean dispatch() {
         if (state == State.CLOSING || (arrived.isEmpty() && !pipeline.isBehind())) {
             return true;
         }
@@ -323,9 +323,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Starts or stops reading, and reports how much memory the connection holds. */
     private void adjust() {
-        boolean isDeaf = isPaused || memory.isAwaited();
-        boolean mayRead = !isDeaf && (memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
-        pipeline.deafen(isDeaf);
+        boolean isHeldBack = isPaused || memory.isAwaited();
+        boolean mayRead = !isHeldBack && (memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
+        pipeline.setReadingPaused(isHeldBack);
         if (mayRead != isReading) {
             isReading = mayRead;
             context.channel().config().setAutoRead(mayRead);
@@ -502,7 +502,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Like ZooKeeper 3.9.5, replies to an authentication at once, before earlier requests are answered. */
     private void conclude(ClientProof.Conclusion conclusion) {
-        handOver();
+        dispatch();
         conclusion.answer().ifPresent(pipeline::tell);
         if (!conclusion.goesOn()) {
             gate.statistics().count(Counter.AUTH_FAILED_COUNT);

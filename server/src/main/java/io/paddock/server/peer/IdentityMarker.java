@@ -76,7 +76,7 @@ public final class IdentityMarker {
     private static void check(Path file, Properties properties, String key, String expected) throws IOException {
         String found = properties.getProperty(key, "");
         if (!found.equals(expected)) {
-            throw new IOException("the data directory belongs to another server: " + file + " says " + key + "=" + found
+            throw new IOException("the data directory belongs to another server: " + file + " has " + key + "=" + found
                     + " but this is " + key + "=" + expected);
         }
     }

@@ -23,7 +23,8 @@ public final class ClientPorts {
      * @param handshakes runs handshakes that may take long
      * @throws IOException if a key cannot be read or does not fit, or if a port is in use
      */
-    public static List<ClientPort> of(ClientPortSettings settings, KeyFiles keys, Executor handshakes) throws IOException {
+    public static List<ClientPort> of(ClientPortSettings settings, KeyFiles keys, Executor handshakes)
+            throws IOException {
         List<ClientPort> ports = configured(settings, keys, handshakes);
         for (ClientPort port : ports) {
             checkFree(port.address());

@@ -141,7 +141,7 @@ public final class Replica implements ReplicatedState {
     }
 
     @Override
-    public boolean hasAudience() {
+    public boolean hasClients() {
         return listener.hasClients();
     }
 

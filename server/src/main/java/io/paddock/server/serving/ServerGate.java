@@ -1,6 +1,5 @@
 package io.paddock.server.serving;
 
-import io.paddock.server.plan.AccessPlan;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.admin.FourLetterCommand;
 import io.paddock.server.admin.FourLetterCommands;
@@ -20,6 +19,7 @@ import io.paddock.server.net.RefusedClients;
 import io.paddock.server.net.RequestRules;
 import io.paddock.server.net.RequestThrottler;
 import io.paddock.server.net.Traffic;
+import io.paddock.server.plan.AccessPlan;
 import io.paddock.server.replica.Leadership;
 import io.paddock.server.request.pipeline.RequestPath;
 import io.paddock.server.session.SessionIds;

@@ -1,8 +1,8 @@
 package io.paddock.server.serving;
 
-import io.paddock.server.member.Quarantine;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.member.Quarantine;
 import io.paddock.server.replica.Leadership;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

@@ -406,15 +406,14 @@ class ZooCfgParserTest {
     @Test
     void aClientPortThatContradictsTheOwnServerLineIsRefused() {
         assertThatThrownBy(() -> fixture.file("/d/myid", "2").parseMore(ConfigFixture.THREE_SERVERS))
-                .hasMessage("conf/zoo.cfg:2: clientPort: expected 2182, which server.2 says, but found '2181'");
+                .hasMessage("conf/zoo.cfg:2: clientPort: expected 2182, as in server.2, but found '2181'");
     }
 
     @Test
     void aClientAddressThatContradictsTheOwnServerLineIsRefused() {
         assertThatThrownBy(() -> fixture.file("/d/myid", "1")
                         .parseMore("clientPortAddress=127.0.0.1\nserver.1=h:1:2;2181\nserver.2=h:3:4"))
-                .hasMessageContaining(
-                        "clientPortAddress: expected 0.0.0.0, which server.1 says, but found '127.0.0.1'");
+                .hasMessageContaining("clientPortAddress: expected 0.0.0.0, as in server.1, but found '127.0.0.1'");
     }
 
     @Test

@@ -2,8 +2,6 @@ package io.paddock.server.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.plan.AccessPlan;
-import io.paddock.server.plan.ConnectionPlan;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -15,6 +13,8 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.net.ClientConnection;
 import io.paddock.server.net.ConnectionTable;
+import io.paddock.server.plan.AccessPlan;
+import io.paddock.server.plan.ConnectionPlan;
 import io.paddock.server.replica.Leadership;
 import io.paddock.server.request.pipeline.OneServer;
 import io.paddock.server.request.write.ServerRequester;

@@ -32,13 +32,13 @@ final class Contender {
     private final OtherSession session;
     private final String queue;
     private final String prefix = "_c_" + UUID.randomUUID() + "-lock-";
-    private final byte[] says;
+    private final byte[] label;
 
-    /** @param says the data of its znode, for people who look at it */
-    Contender(OtherSession session, String queue, byte[] says) {
+    /** @param label the data of its znode, for people who look at it */
+    Contender(OtherSession session, String queue, byte[] label) {
         this.session = session;
         this.queue = queue;
-        this.says = says.clone();
+        this.label = label.clone();
     }
 
     /** Joins the queue. */
@@ -92,7 +92,7 @@ final class Contender {
 
     private void create(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
         zooKeeper.create(
-                ZnodePaths.child(queue, prefix), says, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+                ZnodePaths.child(queue, prefix), label, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
     }
 
     private void awaitChange(Semaphore changed, long timeoutMs) throws InterruptedException {

@@ -96,7 +96,7 @@ final class SimulatedState implements ReplicatedState {
     }
 
     @Override
-    public boolean hasAudience() {
+    public boolean hasClients() {
         return server.hasClients();
     }
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What this build makes different in Ratis, read from a text file of one directive a line:
+ * The changes that this build makes to Ratis, from a text file with one directive per line:
  *
  * <pre>
  * root CLASS             keep this class and all that it refers to

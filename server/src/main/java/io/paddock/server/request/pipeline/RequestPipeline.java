@@ -74,7 +74,7 @@ public final class RequestPipeline implements ConnectedClient {
     private int waiting;
     private long waitingBytes;
     private boolean isBehind;
-    private volatile boolean isDeaf;
+    private volatile boolean isReadingPaused;
     private volatile boolean isClosed;
 
     /**
@@ -117,7 +117,7 @@ public final class RequestPipeline implements ConnectedClient {
 
     @Override
     public long lastHeardNanos() {
-        return isDeaf ? System.nanoTime() : lastHeardNanos;
+        return isReadingPaused ? System.nanoTime() : lastHeardNanos;
     }
 
     /** Returns whether the connection is closed. Thread-safe. */
@@ -139,10 +139,10 @@ public final class RequestPipeline implements ConnectedClient {
      * Sets whether this server has paused reading from the client. Meanwhile, the client's silence does not count. Only
      * for the event loop.
      */
-    public void deafen(boolean isNowDeaf) {
-        if (isDeaf != isNowDeaf) {
+    public void setReadingPaused(boolean isPaused) {
+        if (isReadingPaused != isPaused) {
             lastHeardNanos = System.nanoTime();
-            isDeaf = isNowDeaf;
+            isReadingPaused = isPaused;
         }
     }
 

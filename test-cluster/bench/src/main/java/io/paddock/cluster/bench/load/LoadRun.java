@@ -106,9 +106,9 @@ public final class LoadRun implements AutoCloseable {
      * write.
      *
      * @param disturbance runs after a while of undisturbed load; must be quick, because the load waits for it
-     * @param patience how long the load continues afterwards
+     * @param afterwards how long the load continues afterwards
      */
-    public Figures measureGap(Span span, Runnable disturbance, Duration patience) {
+    public Figures measureGap(Span span, Runnable disturbance, Duration afterwards) {
         loop.tally().reset();
         loop.assign(session -> new MixedWork(spec, root, session), spec.depth());
         loop.runFor(span.settling());
@@ -116,7 +116,7 @@ public final class LoadRun implements AutoCloseable {
         loop.tally().startMeasuring(start);
         loop.runFor(span.measured());
         disturbance.run();
-        loop.runFor(patience);
+        loop.runFor(afterwards);
         long end = System.nanoTime();
         loop.tally().stopMeasuring(end);
         Map<Metric, Double> figures = loop.tally().figures(Duration.ofNanos(end - start));
