@@ -143,7 +143,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         this.expectsMore = expectsMore;
         this.batched = batched;
         this.signal = new AppenderSignal(follower.getName());
-        this.link = ((SocketRpc) server.getRaftServer().getServerRpc()).newLink(follower.getPeer());
+        this.link = ((SocketRpc) server.getRaftServer().getServerRpc()).takeLink(follower.getPeer());
     }
 
     @Override

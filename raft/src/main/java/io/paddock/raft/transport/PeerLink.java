@@ -83,6 +83,12 @@ public final class PeerLink implements Closeable {
         }
     }
 
+    /** Returns whether this link is connected to {@code wanted}, and all its requests were answered. */
+    boolean isIdleAt(String wanted) {
+        Connection connection = current;
+        return address.equals(wanted) && connection != null && connection.isOpen && connection.waiting.isEmpty();
+    }
+
     private boolean isConnected() {
         Connection connection = current;
         return connection != null && connection.isOpen;

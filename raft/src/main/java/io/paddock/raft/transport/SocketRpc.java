@@ -101,9 +101,15 @@ public final class SocketRpc implements RaftServerRpc {
         return type;
     }
 
-    /** Returns a new connection, which the caller must close. */
-    public PeerLink newLink(RaftPeer peer) {
-        return link(peer.getId(), current.apply(peer.getId(), peer.getAddress()));
+    /**
+     * Returns a connection for the caller alone, who must close it. This is the connection of the vote if that is idle:
+     * a new leader must reach its voters within the election time-out, and a TLS handshake may take longer.
+     */
+    public PeerLink takeLink(RaftPeer peer) {
+        String address = current.apply(peer.getId(), peer.getAddress());
+        PeerLink ofVote = links.get(peer.getId());
+        boolean isTaken = ofVote != null && ofVote.isIdleAt(address) && links.remove(peer.getId(), ofVote);
+        return isTaken ? ofVote : link(peer.getId(), address);
     }
 
     private PeerLink link(RaftPeerId peer, String address) {

@@ -1,0 +1,40 @@
+package io.paddock.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.raft.transport.Frame;
+import io.paddock.raft.transport.PlayedPeer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Server 2 becomes the leader. The test plays the other voter. */
+@Timeout(120)
+final class FirstHeartbeatTest {
+
+    /** Long enough that no second election overlaps with the first. */
+    private static final RaftTimeouts TIMEOUTS = new RaftTimeouts(30_000, 40_000, 2_000, 3_000);
+
+    @TempDir
+    private Path directory;
+
+    /** If a TLS handshake took longer than the election time-out, every new leader was replaced before it was heard. */
+    @Test
+    void aNewLeaderSendsItsLogOverTheConnectionOfTheVote() throws Exception {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 2, TIMEOUTS)) {
+            PlayedPeer voter = ensemble.peer(1);
+
+            PlayedPeer.Question question = voter.next();
+            int connections = voter.connections();
+            while (question.kind() == Frame.Kind.VOTE) {
+                connections = voter.connections();
+                question.vote(true);
+                question = voter.next();
+            }
+
+            assertThat(question.kind()).isEqualTo(Frame.Kind.APPEND);
+            assertThat(voter.connections()).isEqualTo(connections);
+        }
+    }
+}
