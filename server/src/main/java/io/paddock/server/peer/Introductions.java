@@ -2,6 +2,8 @@ package io.paddock.server.peer;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +16,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Introduces this start to every other server, including those that are down at first. Their records are what reveals a
- * server that has lost its data. Owned by the event loop.
+ * server that has lost its data.
+ *
+ * <p>It repeats a visit only after the previous one has ended. If TLS handshakes are slow because CPU time is short,
+ * more of them would make each one slower still. Owned by the event loop.
  */
 final class Introductions {
 
@@ -26,6 +31,9 @@ final class Introductions {
     private final IntFunction<CompletableFuture<PeerMessage.Welcome>> visit;
     private final Consumer<PeerMessage.Welcome> welcomes;
     private final Set<Integer> pending = new TreeSet<>();
+    /** The servers with a visit in progress, once for each visit. */
+    private final List<Integer> visiting = new ArrayList<>();
+
     private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
     private boolean scheduled;
 
@@ -42,22 +50,21 @@ final class Introductions {
     void toAll(Set<Integer> servers) {
         pending.clear();
         pending.addAll(servers);
-        visitPending();
+        CompletableFuture<?>[] visits = servers.stream().map(this::visit).toArray(CompletableFuture[]::new);
+        CompletableFuture<?> unused = CompletableFuture.allOf(visits).thenRun(() -> firstRound.complete(null));
+        ScheduledFuture<?> unusedLimit =
+                loop.schedule(() -> firstRound.complete(null), ANSWER_MS, TimeUnit.MILLISECONDS);
+        scheduleAgain();
     }
 
-    /** Returns a future that completes when each server has answered or could not be reached. Thread-safe. */
+    /** Returns a future that completes when each server has answered, could not be reached, or is late. Thread-safe. */
     CompletionStage<Void> firstRound() {
         return firstRound;
     }
 
-    private void visitPending() {
-        CompletableFuture<?>[] visits = Set.copyOf(pending).stream()
-                .map(server -> visit.apply(server)
-                        .orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS)
-                        .handleAsync((welcome, failure) -> visited(server, welcome, failure), loop))
-                .toArray(CompletableFuture[]::new);
-        CompletableFuture<?> unused = CompletableFuture.allOf(visits).thenRun(() -> firstRound.complete(null));
-        scheduleAgain();
+    private CompletableFuture<Void> visit(int server) {
+        visiting.add(server);
+        return visit.apply(server).handleAsync((welcome, failure) -> visited(server, welcome, failure), loop);
     }
 
     private void scheduleAgain() {
@@ -68,6 +75,7 @@ final class Introductions {
     }
 
     private Void visited(int server, PeerMessage.Welcome welcome, Throwable failure) {
+        visiting.remove(Integer.valueOf(server));
         if (failure == null) {
             pending.remove(server);
             welcomes.accept(welcome);
@@ -80,7 +88,12 @@ final class Introductions {
     private void again() {
         scheduled = false;
         if (!pending.isEmpty()) {
-            visitPending();
+            for (int server : List.copyOf(pending)) {
+                if (!visiting.contains(server)) {
+                    CompletableFuture<?> unused = visit(server);
+                }
+            }
+            scheduleAgain();
         }
     }
 }

@@ -29,7 +29,7 @@ public final class ServerClocks {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerClocks.class);
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** Used until every other server has answered once. */
+    /** Used until every other server has answered once. It doubles after each reading with a slow answer. */
     private static final long SHORT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
     /** With two clocks, it is unknown which one is correct. */
     private static final int CLOCKS_MIN = 3;
@@ -54,6 +54,12 @@ public final class ServerClocks {
 
     @GuardedBy("this")
     private long readNanos;
+
+    @GuardedBy("this")
+    private long retryNanos = SHORT_PAUSE_NANOS;
+
+    /** Whether a server was slow in the last reading. Frequent TLS handshakes would keep a busy server slow. */
+    private volatile boolean wasSlow;
 
     /**
      * Creates an object that knows this server's clock only.
@@ -86,10 +92,11 @@ public final class ServerClocks {
      */
     public synchronized void look(Set<Integer> others, OptionalInt leader) {
         boolean isComplete = offsets.keySet().containsAll(others);
-        long pause = isComplete ? PAUSE_NANOS : SHORT_PAUSE_NANOS;
+        long pause = isComplete ? PAUSE_NANOS : retryNanos;
         if (reading.isDone() && nanos.getAsLong() - readNanos >= pause) {
             offsets.keySet().retainAll(others);
             report(leader);
+            retryNanos = wasSlow ? Math.min(PAUSE_NANOS, 2 * retryNanos) : SHORT_PAUSE_NANOS;
             readAll(others);
         }
     }
@@ -97,6 +104,7 @@ public final class ServerClocks {
     @GuardedBy("this")
     private void readAll(Set<Integer> others) {
         readNanos = nanos.getAsLong();
+        wasSlow = false;
         reading = CompletableFuture.allOf(others.stream().map(this::read).toArray(CompletableFuture[]::new));
     }
 
@@ -104,8 +112,10 @@ public final class ServerClocks {
         long begin = nanos.getAsLong();
         return reader.apply(server).toCompletableFuture().handle((clock, failure) -> {
             long tookMs = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - begin);
-            // A slow answer is useless, because the clock may have been read at any moment in between.
-            if (failure == null && clock.isPresent() && tookMs <= toleranceMs / 2) {
+            if (tookMs > toleranceMs / 2) {
+                // A slow answer is useless, because the clock may have been read at any moment in between.
+                wasSlow = true;
+            } else if (failure == null && clock.isPresent()) {
                 offsets.put(server, clock.getAsLong() - TimeUnit.NANOSECONDS.toMillis(begin) - tookMs / 2);
             }
             return null;

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -41,6 +42,9 @@ public final class FormatAgreement {
     private final IntFunction<CompletionStage<byte[]>> statusOf;
     private final Predicate<byte[]> proposer;
     private final Map<Integer, Release> releases = new ConcurrentHashMap<>();
+    /** The members whose answer is outstanding. */
+    private final Set<Integer> asking = ConcurrentHashMap.newKeySet();
+
     private long askedNanos = System.nanoTime() - PAUSE_NANOS;
     private String lastAdvice = "";
 
@@ -130,12 +134,13 @@ public final class FormatAgreement {
         releases.keySet().retainAll(members);
         releases.put(self, own);
         for (int member : members) {
-            if (member != self) {
+            if (member != self && asking.add(member)) {
                 CompletionStage<?> unused = statusOf.apply(member)
                         .thenApply(status -> Release.in(new String(status, StandardCharsets.UTF_8)))
                         // A server that does not answer may come back as another release.
                         .exceptionally(failure -> Optional.empty())
-                        .thenAccept(release -> releases.compute(member, (id, before) -> release.orElse(null)));
+                        .thenAccept(release -> releases.compute(member, (id, before) -> release.orElse(null)))
+                        .whenComplete((done, failure) -> asking.remove(member));
             }
         }
     }

@@ -22,6 +22,7 @@ class ServerClocksTest {
     private long passedMs;
     private long ownAheadMs;
     private long answerMs;
+    private int reads;
     /** How far other servers' clocks are ahead. */
     private final Map<Integer, Long> others = new TreeMap<>();
 
@@ -33,6 +34,7 @@ class ServerClocksTest {
             this::read);
 
     private CompletionStage<OptionalLong> read(int server) {
+        reads++;
         Long ahead = others.get(server);
         if (ahead == null) {
             return CompletableFuture.failedFuture(new IOException("down"));
@@ -98,6 +100,31 @@ class ServerClocksTest {
         look();
 
         assertThat(errorMs()).isZero();
+    }
+
+    /** Each reading opens connections. With TLS and little CPU time, they kept the servers too busy to answer in time. */
+    @Test
+    void slowServersAreAskedLessAndLessOften() {
+        others.putAll(Map.of(2, 0L, 3, 0L));
+        answerMs = TICK_MS;
+
+        lookEverySecond(300);
+
+        assertThat(reads).isBetween(2 * 10, 2 * 15);
+    }
+
+    @Test
+    void aServerThatIsDownIsAskedOften() {
+        lookEverySecond(60);
+
+        assertThat(reads).isEqualTo(2 * 30);
+    }
+
+    private void lookEverySecond(int seconds) {
+        while (passedMs < seconds * 1_000L) {
+            clocks.look(Set.of(2, 3), LEADER);
+            passedMs += 1_000;
+        }
     }
 
     @Test

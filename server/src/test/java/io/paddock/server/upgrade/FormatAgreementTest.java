@@ -12,6 +12,7 @@ import io.paddock.command.Request;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
 import io.paddock.outcome.ErrorCode;
+import io.paddock.raft.Wait;
 import io.paddock.session.Owner;
 import io.paddock.store.StoreSettings;
 import io.paddock.store.WriteBehindStore;
@@ -19,11 +20,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,6 +130,26 @@ class FormatAgreementTest {
 
         assertThat(machine.formatAskedFor()).isEqualTo(EnsembleFormat.CURRENT);
         assertThat(machine.format()).isEqualTo(EnsembleFormat.FIRST);
+    }
+
+    /** Each question opens a connection, which is expensive with TLS. */
+    @Test
+    void aMemberIsNotAskedAgainBeforeItHasAnswered() {
+        applyTransaction();
+        statuses.put(2, FIRST_RELEASE);
+        List<Integer> asked = new ArrayList<>();
+        IntFunction<CompletionStage<byte[]>> thirdIsSlow = server -> {
+            asked.add(server);
+            return server == 3 ? new CompletableFuture<>() : statusOf(server);
+        };
+        FormatAgreement agreement = new FormatAgreement(1, "test", true, () -> machine, thirdIsSlow, this::apply);
+
+        Wait.until("three questions to the quick member", () -> {
+            agreement.run(MEMBERS, false);
+            return Collections.frequency(asked, 2) >= 3;
+        });
+
+        assertThat(asked).containsOnlyOnce(3);
     }
 
     @Test
