@@ -9,7 +9,6 @@ import io.paddock.raft.election.LeadershipTransfer;
 import io.paddock.raft.election.RoleMonitor;
 import io.paddock.raft.election.StalledDiskDetector;
 import io.paddock.raft.election.WithheldVote;
-import io.paddock.raft.ratis.ApplyBatching;
 import io.paddock.raft.ratis.LogVolume;
 import io.paddock.raft.ratis.MembersChange;
 import io.paddock.raft.ratis.RatisAdapter;
@@ -52,7 +51,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -536,8 +534,7 @@ public final class RaftNode implements AutoCloseable {
 
         Run(StartMode mode) throws IOException {
             LogPosition begin = new StartupCheck(settings, state, snapshots).run();
-            ApplyBatching pace = new ApplyBatching(this::isUnwatched, this::committed, LockSupport::parkNanos);
-            adapter = new RatisAdapter(state, volume, pace, fatal, events);
+            adapter = new RatisAdapter(state, volume, fatal, events);
             adapter.beginAt(begin);
             server = RaftServer.newBuilder()
                     .setServerId(RatisTypes.peerId(settings.serverId()))
@@ -554,14 +551,6 @@ public final class RaftNode implements AutoCloseable {
             offers = new SnapshotOffers(server, division, adapter, installation, witness);
             rpc.answerWith(new PeerHandlers(
                     lostLeader, offers::answer, candidate -> vote.answer(server, division, candidate)));
-        }
-
-        private boolean isUnwatched() {
-            return !state.hasClients() && !division.getInfo().isLeader();
-        }
-
-        private long committed() {
-            return division.getRaftLog().getLastCommittedIndex();
         }
 
         void start() throws IOException {

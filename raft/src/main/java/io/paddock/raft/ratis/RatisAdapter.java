@@ -65,7 +65,6 @@ public final class RatisAdapter extends BaseStateMachine {
     private final FatalHandler fatal;
     private final Events events;
     private final LogVolume volume;
-    private final ApplyBatching pace;
 
     /** Configurations seen and not yet reached by the apply thread. */
     private final Map<Long, List<RaftMember>> configurations = new ConcurrentHashMap<>();
@@ -76,10 +75,9 @@ public final class RatisAdapter extends BaseStateMachine {
     private long alreadyApplied;
 
     public RatisAdapter(
-            ReplicatedState state, LogVolume volume, ApplyBatching pace, FatalHandler fatal, Events events) {
+            ReplicatedState state, LogVolume volume, FatalHandler fatal, Events events) {
         this.state = state;
         this.volume = volume;
-        this.pace = pace;
         this.fatal = fatal;
         this.events = events;
     }
@@ -126,7 +124,6 @@ public final class RatisAdapter extends BaseStateMachine {
         try {
             ByteString data = entry.getStateMachineLogEntry().getLogData();
             if (entry.getIndex() > alreadyApplied) {
-                pace.await(entry.getIndex());
                 state.apply(ArrayTaker.take(data), entry.getTerm(), entry.getIndex());
             }
             setLastAppliedTermIndex(TermIndex.valueOf(entry));
