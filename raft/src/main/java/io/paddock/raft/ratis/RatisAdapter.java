@@ -74,8 +74,7 @@ public final class RatisAdapter extends BaseStateMachine {
     private volatile boolean closing;
     private long alreadyApplied;
 
-    public RatisAdapter(
-            ReplicatedState state, LogVolume volume, FatalHandler fatal, Events events) {
+    public RatisAdapter(ReplicatedState state, LogVolume volume, FatalHandler fatal, Events events) {
         this.state = state;
         this.volume = volume;
         this.fatal = fatal;

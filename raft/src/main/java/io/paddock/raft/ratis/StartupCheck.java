@@ -40,6 +40,7 @@ public final class StartupCheck {
     /** Returns the position of the checkpoint that Ratis begins after. */
     public LogPosition run() throws IOException {
         SnapshotInstallation.complete(snapshots, settings.logDirectory(), state.applied());
+        LogFiles.deleteSpare(settings.logDirectory());
         checkMembers();
         installNewer();
         long applied = state.applied().index();

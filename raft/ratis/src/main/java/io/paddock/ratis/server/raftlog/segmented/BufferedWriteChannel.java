@@ -61,23 +61,6 @@ final class BufferedWriteChannel implements Closeable {
     }
 
     /**
-     * Opens a file that has room already, to write over what is there.
-     *
-     * @param position where to begin
-     * @param buffer as in {@link #open}
-     */
-    static BufferedWriteChannel openAt(File file, long position, ByteBuffer buffer) throws IOException {
-        FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.READ, StandardOpenOption.WRITE);
-        try {
-            channel.position(position);
-            return new BufferedWriteChannel(file.getName(), channel, buffer);
-        } catch (IOException | RuntimeException e) {
-            closeAfter(e, channel);
-            throw e;
-        }
-    }
-
-    /**
      * Puts an entry into the buffer, which goes to the file first if there is no room.
      *
      * @param length bytes that the writer will put

@@ -11,8 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
  * Writes entries to the log's open segment. It replaces Ratis' class, which preallocates space of 4 MB at a time, also for long entries, while the
@@ -20,13 +18,10 @@ import java.util.function.LongSupplier;
  */
 public final class SegmentedRaftLogOutputStream implements Closeable {
 
-    /** To write so much to disk takes as long as to change the file's length: room in advance is for less than that at a time. */
+    /** Writing this much takes as long as changing the length of the file, so longer entries need no preallocation. */
     private static final int LONG_BYTES = 1 << 18;
 
     private static final int FIRST_ROOM_BYTES = 1 << 16;
-
-    /** Where a segment fills more slowly, its room is better made bit by bit: all of it at once would hold up more writes than it helps. */
-    private static final long FAST_HALF_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int SUM_BYTES = Integer.BYTES;
 
@@ -35,37 +30,13 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
     private final PureJavaCrc32C sum = new PureJavaCrc32C();
     private final long segmentBytesMax;
     private final long preallocatedBytes;
-    private final File directory;
-    private final LongSupplier nanoTime;
-    private final long openedNanos;
-    private int flushes;
-    private boolean isHalfFull;
-    private SpareSegment next;
 
     public SegmentedRaftLogOutputStream(
             File file, boolean append, long segmentBytesMax, long preallocatedBytes, ByteBuffer buffer)
             throws IOException {
-        this(file, append, segmentBytesMax, preallocatedBytes, buffer, System::nanoTime);
-    }
-
-    SegmentedRaftLogOutputStream(
-            File file,
-            boolean append,
-            long segmentBytesMax,
-            long preallocatedBytes,
-            ByteBuffer buffer,
-            LongSupplier nanoTime)
-            throws IOException {
-        this.nanoTime = nanoTime;
-        this.openedNanos = nanoTime.getAsLong();
         this.name = "SegmentedRaftLogOutputStream(" + file.getName() + ")";
         this.segmentBytesMax = segmentBytesMax;
         this.preallocatedBytes = preallocatedBytes;
-        this.directory = file.getAbsoluteFile().getParentFile();
-        if (!append && SpareSegment.take(file)) {
-            this.out = BufferedWriteChannel.openAt(file, SegmentedRaftLogFormat.getHeaderLength(), buffer);
-            return;
-        }
         this.out = BufferedWriteChannel.open(file, append, buffer);
         if (!append) {
             out.writeToChannel(SegmentedRaftLogFormat.getHeaderBytebuffer());
@@ -74,7 +45,7 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
         }
     }
 
-    /** Puts an entry into the buffer: its length, itself, and the sum of both. */
+    /** Puts an entry into the buffer: its length, itself, and the checksum of both. */
     public void write(LogEntryProto entry) throws IOException {
         int length = entry.getSerializedSize();
         int summed = CodedOutputStream.computeUInt32SizeNoTag(length) + length;
@@ -96,13 +67,6 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
     /** All that was written is on disk when this returns. */
     public void flush() throws IOException {
         out.flush();
-        flushes++;
-        if (!isHalfFull && out.position() >= segmentBytesMax / 2) {
-            isHalfFull = true;
-            if (out.position() / flushes < LONG_BYTES && nanoTime.getAsLong() - openedNanos < FAST_HALF_NANOS) {
-                next = SpareSegment.begin(directory, segmentBytesMax);
-            }
-        }
     }
 
     CompletableFuture<Void> asyncFlush(ExecutorService executor) throws IOException {
@@ -113,10 +77,6 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
     public void close() throws IOException {
         try (out) {
             out.flush();
-        } finally {
-            if (next != null) {
-                next.await();
-            }
         }
     }
 

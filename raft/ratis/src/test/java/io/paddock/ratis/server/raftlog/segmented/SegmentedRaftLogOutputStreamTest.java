@@ -11,7 +11,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,8 +31,6 @@ class SegmentedRaftLogOutputStreamTest {
     private Path directory;
 
     private File file;
-
-    private long nanoTime;
 
     @BeforeEach
     void choose() {
@@ -79,65 +76,15 @@ class SegmentedRaftLogOutputStreamTest {
     }
 
     @Test
-    void theNextSegmentIsMadeBesideTheWritesAndTaken() throws IOException {
-        Path next = directory.resolve("next_segment");
-        Files.write(directory.resolve("next_segment.unfinished"), filled(2 * SEGMENT_BYTES));
-        try (SegmentedRaftLogOutputStream out = open(false)) {
-            write(out, entry(0, 3_000));
-            write(out, entry(1, 3_000));
-        }
-        assertThat(next).hasSize(SEGMENT_BYTES);
-
-        file = directory.resolve("log_inprogress_2").toFile();
-        List<LogEntryProto> entries = List.of(entry(0, 700), entry(1, 50));
-        try (SegmentedRaftLogOutputStream out = open(false)) {
-            assertThat(next).doesNotExist();
-            assertThat(file).hasSize(SEGMENT_BYTES);
-            assertThat(read()).isEmpty();
-            for (LogEntryProto entry : entries) {
-                write(out, entry);
-            }
-            assertThat(file).hasSize(SEGMENT_BYTES);
-            assertThat(read()).isEqualTo(entries);
-        }
-        assertThat(read()).isEqualTo(entries);
-    }
-
-    @Test
-    void noNextSegmentIsMadeWhileLittleIsWritten() throws IOException {
-        try (SegmentedRaftLogOutputStream out = open(false)) {
-            write(out, entry(0, 3_000));
-            nanoTime += 1_000_000_000;
-            write(out, entry(1, 3_000));
-            write(out, entry(2, 100));
-        }
-        assertThat(directory).isDirectoryNotContaining("glob:**next_segment*");
-    }
-
-    @Test
     void nothingIsMadeInAdvanceForLongEntries() throws IOException {
         int length = 300_000;
         ByteBuffer buffer = ByteBuffer.allocateDirect(2 * length);
         try (SegmentedRaftLogOutputStream out =
-                new SegmentedRaftLogOutputStream(file, false, 3L * length, length, buffer, () -> nanoTime)) {
+                new SegmentedRaftLogOutputStream(file, false, 3L * length, length, buffer)) {
             write(out, entry(0, length));
             write(out, entry(1, length));
             assertThat(file.length()).isBetween(2L * length, 2L * length + 200);
         }
-        assertThat(directory).isDirectoryNotContaining("glob:**next_segment*");
-    }
-
-    @Test
-    void aSegmentThatCannotBeMadeInAdvanceIsMadeWhenItIsNeeded() throws IOException {
-        Files.createDirectories(directory.resolve("next_segment.unfinished/in the way"));
-        try (SegmentedRaftLogOutputStream out = open(false)) {
-            write(out, entry(0, 6_000));
-        }
-        file = directory.resolve("log_inprogress_1").toFile();
-        try (SegmentedRaftLogOutputStream out = open(false)) {
-            write(out, entry(0, 6_000));
-        }
-        assertThat(read()).containsExactly(entry(0, 6_000));
     }
 
     @Test
@@ -167,12 +114,7 @@ class SegmentedRaftLogOutputStreamTest {
 
     private SegmentedRaftLogOutputStream open(boolean append) throws IOException {
         return new SegmentedRaftLogOutputStream(
-                file,
-                append,
-                SEGMENT_BYTES,
-                PREALLOCATED_BYTES,
-                ByteBuffer.allocateDirect(BUFFER_BYTES),
-                () -> nanoTime);
+                file, append, SEGMENT_BYTES, PREALLOCATED_BYTES, ByteBuffer.allocateDirect(BUFFER_BYTES));
     }
 
     private List<LogEntryProto> read() throws IOException {
@@ -184,12 +126,6 @@ class SegmentedRaftLogOutputStreamTest {
             }
         }
         return entries;
-    }
-
-    private static byte[] filled(int length) {
-        byte[] bytes = new byte[length];
-        Arrays.fill(bytes, (byte) 7);
-        return bytes;
     }
 
     private static LogEntryProto entry(long index, int length) {
