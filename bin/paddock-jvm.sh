@@ -41,13 +41,34 @@ read_heap() {
   fail "PADDOCK_HEAP is '$PADDOCK_HEAP': expected a number with m or g behind it, as in 512m or 2g."
 }
 
+# Prints the number of processors that Java will use with the flags $1. A container's quota counts; $2 is the folder of its
+# control group.
+processor_count() {
+  local count quota= period= group=${2:-/sys/fs/cgroup}
+  if [[ $1 =~ .*-XX:ActiveProcessorCount=([1-9][0-9]*) ]]; then
+    printf '%s\n' "${BASH_REMATCH[1]}"
+    return
+  fi
+  count=$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1)
+  if [ -r "$group/cpu.max" ]; then
+    read -r quota period <"$group/cpu.max" || true
+  elif [ -r "$group/cpu/cpu.cfs_quota_us" ]; then
+    quota=$(<"$group/cpu/cpu.cfs_quota_us")
+    period=$(<"$group/cpu/cpu.cfs_period_us")
+  fi
+  # Without a limit, the quota is "max" or -1.
+  if [[ $quota =~ ^[0-9]+$ ]] && ((quota < count * period)); then count=$(((quota + period - 1) / period)); fi
+  printf '%s\n' "$count"
+}
+
 # Sets SERVER_COMMAND, an array: everything up to the main class, which callers append.
 #   server_command LOGGING [DATA_DIR LOG_DIR]
 server_command() {
   local flag file flags=() given heap collector= archive=$PADDOCK_TARGET/server.jsa
   while read -r flag; do if [ -n "$flag" ]; then flags+=("$flag"); fi; done < <(jmx_flags; jvm_flags)
-  file=$PADDOCK_ROOT/conf/jvm.options
   given=" ${flags[*]-} "
+  file=$PADDOCK_ROOT/conf/jvm.options
+  if [ "$(processor_count "$given")" -lt 4 ]; then file=$PADDOCK_ROOT/conf/jvm-small.options; fi
   SERVER_COMMAND=("$JAVA")
 
   # A heap that has its full size from the start is not collected whole before each growth.

@@ -8,7 +8,7 @@
 # --prepare: starts no server, but archives its classes, which makes later starts faster. The first start does so by itself
 #   if it may write to the folder of the installation.
 # PADDOCK_HEAP (1g) is the largest heap. SERVER_JVMFLAGS are further flags of Java, -Dzookeeper.* among them; they win over
-# those in conf/jvm.options.
+# those in conf/jvm.options, or in conf/jvm-small.options with fewer than 4 processors.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
 . "$PADDOCK_ROOT/bin/paddock-build.sh"

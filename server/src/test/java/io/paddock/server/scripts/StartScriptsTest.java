@@ -251,10 +251,42 @@ class StartScriptsTest {
         Path options = installation.script("start-server.sh").resolveSibling("../conf/jvm.options");
         Files.writeString(options, "\ufeff# Flags of Java\r\n-XX:+UseG1GC\r\n\r\n-Dlast=one\r\n");
 
-        Installation.Outcome command =
-                installation.call("server_command log4j2.properties; printf '[%s]' \"${SERVER_COMMAND[@]}\"");
+        assertThat(commandWith("OMP_NUM_THREADS=8 SERVER_JVMFLAGS=-XX:ActiveProcessorCount=8"))
+                .contains("[-XX:+UseG1GC][-Dlast=one]")
+                .doesNotContain("# Flags", "\r");
+    }
 
-        assertThat(command.text()).contains("[-XX:+UseG1GC][-Dlast=one]").doesNotContain("# Flags", "\r");
+    @Test
+    void fewProcessorsGetTheirOwnFlags() throws Exception {
+        assertThat(commandWith("OMP_NUM_THREADS=3")).contains("MaxInlineLevel");
+        assertThat(commandWith("OMP_NUM_THREADS=8 SERVER_JVMFLAGS=-XX:ActiveProcessorCount=2"))
+                .contains("MaxInlineLevel");
+        assertThat(commandWith("SERVER_JVMFLAGS=-XX:ActiveProcessorCount=4"))
+                .contains("UseParallelGC")
+                .doesNotContain("MaxInlineLevel");
+    }
+
+    @Test
+    void theQuotaOfAContainerLimitsTheProcessors() throws Exception {
+        Path group = Files.createDirectories(folder.resolve("group/cpu")).getParent();
+        String count = "export OMP_NUM_THREADS=8; processor_count '' " + group;
+
+        Files.writeString(group.resolve("cpu/cpu.cfs_period_us"), "100000\n");
+        Files.writeString(group.resolve("cpu/cpu.cfs_quota_us"), "-1\n");
+        assertThat(installation.call(count).text().strip()).isEqualTo("8");
+        Files.writeString(group.resolve("cpu/cpu.cfs_quota_us"), "100000\n");
+        assertThat(installation.call(count).text().strip()).isEqualTo("1");
+        Files.writeString(group.resolve("cpu.max"), "max 100000\n");
+        assertThat(installation.call(count).text().strip()).isEqualTo("8");
+        Files.writeString(group.resolve("cpu.max"), "150000 100000\n");
+        assertThat(installation.call(count).text().strip()).isEqualTo("2");
+    }
+
+    private String commandWith(String variables) throws Exception {
+        return installation
+                .call("export " + variables
+                        + "; server_command log4j2.properties; printf '[%s]' \"${SERVER_COMMAND[@]}\"")
+                .text();
     }
 
     @Test
