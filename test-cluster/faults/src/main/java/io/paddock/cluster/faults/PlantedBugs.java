@@ -4,6 +4,7 @@ import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.faults.Setup.Feature;
 import io.paddock.cluster.faults.planted.ChangedServer;
 import io.paddock.cluster.faults.planted.PlantedBug;
+import io.paddock.cluster.time.DeadlinePassedException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -18,6 +19,8 @@ import org.apache.zookeeper.KeeperException;
 final class PlantedBugs {
     private static final int ROUNDS_MAX = 10;
     private static final int TEXT_MAX = 160;
+    /** Servers that accept no write for this much longer are stuck, not slow. */
+    private static final int STUCK_SECONDS = 60;
 
     private PlantedBugs() {}
 
@@ -40,8 +43,11 @@ final class PlantedBugs {
         Setup setup = bug == PlantedBug.STALE_READ ? new Setup(3, 0, Set.of(Feature.LINEARIZABLE)) : Setup.PLAIN;
         try (Servers servers = Servers.start(options, setup, Optional.of(build))) {
             for (int round = 0; round < ROUNDS_MAX; round++) {
-                List<Violation> violations = Round.run(servers, options, setup, options.seed() + round)
-                        .violations();
+                List<Violation> violations = confirmed(
+                        Round.run(servers, options, setup, options.seed() + round)
+                                .violations(),
+                        servers,
+                        options);
                 if (!violations.isEmpty()) {
                     Violation first = violations.get(0);
                     String text = first.text()
@@ -53,5 +59,26 @@ final class PlantedBugs {
         }
         out.printf(Locale.ROOT, "  NOT FOUND in %d rounds%n", ROUNDS_MAX);
         return false;
+    }
+
+    /** Leaves out a late recovery if the servers do recover: a slow machine causes that without any bug. */
+    private static List<Violation> confirmed(List<Violation> violations, Servers servers, SoakOptions options)
+            throws IOException, InterruptedException {
+        List<Violation> others = violations.stream()
+                .filter(violation -> !violation.check().equals("recovery"))
+                .toList();
+        if (violations.isEmpty() || !others.isEmpty()) {
+            return others;
+        }
+        List<Violation> problems = servers.problems();
+        if (!problems.isEmpty()) {
+            return problems;
+        }
+        try {
+            Recovery.await(servers, options.withRecovery(STUCK_SECONDS));
+            return List.of();
+        } catch (DeadlinePassedException stuck) {
+            return List.of(new Violation("recovery", stuck.getMessage()));
+        }
     }
 }

@@ -168,6 +168,11 @@ record SoakOptions(
         return new SoakOptions(seconds, setup, seed, waves, kinds, pace, recoverySeconds, hosts, home, bugs, task);
     }
 
+    /** Returns these options with another time for the recovery. */
+    SoakOptions withRecovery(int limitSeconds) {
+        return new SoakOptions(seconds, setup, seed, waves, faults, pace, limitSeconds, hosts, home, bugs, task);
+    }
+
     /**
      * Returns the time-out of sessions that must survive all faults. ZooKeeper's client gives up a session itself if it
      * finds no server for a third longer, which may happen while all servers start on a busy machine.
