@@ -1,7 +1,10 @@
 package io.paddock.store;
 
-/** Something that a read needs and that is not in memory. */
-public record ColdKey(Part part, String path) {
+/**
+ * Something that a read needs and that is not in memory. Keys are ordered so that hash tables stay fast if many paths
+ * have the same hash.
+ */
+public record ColdKey(Part part, String path) implements Comparable<ColdKey> {
 
     /** The parts of a znode that can be read separately. */
     public enum Part {
@@ -10,15 +13,8 @@ public record ColdKey(Part part, String path) {
         CHILDREN
     }
 
-    // Written by hand, as is the other method, because the JVM generates a record's own methods at run time, which
-    // takes about 15 ms.
     @Override
-    public boolean equals(Object other) {
-        return other instanceof ColdKey key && part == key.part && path.equals(key.path);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * path.hashCode() + part.hashCode();
+    public int compareTo(ColdKey other) {
+        return part == other.part ? path.compareTo(other.path) : part.compareTo(other.part);
     }
 }

@@ -1,6 +1,7 @@
 package io.paddock.server.request;
 
 import io.paddock.store.ColdKey;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,8 @@ public record UnloadedRecords(Set<ColdKey> keys, Optional<String> countBelow) {
     public static final UnloadedRecords AWAITING_TURN = new UnloadedRecords(Set.of(), Optional.of(""));
 
     public UnloadedRecords {
-        keys = Set.copyOf(keys);
+        // Set.copyOf takes quadratic time if hashes are close to each other, as those of short names are.
+        keys = Collections.unmodifiableSet(new HashSet<>(keys));
     }
 
     /** Returns a value with these records and no count. */
