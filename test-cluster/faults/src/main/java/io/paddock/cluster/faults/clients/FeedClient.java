@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -146,7 +147,8 @@ public final class FeedClient implements AutoCloseable {
         if (position.isEmpty()) {
             return List.of("no server streams changes");
         }
-        Set<Event> reported = Set.copyOf(events);
+        // Set.copyOf takes quadratic time for the consecutive hashes of these events.
+        Set<Event> reported = new HashSet<>(events);
         List<String> missing = new ArrayList<>();
         for (Seen seen : states) {
             if (seen.version() > 0
