@@ -439,6 +439,11 @@ public final class CoordinationMachine {
         return origins.lastOf(server, incarnation);
     }
 
+    /** Returns the newest incarnation of a server that has written anything, or -1. Only for the apply thread. */
+    public long incarnationOf(int server) {
+        return origins.incarnationOf(server);
+    }
+
     /** Returns the sessions and their ephemerals, which the publish lock guards. */
     public SessionTable sessions() {
         return sessions;

@@ -18,6 +18,7 @@ import io.paddock.server.tls.KeyFiles;
 import io.paddock.server.upgrade.FormatCheck;
 import io.paddock.session.Owner;
 import java.io.IOException;
+import java.time.Instant;
 
 /**
  * The result of joining the ensemble: the other servers accept this one and know its incarnation.
@@ -26,7 +27,7 @@ import java.io.IOException;
  * @param listed where its configuration finds the servers
  * @param snapshots its checkpoints
  * @param peers the channel to the others, open
- * @param incarnation of this start
+ * @param identity the file that identifies this server and this start
  * @param mode whether it founds the ensemble or joins it
  */
 public record Membership(
@@ -34,12 +35,32 @@ public record Membership(
         ListedServers listed,
         SnapshotFiles snapshots,
         PeerChannel peers,
-        long incarnation,
+        IdentityMarker identity,
         StartMode mode) {
 
     /** This server's id. */
     public int id() {
         return raft.serverId();
+    }
+
+    /** The incarnation of this start. Joining may have raised it above the clock of this server. */
+    public long incarnation() {
+        return identity.incarnation();
+    }
+
+    /**
+     * Stops this server because the log contains a {@code newer} incarnation of it. Joining cannot find that out if the
+     * server was removed in between, because then the others have forgotten it.
+     */
+    void stopOutdated(long newer, FatalHandler fatal) {
+        IllegalStateException cause = new IllegalStateException("an earlier start of server " + id()
+                + " had a clock that was ahead, at " + Instant.ofEpochMilli(newer) + "; start this server again");
+        try {
+            identity.prepareStartAbove(newer);
+        } catch (IOException failed) {
+            cause.addSuppressed(failed);
+        }
+        fatal.halt("the ensemble ignores the writes of this start", cause);
     }
 
     /** This server as the requester of its own writes. */
@@ -82,8 +103,7 @@ public record Membership(
         PeerChannel peers = new PeerChannel(
                 MembershipPlan.peers(config, raft), identity, data.root(), snapshots, requests, loops, fatal);
         peers.start();
-        return new Membership(
-                raft, listed, snapshots, peers, identity.incarnation(), admit(config, peers, hasHistory, startupPorts));
+        return new Membership(raft, listed, snapshots, peers, identity, admit(config, peers, hasHistory, startupPorts));
     }
 
     private static StartMode admit(

@@ -113,6 +113,12 @@ public final class IdentityMarker {
         incarnation = Math.max(incarnation, seen + 1);
     }
 
+    /** Ensures that the next start has an incarnation above {@code newer}. This start must end. */
+    public synchronized void prepareStartAbove(long newer) throws IOException {
+        riseAbove(newer);
+        write();
+    }
+
     /** Writes the incarnation to disk, before another server learns it. */
     synchronized void write() throws IOException {
         String text = "format=" + FORMAT + "\ncluster=" + cluster.replace("\\", "\\\\") + "\nserver=" + server

@@ -23,6 +23,7 @@ import io.paddock.store.ReadView;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,7 @@ public final class EntryApplier {
     private final SessionListener sessions;
     private final ServerStatistics statistics;
     private final AuditLog audit;
+    private final LongConsumer onOutdated;
     private final WatchEvents events;
     private final QuotaLog quotas = new QuotaLog(LOG::warn);
 
@@ -59,6 +61,8 @@ public final class EntryApplier {
      *
      * @param batcher knows this server's own batches and their requesters
      * @param wakeups wakes the clients that have something to send
+     * @param onOutdated receives the incarnation of another start of this server that is newer than this one. The state
+     *     machine then ignores all writes of this start
      */
     public EntryApplier(
             PublishedState state,
@@ -66,13 +70,15 @@ public final class EntryApplier {
             ClientWakeups wakeups,
             SessionListener sessions,
             ServerStatistics statistics,
-            AuditLog audit) {
+            AuditLog audit,
+            LongConsumer onOutdated) {
         this.state = state;
         this.batcher = batcher;
         this.wakeups = wakeups;
         this.sessions = sessions;
         this.statistics = statistics;
         this.audit = audit;
+        this.onOutdated = onOutdated;
         this.events = new WatchEvents(state.watches(), wakeups, statistics);
     }
 
@@ -128,6 +134,8 @@ public final class EntryApplier {
         if (decided.verdict() != Verdict.APPLIED) {
             if (isOwn && decided.verdict() == Verdict.GAP) {
                 batcher.sendAgain();
+            } else if (isOwn && decided.verdict() == Verdict.OUTDATED) {
+                onOutdated.accept(state.machine().incarnationOf(decided.batch().server()));
             }
             return;
         }

@@ -130,7 +130,10 @@ public final class OneServer {
                 statistics,
                 AuditLog.off(),
                 budget);
-        applier = new EntryApplier(published, batcher, wakeups, new NoSessionListener(), statistics, AuditLog.off());
+        applier = new EntryApplier(
+                published, batcher, wakeups, new NoSessionListener(), statistics, AuditLog.off(), newer -> {
+                    throw new AssertionError("a newer incarnation has written: " + newer);
+                });
     }
 
     /** What its connections give their requests to. */
