@@ -51,6 +51,15 @@ final class Memory {
         return pending == PendingZnode.NONE ? cache.znode(path) : pending.znode();
     }
 
+    /** Returns the newest record of this path. It may lack data that {@link #data} finds in an older one. */
+    CachedZnode newest(Live live, String path) {
+        PendingZnode pending = pending(live, path);
+        if (pending == PendingZnode.NONE) {
+            return cache.find(path);
+        }
+        return CachedZnode.of(pending.znode(), pending.hasData() ? pending.data() : CachedZnode.NO_DATA);
+    }
+
     private static PendingZnode pending(Live live, String path) {
         PendingZnode pending = live.current().find(path);
         return pending == PendingZnode.NONE ? live.writing().find(path) : pending;

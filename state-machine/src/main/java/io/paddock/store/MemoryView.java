@@ -53,6 +53,16 @@ final class MemoryView implements ReadView {
     }
 
     @Override
+    public Optional<Content> content(String path) {
+        CachedZnode cached = memory.newest(live, path);
+        if (!cached.hasData()) {
+            return ReadView.super.content(path);
+        }
+        memory.count(true);
+        return Optional.of(new Content(cached.znode(), Optional.of(cached.data())));
+    }
+
+    @Override
     public Optional<Texts> children(String path) {
         ChildSet set = memory.childSets().find(path);
         if (set == ChildSet.UNKNOWN) {

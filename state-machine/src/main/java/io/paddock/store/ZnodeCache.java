@@ -47,6 +47,8 @@ final class ZnodeCache {
     private final ZnodeCodec codec = new ZnodeCodec();
     private final RecordCache.Reader<Znode> znodeReader =
             (bytes, head, headLength, tail, tailLength) -> znode(bytes, head, headLength);
+    private final RecordCache.Reader<CachedZnode> wholeReader = (bytes, head, headLength, tail, tailLength) ->
+            CachedZnode.of(znode(bytes, head, headLength), data(bytes, head, tail, tailLength));
 
     /** Returns the data in a record, or {@link #LATER} if it is long. */
     private static final RecordCache.Reader<Bytes> DATA_READER =
@@ -76,9 +78,10 @@ final class ZnodeCache {
     }
 
     /** Returns everything that is known about {@code path}, or {@link CachedZnode#UNKNOWN}. */
+    @SuppressWarnings("ReferenceEquality") // the placeholder is a single object
     CachedZnode find(String path) {
-        Znode znode = znode(path);
-        return CachedZnode.isKnown(znode) ? CachedZnode.of(znode, data(path)) : CachedZnode.UNKNOWN;
+        CachedZnode found = records.find(key(path), wholeReader, CachedZnode.UNKNOWN);
+        return found.data() == LATER ? new CachedZnode(found.znode(), longData.find(path, CachedZnode.NO_DATA)) : found;
     }
 
     /** Sets what is known about {@code path}. */

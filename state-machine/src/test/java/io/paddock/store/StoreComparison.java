@@ -34,6 +34,13 @@ final class StoreComparison {
     static Set<ColdKey> compare(ReadView view, StoreModel model, String path) {
         Node expected = model.nodes.get(path);
         view.znode(path).ifPresent(znode -> assertThat(znode).as(path).isEqualTo(model.znode(path)));
+        view.content(path).ifPresent(content -> {
+            assertThat(content.znode()).as(path).isEqualTo(model.znode(path));
+            content.data()
+                    .ifPresent(data -> assertThat(data)
+                            .as(path)
+                            .isEqualTo(model.nodes.get(path).data()));
+        });
         if (expected != null) {
             view.data(path).ifPresent(data -> assertThat(data).as(path).isEqualTo(expected.data()));
             view.children(path)
@@ -48,7 +55,9 @@ final class StoreComparison {
         if (view.znode(path).isEmpty()) {
             cold.add(new ColdKey(ColdKey.Part.ZNODE, path));
         }
-        if (exists && view.data(path).isEmpty()) {
+        boolean hasData = view.data(path).isPresent()
+                && view.content(path).flatMap(ReadView.Content::data).isPresent();
+        if (exists && !hasData) {
             cold.add(new ColdKey(ColdKey.Part.DATA, path));
         }
         if (exists && view.children(path).isEmpty()) {

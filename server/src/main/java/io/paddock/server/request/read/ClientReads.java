@@ -171,12 +171,12 @@ public final class ClientReads {
     }
 
     private UnloadedRecords getData(PendingRequest read, Call.GetData call, ReadView view) {
-        Optional<Znode> found = ReadPaths.znode(view, call.path());
+        Optional<ReadView.Content> found = ReadPaths.content(view, call.path());
         if (found.isEmpty()) {
             // Short data is loaded with the znode. Before long data is loaded, there must be memory for it.
             return missing(ColdKey.Part.ZNODE, call.path());
         }
-        Znode znode = features.orAt(call.path(), found.get());
+        Znode znode = features.orAt(call.path(), found.get().znode());
         ErrorCode refusal = refusal(znode, read);
         if (refusal == ErrorCode.OK && znode.stat().dataLength() >= BodyWriter.LONG_BYTES) {
             Room room = client.roomFor(znode.stat().dataLength());
@@ -188,8 +188,9 @@ public final class ClientReads {
         if (refusal != ErrorCode.OK) {
             return error(read, refusal);
         }
-        boolean areFeatures = features.isAt(call.path(), found.get());
-        Optional<Bytes> data = areFeatures ? Optional.of(features.data()) : view.data(ReadPaths.normal(call.path()));
+        boolean areFeatures = features.isAt(call.path(), found.get().znode());
+        Optional<Bytes> data =
+                areFeatures ? Optional.of(features.data()) : found.get().data();
         if (data.isEmpty()) {
             return missing(ColdKey.Part.DATA, call.path());
         }

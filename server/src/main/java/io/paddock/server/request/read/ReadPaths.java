@@ -20,6 +20,14 @@ public final class ReadPaths {
         return normal.startsWith("/") ? view.znode(normal) : Optional.of(Znode.ABSENT);
     }
 
+    /** Like {@link #znode}, with the data. */
+    static Optional<ReadView.Content> content(ReadView view, String path) {
+        String normal = normal(path);
+        return normal.startsWith("/")
+                ? view.content(normal)
+                : Optional.of(new ReadView.Content(Znode.ABSENT, Optional.empty()));
+    }
+
     /** For reads, the empty path is the root (ZooKeeper 3.9.5). */
     static String normal(String path) {
         return path.isEmpty() ? "/" : path;
