@@ -40,18 +40,18 @@ public final class ConnectionStatistics {
     @GuardedBy("this")
     private long answers;
 
-    /** A packet came from the client. */
-    public synchronized void packetReceived() {
-        received++;
+    /** Packets came from the client. */
+    public synchronized void packetsReceived(int count) {
+        received += count;
     }
 
-    /** A packet was sent to the client. */
+    /** A packet other than a reply was sent to the client. */
     public synchronized void packetSent() {
         sent++;
     }
 
     /**
-     * A request was answered.
+     * A reply was sent to the client.
      *
      * @param xid of the request; negative ones (pings and the like) leave the last real one in place
      * @param zxid of the reply
@@ -71,6 +71,7 @@ public final class ConnectionStatistics {
         latencyMaxMs = Math.max(latencyMaxMs, lastLatencyMs);
         latencySumMs += lastLatencyMs;
         answers++;
+        sent++;
     }
 
     /** Forgets everything. */

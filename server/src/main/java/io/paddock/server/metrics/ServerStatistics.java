@@ -36,9 +36,9 @@ public final class ServerStatistics {
         }
     }
 
-    /** A packet came from a client; {@code bytes} without its length field. */
-    public void packetReceived(int bytes) {
-        packetsReceived.increment();
+    /** Packets came from a client; {@code bytes} is their total size without length fields. */
+    public void packetsReceived(int count, int bytes) {
+        packetsReceived.add(count);
         counters.get(Counter.BYTES_RECEIVED_COUNT).add(bytes);
     }
 

@@ -22,7 +22,10 @@ public final class Summary {
     /** Counts one value. */
     public void add(long value) {
         count.increment();
-        sum.add(value);
+        // Most latencies are 0 ms, and adding 0 would still be an atomic operation.
+        if (value != 0) {
+            sum.add(value);
+        }
         min.accumulate(value);
         max.accumulate(value);
     }

@@ -212,10 +212,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private void takeFrames() {
         int begin = frames.bytes();
+        int taken = 0;
         hasMore = isQueueFull();
         while (!hasMore && state != State.CLOSING && takeFrame()) {
             hasMore = arrived.size() >= gate.limits().queuedMax() || begin - frames.bytes() >= TURN_BYTES;
+            taken++;
         }
+        pipeline.countReceived(taken, begin - frames.bytes() - taken * Integer.BYTES);
     }
 
     private boolean isQueueFull() {
@@ -376,8 +379,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return false;
         }
         ByteBuf frame = frames.next();
-        gate.statistics().packetReceived(length);
-        pipeline.statistics().packetReceived();
         if (state == State.FRESH) {
             shakeHands(frame);
         } else {
@@ -407,9 +408,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         long argument = hasArgument ? frames.argument() : 0;
         state = State.CLOSING;
-        gate.statistics().packetReceived(Integer.BYTES);
+        pipeline.countReceived(1, Integer.BYTES);
         gate.statistics().packetSent();
-        pipeline.statistics().packetReceived();
         gate.answerWord(word.get(), argument, this);
         return true;
     }

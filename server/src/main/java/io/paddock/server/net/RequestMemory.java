@@ -129,6 +129,9 @@ final class RequestMemory {
 
     /** Passes the memory to the request after that was read. */
     HeldMemory take() {
+        if (!isHeld) {
+            return HeldMemory.NONE;
+        }
         HeldMemory taken = held;
         workedOn.addAndGet(heldFor);
         heldFor = 0;

@@ -282,7 +282,7 @@ class FourLetterCommandsTest {
     /** 145 packets, and 182 answers that took 601 ms altogether: 3.3022 on average. */
     private void countWhatTheRealOneCounted() {
         for (int i = 0; i < 145; i++) {
-            statistics.packetReceived(10);
+            statistics.packetsReceived(1, 10);
             statistics.packetSent();
             statistics.bytesSent(10);
         }

@@ -54,8 +54,9 @@ public final class ObservedServer implements ServerStatus {
     public ObservedServer(String zooCfg) throws ConfigException {
         Surroundings surroundings = new Surroundings(Map.of(), path -> Optional.of("1"), 1 << 30);
         config = ZooCfgParser.parse("zoo.cfg", zooCfg, surroundings).config();
-        for (int i = 0; i < 139; i++) {
-            client.packetReceived();
+        client.packetsReceived(139);
+        // The replies below make it 139.
+        for (int i = 0; i < 116; i++) {
             client.packetSent();
         }
         client.answered(1, 0x84, "CREA", 0, 66);
@@ -64,7 +65,7 @@ public final class ObservedServer implements ServerStatus {
         }
         client.answered(0x8a, 0x85, "ADDW", 1_244_156, 1_244_156);
         client.answered(-2, 0x85, "ADDW", 1_244_156, 1_244_156);
-        asker.packetReceived();
+        asker.packetsReceived(1);
     }
 
     @Override

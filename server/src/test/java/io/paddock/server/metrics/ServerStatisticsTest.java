@@ -98,7 +98,7 @@ class ServerStatisticsTest {
 
     private static void countALot(ServerStatistics statistics) {
         for (int i = 0; i < 10_000; i++) {
-            statistics.packetReceived(10);
+            statistics.packetsReceived(1, 10);
             statistics.proposalMade(i);
         }
     }

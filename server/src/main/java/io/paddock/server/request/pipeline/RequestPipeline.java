@@ -437,13 +437,15 @@ public final class RequestPipeline implements ConnectedClient {
 
     @Override
     public int tell(Outbox.Frame frame) {
-        packetSent();
+        statistics.packetSent();
+        parts.statistics().packetSent();
         return outbox.append(frame);
     }
 
-    private void packetSent() {
-        statistics.packetSent();
-        parts.statistics().packetSent();
+    /** Counts packets from the client; {@code bytes} is their total size without length fields. Thread-safe. */
+    public void countReceived(int packets, int bytes) {
+        statistics.packetsReceived(packets);
+        parts.statistics().packetsReceived(packets, bytes);
     }
 
     @Override
@@ -504,7 +506,7 @@ public final class RequestPipeline implements ConnectedClient {
         long startMs = TimeUnit.NANOSECONDS.toMillis(request.receivedNanos());
         long endMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         statistics.answered(request.xid(), zxid, request.opCode().word(), startMs, endMs);
-        packetSent();
+        parts.statistics().packetSent();
         link.answered(request.bytes());
         if (request.call().isWrite()) {
             parts.statistics().updateAnswered(startMs, endMs);
