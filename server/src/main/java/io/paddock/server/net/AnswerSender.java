@@ -5,7 +5,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.wire.Outbox;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -29,7 +28,6 @@ final class AnswerSender {
     private final RequestPipeline pipeline;
     private final ClientGate gate;
     private final Consumer<String> closer;
-    private Optional<PromptWriter> prompt = Optional.empty();
     private boolean isBlocked;
     private boolean isWatched;
     private long takenNanos;
@@ -46,11 +44,6 @@ final class AnswerSender {
         this.pipeline = pipeline;
         this.gate = gate;
         this.closer = closer;
-    }
-
-    /** Called after the first frame. From now on, the handlers between this one and the socket do not change. */
-    void begin() {
-        prompt = PromptWriter.of(context);
     }
 
     /** Returns whether the client reads what it is sent. */
@@ -80,11 +73,6 @@ final class AnswerSender {
         int length = bytes.readableBytes();
         if (length > 0) {
             gate.statistics().bytesSent(length);
-            if (prompt.isPresent()) {
-                prompt.get().write(bytes);
-            }
-        }
-        if (bytes.isReadable()) {
             context.writeAndFlush(bytes, context.voidPromise());
         } else {
             bytes.release();

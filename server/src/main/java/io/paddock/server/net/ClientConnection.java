@@ -420,7 +420,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private void shakeHands(ByteBuf frame) {
-        sender.begin();
         try {
             handshake = Optional.of(new SessionHandshake(gate, pipeline, frame));
         } catch (IOException malformed) {
