@@ -59,7 +59,7 @@ class ServerGateTest {
         Path file = Files.writeString(folder.resolve("zoo.cfg"), "clientPort=1\ndataDir=" + folder + "\n");
         ServerConfig config = ConfigLoader.load(new String[] {file.toString()}, new Properties())
                 .config();
-        statistics = new ServerStatistics();
+        statistics = server.statistics();
         leadership = new Leadership(ID, server.batcher(), statistics, () -> {});
         gate = new ServerGate(
                 config,

@@ -74,6 +74,7 @@ public final class OneServer {
     private final WriteBehindStore store;
     private final PublishedState published;
     private final WriteBatcher batcher;
+    private final ServerStatistics statistics = new ServerStatistics();
     private final EntryApplier applier;
     private final RequestPath path;
     private final MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
@@ -117,7 +118,6 @@ public final class OneServer {
                 });
         batcher.lead();
         ClientWakeups wakeups = new ClientWakeups(published.lock());
-        ServerStatistics statistics = new ServerStatistics();
         path = new RequestPath(
                 published,
                 batcher,
@@ -144,6 +144,11 @@ public final class OneServer {
     /** What bounds the memory that its clients make it hold. */
     MemoryBudget budget() {
         return budget;
+    }
+
+    /** What it has counted. */
+    public ServerStatistics statistics() {
+        return statistics;
     }
 
     /** Where its writes go. */
