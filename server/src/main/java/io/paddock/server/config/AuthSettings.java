@@ -105,7 +105,7 @@ public record AuthSettings(
         return digest;
     }
 
-    private static boolean isDigest(String text, String algorithm) {
+    static boolean isDigest(String text, String algorithm) {
         try {
             return Base64.getDecoder().decode(text).length
                     == MessageDigest.getInstance(algorithm).getDigestLength();

@@ -17,9 +17,7 @@ final class IgnoredSettings {
     private record Group(String reason, List<String> names) {}
 
     private static final List<Group> GROUPS = List.of(
-            new Group(
-                    "the shell exports and restores data",
-                    List.of("admin.rateLimiterIntervalInMS", "admin.restore.enabled", "admin.snapshot.enabled")),
+            new Group("the shell exports and restores data", List.of("admin.rateLimiterIntervalInMS")),
             new Group("the HTTP server uses HTTP/1.1", List.of("admin.httpVersion")),
             new Group(
                     "metrics need no threads or queues",

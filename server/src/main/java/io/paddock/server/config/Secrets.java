@@ -11,7 +11,10 @@ final class Secrets {
     /** Returns whether the setting contains a password or a digest of one. */
     static boolean isSecret(String key) {
         String lower = key.toLowerCase(Locale.ROOT);
-        return lower.endsWith("password") || lower.endsWith("superdigest") || lower.endsWith("secret");
+        return lower.endsWith("password")
+                || lower.endsWith("superdigest")
+                || lower.endsWith("secret")
+                || lower.endsWith("operators");
     }
 
     static String redact(String value) {

@@ -15,6 +15,7 @@ package io.paddock.server.config;
  * @param backups scheduled backups
  * @param changeFeed the change feed of the HTTP API
  * @param auth identities and access
+ * @param operators who may send operator requests
  * @param peerTls what servers speak to each other, {@link TlsSettings#NONE} for plain text
  * @param peerAuth how servers authenticate to each other by SASL
  * @param admin what operators may ask
@@ -32,6 +33,7 @@ public record ServerConfig(
         BackupSettings backups,
         ChangeFeedSettings changeFeed,
         AuthSettings auth,
+        OperatorSettings operators,
         TlsSettings peerTls,
         PeerAuthSettings peerAuth,
         AdminSettings admin) {}

@@ -73,6 +73,8 @@ public final class ZooCfgParser {
             throw new ConfigException(file + ": clientPort is not set, nor secureClientPort, nor a client port in this"
                     + " server's server.N line");
         }
+        AuthSettings auth =
+                AuthSettings.from(source, surroundings.systemProperties().getOrDefault(JAAS_FILE, ""));
         ServerConfig config = new ServerConfig(
                 clientPort,
                 ensemble,
@@ -85,7 +87,8 @@ public final class ZooCfgParser {
                 StorageSettings.from(source, dataDir, surroundings.heapBytesMax()),
                 BackupSettings.from(source, dataDir),
                 ChangeFeedSettings.from(source),
-                AuthSettings.from(source, surroundings.systemProperties().getOrDefault(JAAS_FILE, "")),
+                auth,
+                OperatorSettings.from(source, auth.digestAlgorithm()),
                 TlsSettings.ofPeers(source, surroundings.files()),
                 PeerAuthSettings.from(source),
                 AdminSettings.from(source, surroundings));
