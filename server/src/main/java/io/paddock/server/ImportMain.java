@@ -14,6 +14,7 @@ import io.paddock.server.files.DirectoryLock;
 import io.paddock.server.migration.ZooKeeperData;
 import io.paddock.server.plan.ClientPorts;
 import io.paddock.server.report.SystemErrors;
+import io.paddock.server.text.PrintableLog;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreSettings;
 import io.paddock.store.WriteBehindStore;
@@ -57,6 +58,7 @@ public final class ImportMain {
 
     /** Runs it. */
     public static void main(String[] arguments) {
+        PrintableLog.install();
         try {
             new ImportMain(ConfigLoader.load(arguments, System.getProperties()).config()).run();
         } catch (ConfigException wrong) {

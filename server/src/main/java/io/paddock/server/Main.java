@@ -8,6 +8,8 @@ import io.paddock.server.config.ParsedConfig;
 import io.paddock.server.report.StartReport;
 import io.paddock.server.report.StartWarnings;
 import io.paddock.server.report.SystemErrors;
+import io.paddock.server.text.Printable;
+import io.paddock.server.text.PrintableLog;
 import io.paddock.server.upgrade.FormatCheck.UnknownFormatException;
 import java.io.IOException;
 import java.util.Map;
@@ -58,6 +60,7 @@ public final class Main {
         Properties properties = System.getProperties();
         DEFAULT_PROPERTIES.forEach(properties::putIfAbsent);
         StartReport report = StartReport.of(properties);
+        PrintableLog.install();
         StartWarnings.passOnTo(report);
         Main main = new Main(report);
         begun.set(Optional.of(main));
@@ -147,7 +150,7 @@ public final class Main {
 
     /** Ends the process at once, so that it writes nothing more. */
     private void halt(String reason, Throwable cause) {
-        String explained = reason + ": " + SystemErrors.explain(cause);
+        String explained = Printable.of(reason + ": " + SystemErrors.explain(cause));
         report.failed(explained);
         log.error("this server stops at once: {}", explained, cause);
         System.err.println("Paddock stops at once: " + explained);

@@ -2,6 +2,7 @@ package io.paddock.server.admin;
 
 import io.paddock.compact.Texts;
 import io.paddock.server.admin.ServerStatus.SessionStatus;
+import io.paddock.server.text.Printable;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -64,7 +65,7 @@ final class DumpText {
         out.print("Sessions with Ephemerals (" + ephemerals.size() + "):\n");
         ephemerals.forEach((session, paths) -> {
             out.print("0x" + Long.toHexString(session) + ":\n");
-            paths.forEach(path -> out.print("\t" + path + "\n"));
+            paths.forEach(path -> out.print("\t" + Printable.of(path) + "\n"));
         });
     }
 }

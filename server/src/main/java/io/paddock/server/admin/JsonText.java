@@ -1,5 +1,6 @@
 package io.paddock.server.admin;
 
+import io.paddock.server.text.Printable;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,6 @@ public final class JsonText {
     static final int LENGTH_MAX = 16 << 20;
 
     private static final String INDENT = "  ";
-    private static final int CONTROLS = 0x20;
 
     private final StringBuilder text = new StringBuilder();
     private final boolean isLaidOut;
@@ -99,12 +99,12 @@ public final class JsonText {
         text.append('"');
         for (int i = 0; i < string.length(); i++) {
             char letter = string.charAt(i);
-            switch (letter) {
-                case '"', '\\' -> text.append('\\').append(letter);
-                case '\n' -> text.append("\\n");
-                case '\r' -> text.append("\\r");
-                case '\t' -> text.append("\\t");
-                default -> text.append(letter < CONTROLS ? String.format("\\u%04X", (int) letter) : letter);
+            if (letter == '"' || letter == '\\') {
+                text.append('\\').append(letter);
+            } else if (Printable.isControl(letter)) {
+                text.append(Printable.escape(letter));
+            } else {
+                text.append(letter);
             }
         }
         text.append('"');

@@ -2,6 +2,7 @@ package io.paddock.server.admin;
 
 import io.paddock.server.admin.ServerStatus.WatchFigures;
 import io.paddock.server.admin.ServerStatus.WatcherStatus;
+import io.paddock.server.text.Printable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ final class WatchTexts {
     static void writeBySession(List<WatcherStatus> watchers, PrintWriter out) {
         for (WatcherStatus watcher : watchers) {
             out.print("0x" + Long.toHexString(watcher.sessionId()) + "\n");
-            watcher.forEach(path -> out.print("\t" + path + "\n"));
+            watcher.forEach(path -> out.print("\t" + Printable.of(path) + "\n"));
         }
         out.print("\n");
     }
@@ -33,7 +34,7 @@ final class WatchTexts {
     }
 
     private static void writePath(String path, List<Long> sessions, PrintWriter out) {
-        out.print(path + "\n");
+        out.print(Printable.of(path) + "\n");
         sessions.forEach(session -> out.print("\t0x" + Long.toHexString(session) + "\n"));
     }
 

@@ -6,6 +6,7 @@ import io.paddock.server.auth.Authenticator;
 import io.paddock.server.auth.Proof;
 import io.paddock.server.auth.SaslConversation;
 import io.paddock.server.request.pipeline.RequestPipeline;
+import io.paddock.server.text.Printable;
 import io.paddock.server.wire.Call;
 import io.paddock.server.wire.Outbox;
 import io.paddock.server.wire.ReplyWriter;
@@ -45,6 +46,11 @@ final class ClientProof {
      * @param reason why it closes, for the log
      */
     record Conclusion(Optional<Outbox.Frame> answer, boolean goesOn, String reason) {
+
+        /** The reason quotes the client, and a server inside an application logs without {@code PrintableLog}. */
+        Conclusion {
+            reason = Printable.of(reason);
+        }
 
         static Conclusion accepted(Outbox.Frame answer) {
             return new Conclusion(Optional.of(answer), true, "");

@@ -157,4 +157,12 @@ class AdminPagesTest {
         assertThat(page.contentType()).isEqualTo("application/json");
         return page.text();
     }
+
+    @Test
+    void pagesEscapeAllControlCharactersOfWatchedPaths() {
+        server.watchedPaths = List.of("/a\u001b\u007f\u009b\u2028");
+        pages.serve(server, new ServerStatistics());
+
+        assertThat(page("watches")).contains("/a\\u001B\\u007F\\u009B\\u2028");
+    }
 }

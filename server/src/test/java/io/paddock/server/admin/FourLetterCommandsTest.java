@@ -52,6 +52,14 @@ class FourLetterCommandsTest {
         assertThat(answer(word)).isEqualTo(golden(golden));
     }
 
+    @ParameterizedTest
+    @CsvSource({"WCHC", "WCHP"})
+    void watchedPathsCannotForgeLinesOrControlATerminal(FourLetterCommand word) throws IOException {
+        server.watchedPaths = List.of("/own\n\t0x7", "/shared\u001b[2J\u0085");
+
+        assertThat(answer(word)).contains("/own\\n\\t0x7\n", "/shared\\u001B[2J\\u0085\n");
+    }
+
     @Test
     void aLeaderTellsTheSizesOfItsProposals() throws IOException, ConfigException {
         server = new ObservedServer(ObservedServer.ENSEMBLE);
