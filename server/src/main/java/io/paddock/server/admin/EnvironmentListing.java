@@ -56,8 +56,8 @@ public final class EnvironmentListing {
         return environment;
     }
 
-    /** As the kernel has it: Java would ask the network. */
-    private static String hostName() {
+    /** Returns the name of this machine as the kernel has it, because Java would ask the network. */
+    public static String hostName() {
         try {
             return Files.readString(HOST_NAME_FILE).trim();
         } catch (IOException none) {

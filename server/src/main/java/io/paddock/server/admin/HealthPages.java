@@ -9,8 +9,15 @@ import java.util.function.BooleanSupplier;
  */
 public final class HealthPages {
     private static final String PLAIN = "text/plain;charset=utf-8";
+    private static final String LIVE = "/live";
+    private static final String READY = "/ready";
 
     private volatile BooleanSupplier isServing = () -> false;
+
+    /** Returns whether one of these pages has this path. */
+    public static boolean isAt(String path) {
+        return path.equals(LIVE) || path.equals(READY);
+    }
 
     /** From now on, readiness depends on this server. */
     public void serve(ServerStatus status) {
@@ -20,8 +27,8 @@ public final class HealthPages {
     /** The page at a path, if it is one of these. */
     public Optional<Page> page(String path) {
         return switch (path) {
-            case "/live" -> Optional.of(new Page(200, PLAIN, "live\n"));
-            case "/ready" ->
+            case LIVE -> Optional.of(new Page(200, PLAIN, "live\n"));
+            case READY ->
                 Optional.of(
                         isServing.getAsBoolean()
                                 ? new Page(200, PLAIN, "ready\n")

@@ -33,6 +33,8 @@ public record AdminServerSettings(
         ALWAYS
     }
 
+    static final String CLIENT_AUTH = "admin.needClientAuth";
+
     private static final String ENABLE = "admin.enableServer";
     private static final String API = "paddock.httpApi";
     private static final String CONSOLE = "paddock.console";
@@ -54,7 +56,12 @@ public record AdminServerSettings(
                 source.text(ADDRESS, HostPort.ANY_HOST), source.number(PORT, USUAL_PORT, 0, HostPort.PORT_MAX));
         Encryption encryption = encryption(source);
         String asksForKeys = encryption == Encryption.ALWAYS ? FORCE_HTTPS : UNIFICATION;
-        boolean needsClientAuth = source.flag("admin.needClientAuth", false);
+        boolean needsClientAuth = source.flag(CLIENT_AUTH, false);
+        if (isWanted && needsClientAuth && encryption == Encryption.NONE) {
+            throw SettingSource.wrong(
+                    source.find(CLIENT_AUTH).orElseThrow(),
+                    "certificates need TLS: expected " + FORCE_HTTPS + "=true to be set as well");
+        }
         return new AdminServerSettings(
                 isWanted ? place : HostPort.NONE,
                 commandPath(source),

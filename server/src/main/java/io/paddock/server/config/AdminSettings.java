@@ -2,6 +2,7 @@ package io.paddock.server.config;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The interfaces for operators.
@@ -10,6 +11,7 @@ import java.util.Locale;
  * @param audits {@code audit.enable}: whether to write the audit log
  * @param server the HTTP server
  * @param metrics the port for Prometheus
+ * @param httpHosts {@code paddock.httpHosts}: further names of this server in HTTP requests
  * @param hasJmx whether one of Java's settings for JMX, {@code com.sun.management.jmxremote*}, requests management beans
  */
 public record AdminSettings(
@@ -17,12 +19,16 @@ public record AdminSettings(
         boolean audits,
         AdminServerSettings server,
         MetricsSettings metrics,
+        List<String> httpHosts,
         boolean hasJmx) {
     private static final String JMX = "com.sun.management.jmxremote";
+    private static final String HOSTS = "paddock.httpHosts";
+    private static final Pattern HOST = Pattern.compile("\\*|(\\*\\.)?[\\w-][\\w.-]*");
 
-    /** Copies the commands. */
+    /** Copies the lists. */
     public AdminSettings {
         fourLetterWords = List.copyOf(fourLetterWords);
+        httpHosts = List.copyOf(httpHosts);
     }
 
     static AdminSettings from(SettingSource source, Surroundings surroundings) throws ConfigException {
@@ -30,7 +36,18 @@ public record AdminSettings(
                 Texts.words(source.text("4lw.commands.whitelist", "").toLowerCase(Locale.ROOT)),
                 source.flag("audit.enable", false),
                 AdminServerSettings.from(source, surroundings.files()),
-                MetricsSettings.from(source),
+                MetricsSettings.from(source, surroundings.files()),
+                httpHosts(source),
                 surroundings.systemProperties().keySet().stream().anyMatch(name -> name.startsWith(JMX)));
+    }
+
+    private static List<String> httpHosts(SettingSource source) throws ConfigException {
+        List<String> hosts = Texts.words(source.text(HOSTS, ""));
+        if (!hosts.stream().allMatch(HOST.asMatchPredicate())) {
+            throw SettingSource.wrong(
+                    source.find(HOSTS).orElseThrow(),
+                    "expected host names without scheme and port, such as zk.example.org or *.example.org,");
+        }
+        return hosts;
     }
 }

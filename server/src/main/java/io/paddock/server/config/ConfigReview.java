@@ -152,20 +152,15 @@ final class ConfigReview {
         }
     }
 
-    private void warnOfEncryption() throws ConfigException {
+    private void warnOfEncryption() {
         boolean isClientTls = !config.clientPort().tls().isNone();
-        boolean isOperatorTls = !config.admin().server().tls().isNone();
+        boolean isOperatorTls = !config.admin().server().tls().isNone()
+                || !config.admin().metrics().tls().isNone();
         warnUnless(isClientTls, "ssl.keyStore.location", "no client port speaks TLS; set secureClientPort");
         warnUnless(
                 isOperatorTls || !config.peerTls().isNone(),
                 "ssl.quorum.keyStore.location",
                 "the servers speak plain text with each other; set sslQuorum=true");
-        if (source.flag("admin.needClientAuth", false)) {
-            warnUnless(
-                    isOperatorTls,
-                    "admin.needClientAuth",
-                    "the admin port speaks plain text; set admin.forceHttps=true");
-        }
     }
 
     private void warnOfIdentities() {

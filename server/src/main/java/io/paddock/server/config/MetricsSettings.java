@@ -8,8 +8,9 @@ import java.util.List;
  * @param listen {@code metricsProvider.httpHost} and {@code metricsProvider.httpPort}; {@link HostPort#NONE} unless ZooKeeper's provider for
  *     Prometheus is asked for
  * @param tellsOfJvm {@code metricsProvider.exportJvmInfo}
+ * @param tls the settings for TLS if {@code admin.needClientAuth} requires certificates, or {@link TlsSettings#NONE}
  */
-public record MetricsSettings(HostPort listen, boolean tellsOfJvm) {
+public record MetricsSettings(HostPort listen, boolean tellsOfJvm, TlsSettings tls) {
     private static final String CLASS = "metricsProvider.className";
     static final String PROMETHEUS = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
 
@@ -20,7 +21,7 @@ public record MetricsSettings(HostPort listen, boolean tellsOfJvm) {
 
     private static final int USUAL_PORT = 7000;
 
-    static MetricsSettings from(SettingSource source) throws ConfigException {
+    static MetricsSettings from(SettingSource source, Surroundings.TextFiles files) throws ConfigException {
         String provider = source.text(CLASS, "");
         if (!provider.isEmpty() && !provider.equals(PROMETHEUS) && !SILENT.contains(provider)) {
             source.warn(
@@ -30,8 +31,12 @@ public record MetricsSettings(HostPort listen, boolean tellsOfJvm) {
         HostPort place = new HostPort(
                 source.text("metricsProvider.httpHost", HostPort.ANY_HOST),
                 source.number("metricsProvider.httpPort", USUAL_PORT, 0, HostPort.PORT_MAX));
+        boolean isWanted = provider.equals(PROMETHEUS);
         return new MetricsSettings(
-                provider.equals(PROMETHEUS) ? place : HostPort.NONE,
-                source.flag("metricsProvider.exportJvmInfo", true));
+                isWanted ? place : HostPort.NONE,
+                source.flag("metricsProvider.exportJvmInfo", true),
+                isWanted && source.flag(AdminServerSettings.CLIENT_AUTH, false)
+                        ? TlsSettings.ofOperators(source, files, AdminServerSettings.CLIENT_AUTH, true)
+                        : TlsSettings.NONE);
     }
 }

@@ -72,6 +72,11 @@ public record TlsSettings(
         return keyStore.isNone();
     }
 
+    /** Returns whether the connecting side must have a certificate. */
+    public boolean needsCertificate() {
+        return clientAuth == ClientAuth.NEED;
+    }
+
     /** Returns a copy with other keys and certificates. */
     public TlsSettings withStores(KeyStoreSettings keys, KeyStoreSettings trusted) {
         return new TlsSettings(
@@ -123,7 +128,7 @@ public record TlsSettings(
         TlsSettings peers = from(source, files, PEERS, "sslQuorumReloadCertFiles")
                 .orMissing(source, wanted, PEERS + "keyStore.location");
         if (needsClientAuth && peers.trustStore.isNone()) {
-            throw missing(source, "admin.needClientAuth", PEERS + "trustStore.location");
+            throw missing(source, AdminServerSettings.CLIENT_AUTH, PEERS + "trustStore.location");
         }
         return new TlsSettings(
                 peers.keyStore,

@@ -2,6 +2,7 @@ package io.paddock.server.management;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.AdminPages;
+import io.paddock.server.admin.EnvironmentListing;
 import io.paddock.server.admin.HealthPages;
 import io.paddock.server.admin.ManagementBeans;
 import io.paddock.server.admin.MetricsPage;
@@ -10,14 +11,18 @@ import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.api.HttpApi;
 import io.paddock.server.changes.ChangeFeed;
 import io.paddock.server.config.AdminServerSettings;
+import io.paddock.server.config.AdminServerSettings.Encryption;
 import io.paddock.server.config.AdminSettings;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.TlsSettings;
 import io.paddock.server.console.Console;
+import io.paddock.server.http.HostNames;
 import io.paddock.server.http.HttpListener;
 import io.paddock.server.http.HttpReply;
 import io.paddock.server.http.HttpRequest;
 import io.paddock.server.http.HttpService;
+import io.paddock.server.http.PortGuard;
 import io.paddock.server.http.Site;
 import io.paddock.server.http.SiteService;
 import io.paddock.server.io.EventLoops;
@@ -41,6 +46,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +60,7 @@ public final class OperatorPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorPorts.class);
 
     private final AdminSettings settings;
+    private final List<String> configuredHosts;
     private final EventLoops loops;
     private final ExecutorService answering;
     private final Executor handshakes;
@@ -70,6 +78,7 @@ public final class OperatorPorts implements AutoCloseable {
     public OperatorPorts(
             ServerConfig config, ProcessWords words, EventLoops loops, FatalHandler fatal, Executor handshakes) {
         this.settings = config.admin();
+        this.configuredHosts = hostsIn(config);
         this.apiThreads = PassingThreads.atMost(HttpApi.THREADS, new NamedThreads("http-api", fatal));
         this.api = settings.server().servesApi()
                 ? Optional.of(new HttpApi(
@@ -85,36 +94,58 @@ public final class OperatorPorts implements AutoCloseable {
         pages.add((status, statistics) -> health.serve(status));
     }
 
+    private static List<String> hostsIn(ServerConfig config) {
+        Stream<HostPort> listening = Stream.of(
+                config.admin().server().listen(),
+                config.admin().metrics().listen(),
+                config.clientPort().listen(),
+                config.clientPort().secureListen());
+        Stream<HostPort> members = config.ensemble().members().stream()
+                .flatMap(member -> Stream.of(member.peerAddress(), member.clientAddress()));
+        List<String> hosts = new ArrayList<>(config.admin().httpHosts());
+        Stream.concat(listening, members).map(HostPort::host).forEach(hosts::add);
+        hosts.add(EnvironmentListing.hostName());
+        return List.copyOf(hosts);
+    }
+
     /**
      * Opens the configured ports. A port that is in use only causes a warning, because clients can still be served.
      *
      * @throws IOException when a key cannot be read or does not fit
      */
     public void open(KeyFiles keys) throws IOException {
+        Supplier<List<String>> hosts = () -> Stream.concat(configuredHosts.stream(), keys.hostNames().stream())
+                .toList();
         if (!settings.server().listen().isNone()) {
             AdminPages commands = new AdminPages(settings.server().commandPath(), words);
             pages.add(commands::serve);
             HttpService pages = service(commands::page);
+            HttpService all =
+                    api.<HttpService>map(served -> withApi(served, pages)).orElse(pages);
+            AdminServerSettings server = settings.server();
             open(
-                    port(settings.server(), keys),
+                    port(server.listen(), server.encryption(), server.tls(), keys),
                     "commands",
-                    api.<HttpService>map(served -> withApi(served, pages)).orElse(pages));
+                    new PortGuard(all, HostNames.forData(hosts), server.tls().needsCertificate()));
         }
         HostPort listen = settings.metrics().listen();
         if (!listen.isNone()) {
             MetricsPage metrics = new MetricsPage(settings.metrics().tellsOfJvm());
             pages.add(metrics::serve);
-            open(ClientPort.plain(listen.resolve()), "metrics", service(metrics::page));
+            TlsSettings tls = settings.metrics().tls();
+            // Plain HTTP stays open for probes.
+            open(
+                    port(listen, tls.isNone() ? Encryption.NONE : Encryption.CHOSEN, tls, keys),
+                    "metrics",
+                    new PortGuard(service(metrics::page), HostNames.forMetrics(hosts), tls.needsCertificate()));
         }
     }
 
-    private ClientPort port(AdminServerSettings server, KeyFiles keys) throws IOException {
-        return switch (server.encryption()) {
-            case NONE -> ClientPort.plain(server.listen().resolve());
-            case CHOSEN ->
-                ClientPort.both(server.listen().resolve(), new ClientTls(keys.load(server.tls()), handshakes));
-            case ALWAYS ->
-                ClientPort.encrypted(server.listen().resolve(), new ClientTls(keys.load(server.tls()), handshakes));
+    private ClientPort port(HostPort listen, Encryption encryption, TlsSettings tls, KeyFiles keys) throws IOException {
+        return switch (encryption) {
+            case NONE -> ClientPort.plain(listen.resolve());
+            case CHOSEN -> ClientPort.both(listen.resolve(), new ClientTls(keys.load(tls), handshakes));
+            case ALWAYS -> ClientPort.encrypted(listen.resolve(), new ClientTls(keys.load(tls), handshakes));
         };
     }
 

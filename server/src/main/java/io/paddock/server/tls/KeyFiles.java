@@ -21,15 +21,21 @@ public final class KeyFiles {
      */
     public CurrentTls load(TlsSettings settings) throws IOException {
         CurrentTls tls = CurrentTls.load(settings);
-        if (settings.followsFiles()) {
-            loaded.add(tls);
-        }
+        loaded.add(tls);
         return tls;
+    }
+
+    /** Returns the host names in the current certificates of this server. */
+    public List<String> hostNames() {
+        return loaded.stream()
+                .flatMap(tls -> CertificateNames.of(tls.get().key()))
+                .toList();
     }
 
     /** Lets {@code executor} check whether files have changed, unless it is still doing so. */
     public void follow(Executor executor) {
-        if (loaded.isEmpty() || !isLooking.compareAndSet(false, true)) {
+        if (loaded.stream().noneMatch(tls -> tls.get().settings().followsFiles())
+                || !isLooking.compareAndSet(false, true)) {
             return;
         }
         try {

@@ -111,4 +111,23 @@ class OperatorSettingsTest {
     private MetricsSettings metrics(String lines) throws ConfigException {
         return fixture.parseMore(lines).config().admin().metrics();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://zk.example.org", "zk.example.org:8080", "*example.org"})
+    void httpHostsAreOnlyNames(String host) {
+        assertThatThrownBy(() -> fixture.parseMore("paddock.httpHosts=a.example.org, " + host))
+                .hasMessageContaining("paddock.httpHosts: expected host names without scheme and port");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "admin.enableServer=true,admin.forceHttps=true",
+        "paddock.httpApi=true,admin.forceHttps=true",
+        "metricsProvider.className=" + MetricsSettings.PROMETHEUS + ",ssl.quorum.keyStore.location"
+    })
+    void needClientAuthStopsTheStartIfAPortCannotCheckCertificates(String port, String missing) {
+        assertThatThrownBy(() -> fixture.parseMore("admin.needClientAuth=true\n" + port))
+                .hasMessageStartingWith("conf/zoo.cfg:3: admin.needClientAuth: ")
+                .hasMessageContaining("expected " + missing);
+    }
 }

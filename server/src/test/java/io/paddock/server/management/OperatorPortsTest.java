@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.raft.FatalHandler;
+import io.paddock.server.admin.EnvironmentListing;
 import io.paddock.server.admin.ObservedServer;
 import io.paddock.server.admin.ProcessWords;
 import io.paddock.server.config.ConfigFixture;
@@ -11,10 +12,14 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.io.EventLoops;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.tls.KeyFiles;
+import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
@@ -69,6 +74,36 @@ class OperatorPortsTest {
                             .contains("\"made.by\" : \"operators-1\"");
                 }
             }
+        }
+    }
+
+    @Test
+    void everyPageRefusesAForeignHostAndAcceptsTheNamesOfTheConfiguration() throws Exception {
+        int port = FreePorts.next();
+        ServerConfig config = new ConfigFixture()
+                .parseMore("clientPortAddress=clients.example\npaddock.httpHosts=listed.example\npaddock.httpApi=true\n"
+                        + "admin.serverAddress=127.0.0.1\nadmin.serverPort=" + port)
+                .config();
+
+        try (EventLoops loops = EventLoops.start(1);
+                OperatorPorts ports =
+                        new OperatorPorts(config, new ProcessWords(config, Map::of), loops, HALT, Runnable::run)) {
+            ports.open(new KeyFiles());
+            for (String path : List.of("/", "/commands/environment", "/v1/openapi.json")) {
+                assertThat(asBrowser(port, path, "other.example")).contains(" 403 ", "paddock.httpHosts");
+                for (String host : List.of("clients.example", "listed.example", EnvironmentListing.hostName())) {
+                    assertThat(asBrowser(port, path, host)).startsWith("HTTP/1.1 200 ");
+                }
+            }
+        }
+    }
+
+    private static String asBrowser(int port, String path, String host) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            String request = "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nOrigin: http://" + host
+                    + "\r\nConnection: close\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }
