@@ -14,6 +14,10 @@ jmx_flags() {
   if [ "${JMXDISABLE:-false}" != false ]; then return; fi
   if [ -n "${JMXPORT:-}" ]; then
     printf -- '-Dcom.sun.management.jmxremote.%s\n' "port=$JMXPORT" "authenticate=${JMXAUTH:-false}" "ssl=${JMXSSL:-false}"
+    # Java's own local.only does not restrict the port.
+    case ${JMXLOCALONLY:-} in
+      [tT][rR][uU][eE]) printf '%s=127.0.0.1\n' -Dcom.sun.management.jmxremote.host -Djava.rmi.server.hostname ;;
+    esac
     if [ -n "${JMXHOSTNAME:-}" ]; then printf '%s\n' "-Djava.rmi.server.hostname=$JMXHOSTNAME"; fi
   elif [ -n "${JMXLOCALONLY:-}" ]; then
     printf '%s\n' -Dcom.sun.management.jmxremote "-Dcom.sun.management.jmxremote.local.only=$JMXLOCALONLY"
@@ -26,6 +30,10 @@ check_environment() {
   case $(printf '%s' "${PADDOCK_LOG_LEVEL:-info}" | tr '[:upper:]' '[:lower:]') in
     off | fatal | error | warn | info | debug | trace | all) ;;
     *) fail "PADDOCK_LOG_LEVEL is '$PADDOCK_LOG_LEVEL': expected error, warn, info, debug or trace." ;;
+  esac
+  case ${JMXLOCALONLY:-false} in
+    [tT][rR][uU][eE] | [fF][aA][lL][sS][eE]) ;;
+    *) fail "JMXLOCALONLY is '$JMXLOCALONLY': expected true or false." ;;
   esac
 }
 

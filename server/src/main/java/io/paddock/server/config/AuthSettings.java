@@ -135,15 +135,16 @@ public record AuthSettings(
                 .toList();
     }
 
-    /** Other providers are classes of the operator, which Paddock cannot use. */
-    private static Set<String> providedSchemes(SettingSource source) {
+    /** Other providers are classes of the operator, which Paddock cannot use. They may refuse clients that it admits. */
+    private static Set<String> providedSchemes(SettingSource source) throws ConfigException {
         Set<String> schemes = new TreeSet<>();
         for (SettingSource.Setting setting : source.withPrefix("authProvider.").values()) {
             String scheme = SCHEME_OF_PROVIDER.getOrDefault(setting.plain(), "");
-            if (scheme.isEmpty()) {
-                source.warn(setting, "has no effect: " + setting.value() + " is none of ZooKeeper's own providers");
-            } else {
+            if (!scheme.isEmpty()) {
                 schemes.add(scheme);
+            } else if (!setting.plain().isEmpty()) {
+                throw SettingSource.wrong(
+                        setting, "expected the provider of ZooKeeper for digest, ip, sasl, x509 or ensemble");
             }
         }
         return schemes;

@@ -6,6 +6,7 @@ import java.util.List;
 /**
  * Settings of ZooKeeper that have no effect here, because Paddock has nothing to tune there. They are listed, so that a
  * {@code zoo.cfg} with them works without warnings about unknown settings. The log names each once, with the reason.
+ * {@link RestrictionReview} refuses the values with which one of them would protect the server.
  */
 final class IgnoredSettings {
     /**
@@ -73,7 +74,7 @@ final class IgnoredSettings {
                             "observerMasterPort",
                             "oraclePath",
                             "portUnification",
-                            "quorum.",
+                            "quorum.cnxn.threads.size",
                             "quorumCnxnTimeoutMs",
                             "ssl.quorum.handshakeDetectionTimeoutMillis",
                             "tcpKeepAlive")),
@@ -110,11 +111,13 @@ final class IgnoredSettings {
             new Group(
                     "clients or Java use these settings",
                     List.of(
-                            "kerberos.",
+                            "kerberos.canonicalizeHostNames",
+                            "kerberos.minReLoginTimeMs",
                             "kinit",
                             "requireKerberosConfig",
-                            "sasl.",
-                            "security.",
+                            "sasl.client",
+                            "sasl.client.",
+                            "sasl.clientconfig",
                             "server.principal",
                             "server.realm")),
             new Group("Java's own TLS is used", List.of("fips-mode", "ssl.sslProvider")),
@@ -135,36 +138,9 @@ final class IgnoredSettings {
                             "IPAuthenticationProvider.usexforwardedfor",
                             "root.logger")));
 
-    /**
-     * Settings with an effect although their neighbours have none, and settings whose requested value always applies.
-     */
-    private static final List<String> MEANT = List.of(
-            "kerberos.removeHostFromPrincipal",
-            "kerberos.removeRealmFromPrincipal",
-            "quorum.auth.enableSasl",
-            "quorum.auth.kerberos.servicePrincipal",
-            "quorum.auth.learner.saslLoginContext",
-            "quorum.auth.learnerRequireSasl",
-            "quorum.auth.server.saslLoginContext",
-            "quorum.auth.serverRequireSasl",
-            "sasl.serverconfig",
-            "security.auth_to_local");
-
-    /**
-     * Settings that make an ensemble safer. An operator who sets one must not lose it silently, so the server does not
-     * start.
-     */
-    private static final List<String> REFUSED =
-            List.of("ssl.clientHostnameVerification", "ssl.quorum.clientHostnameVerification");
-
     private IgnoredSettings() {}
 
     static void note(SettingSource source) throws ConfigException {
-        for (String name : REFUSED) {
-            if (source.flag(name, false)) {
-                throw SettingSource.wrong(source.find(name).orElseThrow(), "is not supported: expected no such line");
-            }
-        }
         for (Group group : GROUPS) {
             List<String> given = given(source, group);
             if (!given.isEmpty()) {
@@ -186,7 +162,6 @@ final class IgnoredSettings {
             if (name.endsWith(".")) {
                 source.withPrefix(name).keySet().stream()
                         .map(rest -> name + rest)
-                        .filter(key -> !MEANT.contains(key))
                         .forEach(given::add);
             } else if (source.find(name).isPresent()) {
                 given.add(name);

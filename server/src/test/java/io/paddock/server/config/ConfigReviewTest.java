@@ -127,7 +127,7 @@ class ConfigReviewTest {
     @CsvSource({
         "ssl.keyStore.location=/k.jks,no client port speaks TLS; set secureClientPort",
         "ssl.quorum.keyStore.location=/k.jks,the servers speak plain text with each other; set sslQuorum=true",
-        "enforce.auth.schemes=digest,clients need not authenticate; set enforce.auth.enabled=true",
+        "'enforce.auth.schemes=digest\nenforce.auth.enabled=false',clients need not authenticate; set enforce.auth.enabled=true",
         "X509AuthenticationProvider.superUser=CN=a,no client shows a certificate; set secureClientPort",
         "superUser=bob,no client can authenticate by SASL; name the users in a JAAS file",
         "ensembleAuthName=a,no client is asked for it; set authProvider.1",

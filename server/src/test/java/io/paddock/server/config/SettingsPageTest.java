@@ -26,7 +26,7 @@ class SettingsPageTest {
 
             Settings are lines `name=value` in `zoo.cfg`. [The sample](../conf/zoo_sample.cfg) shows them by subject. Each can also be a Java system property, with `zookeeper.` in front unless it begins with `paddock.`: `SERVER_JVMFLAGS="-Dzookeeper.maxCnxns=1000"`. A line in the file wins.
 
-            The start logs unknown settings and those without effect. It fails for wrong values, and names the file, line and setting. [Operate](operate.md#start-and-stop) lists the environment variables. This page is generated from the code.
+            The start logs unknown settings and those without effect. It fails for wrong values and for a restriction of access that would have no effect, and names the file, line and setting. [Operate](operate.md#start-and-stop) lists the environment variables. This page is generated from the code.
 
             ## Paddock's own settings
 

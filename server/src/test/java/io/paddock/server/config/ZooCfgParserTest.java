@@ -327,13 +327,6 @@ class ZooCfgParserTest {
                                         + " whole ensemble"));
     }
 
-    @Test
-    void aProviderOfTheOperatorsOwnIsNamedAsUnknown() throws ConfigException {
-        assertThat(fixture.parseMore("authProvider.1=org.example.P").notices())
-                .containsExactly(Notice.warning("conf/zoo.cfg:3: authProvider.1 has no effect: org.example.P is none of"
-                        + " ZooKeeper's own providers"));
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -223,6 +223,7 @@ class StartScriptsTest {
         "PADDOCK_HEAP=512 MB,-Xmx512M",
         "PADDOCK_HEAP=1000,PADDOCK_HEAP is '1000': expected a number with m or g behind it",
         "JMXPORT=9010,-Dcom.sun.management.jmxremote.port=9010",
+        "JMXLOCALONLY=yes,JMXLOCALONLY is 'yes': expected true or false.",
         "PADDOCK_LOG_LEVEL=verbose,PADDOCK_LOG_LEVEL is 'verbose': expected error",
         "PADDOCK_STOP_SECONDS=60s,PADDOCK_STOP_SECONDS is '60s': expected a whole number."
     })
@@ -235,6 +236,13 @@ class StartScriptsTest {
 
         assertThat(outcome.text()).contains(text);
         assertThat(outcome.status()).isEqualTo(text.startsWith("-") ? 0 : 1);
+    }
+
+    @Test
+    void jmxLocalOnlyAlsoRestrictsThePortForJmx() throws Exception {
+        Installation.Outcome flags = installation.call("JMXPORT=9010; JMXLOCALONLY=true; jmx_flags");
+
+        assertThat(flags.text()).contains("-Dcom.sun.management.jmxremote.host=127.0.0.1");
     }
 
     /** The server that is to be stopped has the port. */

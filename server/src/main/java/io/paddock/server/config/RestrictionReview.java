@@ -1,0 +1,149 @@
+package io.paddock.server.config;
+
+import io.paddock.server.config.SettingSource.Setting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Stops the start if a setting for security would have no effect, because an operator who overlooks a warning believes in
+ * a protection that does not exist. A setting whose restriction holds anyway is accepted.
+ */
+final class RestrictionReview {
+    private static final String UNSUPPORTED = "is not supported: expected no such line";
+    private static final String ZOOKEEPERS_CLASSES = "org.apache.zookeeper.";
+    private static final String ENFORCE = "enforce.auth.enabled";
+    private static final String SCHEMES = "enforce.auth.schemes";
+
+    /** Settings that restrict access, each with the value that restricts nothing. */
+    private static final Map<String, String> RESTRICTIONS = new TreeMap<>(Map.ofEntries(
+            Map.entry("DigestAuthenticationProvider.enabled", "true"),
+            Map.entry("admin.forceHttps", "false"),
+            Map.entry(AdminServerSettings.CLIENT_AUTH, "false"),
+            Map.entry("admin.restore.enabled", "true"),
+            Map.entry("admin.snapshot.enabled", "true"),
+            Map.entry(ENFORCE, "false"),
+            Map.entry(OperatorSettings.OPERATORS, ""),
+            Map.entry("quorum.auth.enableSasl", "false"),
+            Map.entry("quorum.auth.learnerRequireSasl", "false"),
+            Map.entry("quorum.auth.serverRequireSasl", "false"),
+            Map.entry("sessionRequireClientSASLAuth", "false"),
+            Map.entry("ssl.crl", "false"),
+            Map.entry("ssl.ocsp", "false"),
+            Map.entry("ssl.quorum.crl", "false"),
+            Map.entry("ssl.quorum.ocsp", "false"),
+            Map.entry("sslQuorum", "false")));
+
+    private final ServerConfig config;
+    private final SettingSource source;
+
+    RestrictionReview(ServerConfig config, SettingSource source) {
+        this.config = config;
+        this.source = source;
+    }
+
+    /** Must run after all other settings were read, to recognise the unknown ones. */
+    void run() throws ConfigException {
+        checkUnsupported();
+        checkClasses();
+        checkCertificates();
+        checkLogins();
+        checkSpelling();
+    }
+
+    private void checkUnsupported() throws ConfigException {
+        for (String name : List.of("ssl.clientHostnameVerification", "ssl.quorum.clientHostnameVerification")) {
+            refuseIf(source.flag(name, false), name, UNSUPPORTED);
+        }
+        // Behind a proxy, all callers would have the proxy's address in ACLs.
+        String forwarded = "IPAuthenticationProvider.usexforwardedfor";
+        AdminServerSettings admin = config.admin().server();
+        if (admin.servesApi() && !admin.listen().isNone()) {
+            refuseIf(source.flag(forwarded, false), forwarded, "the HTTP API does not support it: expected false");
+        }
+        if (!config.admin().metrics().listen().isNone()) {
+            checkMetrics();
+        }
+    }
+
+    /** Releases of ZooKeeper after 3.9 have these settings. */
+    private void checkMetrics() throws ConfigException {
+        Optional<Setting> tls = source.withPrefix("metricsProvider.ssl.").values().stream()
+                .filter(setting -> !isOneOf(setting, "", "false"))
+                .findFirst()
+                .or(() -> source.find("metricsProvider.httpsPort").filter(port -> !isOneOf(port, "", "-1")));
+        if (tls.isPresent()) {
+            throw SettingSource.wrong(
+                    tls.get(), "is not supported; admin.needClientAuth protects the metrics: expected no such line");
+        }
+    }
+
+    /** An operator's own class may filter connections, or pass the audit log to another system. */
+    private void checkClasses() throws ConfigException {
+        refuseIf(isForeignClass("serverCnxnFactory"), "serverCnxnFactory", "expected a class of ZooKeeper");
+        refuseIf(
+                config.admin().audits() && isForeignClass("audit.impl.class"),
+                "audit.impl.class",
+                "Log4j writes the audit log: expected a class of ZooKeeper");
+    }
+
+    private boolean isForeignClass(String name) {
+        return !source.text(name, ZOOKEEPERS_CLASSES).contains(ZOOKEEPERS_CLASSES);
+    }
+
+    private void checkCertificates() throws ConfigException {
+        refuseIf(
+                config.clientPort().tls().isNone() && needsCertificate("ssl."),
+                "ssl.clientAuth",
+                "certificates need TLS: expected secureClientPort to be set as well");
+        refuseIf(
+                !config.ensemble().isStandalone() && isMissing("sslQuorum") && needsCertificate("ssl.quorum."),
+                "ssl.quorum.clientAuth",
+                "certificates need TLS: expected sslQuorum to be set as well");
+    }
+
+    /** Without a key, the line only repeats the default. */
+    private boolean needsCertificate(String prefix) {
+        return source.text(prefix + "clientAuth", "").equalsIgnoreCase("need")
+                && !isMissing(prefix + "keyStore.location");
+    }
+
+    private void checkLogins() throws ConfigException {
+        refuseIf(
+                config.auth().enforcedSchemes().isEmpty() && !isMissing(SCHEMES) && isMissing(ENFORCE),
+                SCHEMES,
+                "clients need not authenticate: expected " + ENFORCE + " to be set as well");
+        refuseIf(
+                config.auth().skipsAcl() && !isMissing(OperatorSettings.OPERATORS),
+                "skipACL",
+                "makes every client a super user, in spite of " + OperatorSettings.OPERATORS + ": expected no");
+    }
+
+    /** An operator who writes {@code false} has switched the restriction off on purpose. */
+    private boolean isMissing(String name) {
+        return source.text(name, "").isEmpty();
+    }
+
+    private void checkSpelling() throws ConfigException {
+        for (Setting unknown : source.unknown()) {
+            Optional<String> meant = Spelling.closest(unknown.key(), RESTRICTIONS.keySet())
+                    .filter(name -> isMissing(name) && !isOneOf(unknown, "", RESTRICTIONS.get(name)));
+            if (meant.isPresent()) {
+                // Without the value, which may be a secret.
+                throw new ConfigException(unknown.origin() + ": " + unknown.key()
+                        + " is not understood, so it would not restrict access; did you mean " + meant.get() + "?");
+            }
+        }
+    }
+
+    private static boolean isOneOf(Setting setting, String one, String other) {
+        return setting.plain().equalsIgnoreCase(one) || setting.plain().equalsIgnoreCase(other);
+    }
+
+    private void refuseIf(boolean isIneffective, String name, String expected) throws ConfigException {
+        if (isIneffective) {
+            throw SettingSource.wrong(source.find(name).orElseThrow(), expected);
+        }
+    }
+}
