@@ -45,6 +45,7 @@ import io.paddock.server.request.pipeline.RequestPath;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
+import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.serving.ServerGate;
 import io.paddock.server.serving.ServiceLevel;
@@ -134,7 +135,8 @@ public final class PaddockServer implements AutoCloseable {
         replication.start();
         Figures figures = operators.serve(status, statistics);
         Overview overview = services.overview(status, figures);
-        changes.ifPresent(feed -> operators.serveApi(gate, feed, overview, new ChildNames(published)));
+        changes.ifPresent(feed ->
+                operators.serveApi(gate, feed, overview, new ChildNames(published), new ZnodePermissions(published)));
         membership.peers().membersRemembered(replication.raft().members());
         peerRequests.open(replication, published, ensemble, figures, overview.inquiries());
         runTimer(ensemble, quarantine);

@@ -1,6 +1,6 @@
 package io.paddock.server.api;
 
-import io.paddock.acl.Identity;
+import io.paddock.acl.Permission;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.backup.Backups;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The operations on servers, sessions and backups. Reading needs no more permissions than the commands on the same port.
+ * The operations on servers, sessions and backups. Every login may read them, except for paths that ACLs hide.
  * Changes are sent as requests of an operator, which check the permissions.
  */
 final class Ensemble {
@@ -37,13 +37,7 @@ final class Ensemble {
 
     private Ensemble() {}
 
-    /** Fails if the server does not accept the caller. Works without a leader. */
-    private static void checkLogin(Exchange exchange) throws Failure {
-        List<Identity> unused = exchange.identities();
-    }
-
-    static HttpReply servers(Exchange exchange) throws Failure {
-        checkLogin(exchange);
+    static HttpReply servers(Exchange exchange) {
         Members members = exchange.overview().members();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("self", members.self());
@@ -78,7 +72,6 @@ final class Ensemble {
     }
 
     static HttpReply sessions(Exchange exchange) throws Failure {
-        checkLogin(exchange);
         int limit = exchange.number(Parameter.LIMIT, 1, SESSIONS_MAX)
                 .map(Long::intValue)
                 .orElse(SESSIONS);
@@ -102,7 +95,6 @@ final class Ensemble {
     }
 
     static HttpReply session(Exchange exchange) throws Failure {
-        checkLogin(exchange);
         SessionOverview.Details session =
                 exchange.overview().sessions().find(session(exchange.name())).orElseThrow(Ensemble::noSession);
         Map<String, Object> fields = summary(session.summary());
@@ -113,9 +105,10 @@ final class Ensemble {
         Optional<Answer> client = exchange.overview().inquiries().ask(server, question);
         fields.put("answers", client.isPresent());
         fields.put("address", client.map(found -> found.field("address")).orElse(""));
-        fields.put("ephemerals", session.ephemerals());
+        VisiblePaths visible = new VisiblePaths(exchange);
+        fields.put("ephemerals", visible.of(session.ephemerals()));
         fields.put("watchCount", client.map(Answer::count).orElse(0));
-        fields.put("watches", client.map(Answer::items).orElse(List.of()));
+        fields.put("watches", visible.of(client.map(Answer::items).orElse(List.of())));
         return Json.reply(200, fields, Map.of());
     }
 
@@ -150,7 +143,9 @@ final class Ensemble {
 
     static HttpReply watchers(Exchange exchange) throws Failure {
         String path = exchange.path(false);
-        checkLogin(exchange);
+        if ((exchange.permissions(path).orElse(Permission.READ) & Permission.READ) == 0) {
+            throw Failure.of(ErrorCode.NO_AUTH);
+        }
         int count = 0;
         List<String> sessions = new ArrayList<>();
         List<Integer> silent = new ArrayList<>();
@@ -174,8 +169,7 @@ final class Ensemble {
         return exchange.overview().inquiries().askAll(question);
     }
 
-    static HttpReply backups(Exchange exchange) throws Failure, IOException {
-        checkLogin(exchange);
+    static HttpReply backups(Exchange exchange) throws IOException {
         return backups(exchange, 200);
     }
 

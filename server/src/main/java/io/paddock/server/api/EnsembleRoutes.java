@@ -31,7 +31,8 @@ final class EnsembleRoutes {
                         "readSession",
                         "Returns a session with its ephemerals and watches.",
                         List.of(Parameter.SESSION),
-                        "The numbers of paths, and up to 1000 of them. answers is whether the server of the client has answered;"
+                        "The numbers of paths, and of the first 1000 those that you could find by listing children."
+                                + " answers is whether the server of the client has answered;"
                                 + " without it, address and watches are empty.",
                         Ensemble::session),
                 new Route(
@@ -46,7 +47,7 @@ final class EnsembleRoutes {
                 read(
                         "/v1/watches/{path}",
                         "listWatchers",
-                        "Returns the sessions that watch a znode.",
+                        "Returns the sessions that watch a znode. Requires the permission r on it.",
                         List.of(Parameter.PATH),
                         "The number of sessions, and up to 1000 of each server. The servers that have not answered are in"
                                 + " silentServers.",

@@ -19,6 +19,7 @@ import io.paddock.server.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -241,6 +242,11 @@ final class Exchange implements AutoCloseable {
                 .orElseThrow(() -> Failure.badRequest("send the lease in the header " + Parameter.LEASE.text()));
     }
 
+    /** Fails if the server does not accept the caller. Works without a leader. */
+    void checkLogin() throws Failure {
+        List<Identity> unused = identities();
+    }
+
     /** Returns the identities of the caller, without a session. */
     List<Identity> identities() throws Failure {
         if (identities.isEmpty()) {
@@ -255,6 +261,11 @@ final class Exchange implements AutoCloseable {
      */
     ChildNames.Found children(String path, String after, int limit) throws Failure {
         return server.children().after(path, after, limit, identities());
+    }
+
+    /** Returns the permissions of the caller on a znode, or nothing if it does not exist. */
+    OptionalInt permissions(String path) throws Failure {
+        return server.permissions().of(path, identities());
     }
 
     /** Returns the recorded changes. */

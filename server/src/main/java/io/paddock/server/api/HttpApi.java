@@ -8,6 +8,7 @@ import io.paddock.server.net.ClientGate;
 import io.paddock.server.net.LocalPort;
 import io.paddock.server.overview.Overview;
 import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.read.ZnodePermissions;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -48,7 +49,8 @@ public final class HttpApi implements HttpService, AutoCloseable {
             Sessions sessions,
             ChangeFeed changes,
             Overview overview,
-            ChildNames children) {}
+            ChildNames children,
+            ZnodePermissions permissions) {}
 
     /**
      * Creates the API of a server that does not serve clients yet.
@@ -64,9 +66,11 @@ public final class HttpApi implements HttpService, AutoCloseable {
     }
 
     /** Starts to process requests. */
-    public void serve(ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children) {
+    public void serve(
+            ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children, ZnodePermissions permissions) {
         LocalPort port = LocalPort.open(gate);
-        served = Optional.of(new Served(gate, port, new Sessions(port, threads), changes, overview, children));
+        served = Optional.of(
+                new Served(gate, port, new Sessions(port, threads), changes, overview, children, permissions));
     }
 
     /** Returns whether the API answers requests for this path. */
@@ -118,6 +122,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
     private static HttpReply run(Route route, HttpRequest request, Served server, Sessions.Key key) {
         ClientGate gate = server.gate();
         try (Exchange exchange = new Exchange(route, request, server, key)) {
+            exchange.checkLogin();
             if (request.body().length > gate.limits().frameBytesMax() - HEADER_BYTES) {
                 throw new Failure(Failure.TOO_LONG, "RequestTooLong", "jute.maxbuffer does not allow so much data");
             }

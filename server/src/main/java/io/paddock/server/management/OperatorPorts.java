@@ -36,6 +36,7 @@ import io.paddock.server.overview.Figures;
 import io.paddock.server.overview.Overview;
 import io.paddock.server.report.SystemErrors;
 import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.tls.KeyFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -189,8 +190,9 @@ public final class OperatorPorts implements AutoCloseable {
     }
 
     /** The HTTP API serves programs from here on. */
-    public void serveApi(ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children) {
-        api.ifPresent(served -> served.serve(gate, changes, overview, children));
+    public void serveApi(
+            ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children, ZnodePermissions permissions) {
+        api.ifPresent(served -> served.serve(gate, changes, overview, children, permissions));
     }
 
     /** The pages report on this server from here on. Returns its figures for other servers. */

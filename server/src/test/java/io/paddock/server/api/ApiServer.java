@@ -39,7 +39,18 @@ final class ApiServer implements AutoCloseable {
     private final int port = FreePorts.next();
     private final PaddockServer server;
 
+    /** Starts a server that accepts every user, and waits until it writes the newest format. */
     ApiServer(Path folder) throws IOException, ConfigException, InterruptedException {
+        this(folder, "");
+        Deadline.in(PATIENCE).await("the new server writes the newest format", this::isNewestFormat);
+    }
+
+    /** Starts a server with further lines in its configuration. */
+    static ApiServer with(Path folder, String... lines) throws IOException, ConfigException, InterruptedException {
+        return new ApiServer(folder, String.join("\n", lines));
+    }
+
+    private ApiServer(Path folder, String lines) throws IOException, ConfigException, InterruptedException {
         Path file = folder.resolve("zoo.cfg");
         Files.writeString(
                 file,
@@ -54,7 +65,8 @@ final class ApiServer implements AutoCloseable {
                         "paddock.cacheBytesMax=16M",
                         "paddock.changeFeedBytesMax=1M",
                         "extendedTypesEnabled=true",
-                        "jute.maxbuffer=" + DATA_BYTES_MAX));
+                        "jute.maxbuffer=" + DATA_BYTES_MAX,
+                        lines));
         CountDownLatch serving = new CountDownLatch(1);
         server = PaddockServer.start(
                 ConfigLoader.load(new String[] {file.toString()}, new Properties())
@@ -76,7 +88,6 @@ final class ApiServer implements AutoCloseable {
         if (!serving.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("the server does not serve");
         }
-        Deadline.in(PATIENCE).await("the new server writes the newest format", this::isNewestFormat);
     }
 
     private boolean isNewestFormat() {
