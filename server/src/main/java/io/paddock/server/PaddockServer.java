@@ -1,6 +1,7 @@
 package io.paddock.server;
 
 import io.paddock.budget.MemoryBudget;
+import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.admin.EnvironmentListing;
@@ -181,7 +182,12 @@ public final class PaddockServer implements AutoCloseable {
                 new RecordLoader(threads.loaders(), threads.scans()),
                 new ServerFeatures(() -> Features.of(config, id, published, changes.isPresent())),
                 reconfigurations,
-                services.requests(ensemble, changes, threads.operations(), timer),
+                services.requests(
+                        config.operators(),
+                        ensemble,
+                        changes,
+                        new OperatorServices.Threads(threads.operations(), threads.rights(), timer),
+                        audit),
                 statistics,
                 audit,
                 budget);
@@ -267,6 +273,11 @@ public final class PaddockServer implements AutoCloseable {
     /** Whether this server serves clients. Any thread. */
     public boolean isServing() {
         return replication.leadership().standing() != Leadership.Standing.ALONE;
+    }
+
+    /** Ends a session for the program that contains this server, which needs no rights. Waits for the outcome. */
+    public ErrorCode expireSession(long sessionId) {
+        return replication.sessions().catchUpAndExpire(sessionId);
     }
 
     /** Where clients connect: the unencrypted port if there is one. */

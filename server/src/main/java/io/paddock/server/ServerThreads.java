@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
  * @param scans counts znodes, and lists watches and ephemerals for operators, which takes long in a large tree
  * @param words answers the other four-letter commands
  * @param operations runs operators' commands and changes of the ensemble, one at a time
+ * @param rights scans the tree to find out whether a client is an operator, for one client at a time
  * @param audit writes the audit log
  */
 record ServerThreads(
@@ -26,6 +27,7 @@ record ServerThreads(
         ExecutorService scans,
         ExecutorService words,
         ExecutorService operations,
+        ExecutorService rights,
         AuditThread audit)
         implements AutoCloseable {
 
@@ -50,6 +52,7 @@ record ServerThreads(
                 PassingThreads.atMost(SCANS_MAX, new NamedThreads("scan", fatal)),
                 PassingThreads.atMost(WORDS_MAX, new NamedThreads("word", fatal)),
                 Executors.newSingleThreadExecutor(new NamedThreads("reconfig", fatal)),
+                PassingThreads.atMost(1, new NamedThreads("rights", fatal)),
                 new AuditThread(fatal));
     }
 
@@ -65,6 +68,7 @@ record ServerThreads(
     @Override
     public void close() {
         loops.close();
+        rights.shutdownNow();
         operations.shutdownNow();
         loaders.shutdownNow();
         handshakes.shutdownNow();

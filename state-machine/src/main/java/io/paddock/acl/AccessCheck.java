@@ -28,6 +28,16 @@ public final class AccessCheck {
         return false;
     }
 
+    /** Returns whether {@code acl} grants every permission. Different entries may grant different ones. */
+    public static boolean allowsEverything(Acl acl, List<Identity> identities) {
+        for (int permission = Permission.READ; permission <= Permission.ADMIN; permission <<= 1) {
+            if (!allows(acl, permission, identities)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static boolean isSuper(List<Identity> identities) {
         for (int i = 0; i < identities.size(); i++) {
             if (identities.get(i).scheme().equals(AclScheme.SUPER)) {

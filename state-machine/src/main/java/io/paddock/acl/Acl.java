@@ -15,6 +15,9 @@ public record Acl(List<AclEntry> entries) {
     /** Allows everybody everything. Nearly all znodes have this ACL. */
     public static final Acl OPEN = new Acl(List.of(new AclEntry(Permission.ALL, "world", "anyone")));
 
+    /** Allows everybody to read, and nothing else. */
+    public static final Acl READ_ONLY = new Acl(List.of(new AclEntry(Permission.READ, "world", "anyone")));
+
     /** Heap of an entry: the object, its id, and their references. */
     private static final int ENTRY_BYTES = 72;
 
@@ -38,6 +41,11 @@ public record Acl(List<AclEntry> entries) {
     @SuppressWarnings("ReferenceEquality") // compares with the one instance that nearly all znodes share
     public boolean isOpen() {
         return this == OPEN;
+    }
+
+    /** Returns whether an entry contains the hash of a password. */
+    public boolean hasHashes() {
+        return entries.stream().anyMatch(entry -> entry.scheme().equals(AclScheme.DIGEST));
     }
 
     /** Returns whether there are no entries. */

@@ -19,6 +19,9 @@ public final class ZnodePath {
     /** The configuration of the ensemble. */
     public static final String CONFIG = "/zookeeper/config";
 
+    /** The parent of the parts of a snapshot that an operator uploads to restore it. */
+    public static final String UPLOAD = "/zookeeper/restore";
+
     /** The minimum number of digits in the name of a sequential znode. */
     private static final int SUFFIX_DIGITS = 10;
 

@@ -1,5 +1,6 @@
 package io.paddock.store;
 
+import io.paddock.acl.Acl;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 
@@ -18,6 +19,13 @@ public interface FrozenTree extends AutoCloseable {
         boolean take(String path, Znode znode, Bytes data);
     }
 
+    /** Receives the ACLs of znodes. */
+    @FunctionalInterface
+    interface AclTaker {
+        /** Takes an ACL, and returns whether to continue with the next one. */
+        boolean take(String path, Acl acl);
+    }
+
     /** Returns the position of the state at that moment. */
     Position position();
 
@@ -28,6 +36,11 @@ public interface FrozenTree extends AutoCloseable {
      * @throws StoreException if the disk fails, or this tree is closed
      */
     void read(String after, Taker taker);
+
+    /** Like {@link #read}, but need not read long data from the disk. */
+    default void readAcls(String after, AclTaker taker) {
+        read(after, (path, znode, data) -> taker.take(path, znode.acl()));
+    }
 
     /** Releases the records. A second call has no effect. */
     @Override

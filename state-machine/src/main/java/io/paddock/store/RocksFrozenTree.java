@@ -38,7 +38,24 @@ final class RocksFrozenTree {
         return position;
     }
 
-    synchronized void read(String after, FrozenTree.Taker taker) throws RocksDBException {
+    void read(String after, FrozenTree.Taker taker) throws RocksDBException {
+        visit(after, (iterator, options) -> take(iterator, options, taker));
+    }
+
+    void readAcls(String after, FrozenTree.AclTaker taker) throws RocksDBException {
+        visit(
+                after,
+                (iterator, options) -> taker.take(
+                        KeyLayout.pathOf(iterator.key()),
+                        codec.decodeAll(iterator.value()).znode().acl()));
+    }
+
+    /** Reads the record at the iterator, and returns whether to continue with the next one. */
+    private interface Visitor {
+        boolean visit(RocksIterator iterator, ReadOptions options) throws RocksDBException;
+    }
+
+    private synchronized void visit(String after, Visitor visitor) throws RocksDBException {
         if (isReleased) {
             throw new StoreException("the frozen tree is closed");
         }
@@ -50,7 +67,7 @@ final class RocksFrozenTree {
             if (iterator.isValid() && Arrays.equals(iterator.key(), last)) {
                 iterator.next();
             }
-            while (iterator.isValid() && take(iterator, options, taker)) {
+            while (iterator.isValid() && visitor.visit(iterator, options)) {
                 iterator.next();
             }
             iterator.status();

@@ -412,6 +412,14 @@ final class RocksStateStore implements Disk {
             }
 
             @Override
+            public void readAcls(String after, AclTaker taker) {
+                use("read a frozen tree", () -> {
+                    tree.readAcls(after, taker);
+                    return null;
+                });
+            }
+
+            @Override
             public void close() {
                 // Closing the store has released it already.
                 if (frozen.remove(tree)) {

@@ -1,5 +1,6 @@
 package io.paddock.testing;
 
+import io.paddock.outcome.ErrorCode;
 import io.paddock.server.PaddockServer;
 import io.paddock.server.StartListener;
 import io.paddock.server.config.ConfigException;
@@ -21,11 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class TestingServer implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(TestingServer.class);
     private static final long START_TIMEOUT_S = 60;
-    private static final int CLIENT_TIMEOUT_MS = 10_000;
 
     private final InstanceSpec spec;
     private final List<InstanceSpec> ensemble;
@@ -158,21 +156,14 @@ public final class TestingServer implements Closeable {
 
     /** Like {@link #expireSession(ZooKeeper)}. */
     public void expireSession(long sessionId) throws IOException, InterruptedException, KeeperException {
-        CountDownLatch connected = new CountDownLatch(1);
-        ZooKeeper operator = new ZooKeeper(getConnectString(), CLIENT_TIMEOUT_MS, event -> {
-            if (event.getState() == KeeperState.SyncConnected) {
-                connected.countDown();
-            }
-        });
-        try {
-            if (!connected.await(CLIENT_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                throw new IOException("no connection to " + spec);
-            }
-            byte[] id = ("0x" + Long.toHexString(sessionId)).getBytes(StandardCharsets.US_ASCII);
-            operator.setData("/zookeeper/paddock/expired-session", id, -1);
-        } finally {
-            operator.close();
+        ErrorCode error = running().expireSession(sessionId);
+        if (error != ErrorCode.OK) {
+            throw KeeperException.create(KeeperException.Code.get(error.code()));
         }
+    }
+
+    private synchronized PaddockServer running() throws IOException {
+        return server.orElseThrow(() -> new IOException(spec + " is not running"));
     }
 
     /** Stops the server and deletes its data, unless the {@link InstanceSpec} disables this. */

@@ -3,7 +3,9 @@ package io.paddock.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 
 class TestingServerTest {
@@ -26,9 +28,11 @@ class TestingServerTest {
     }
 
     @Test
-    void aSessionExpiresOnRequest() throws Exception {
+    void aSessionExpiresOnRequestAlsoInAProtectedTree() throws Exception {
         try (TestingServer server = new TestingServer();
                 TestClient client = TestClient.of(server.getConnectString())) {
+            client.zookeeper().create("/protected", null, Ids.READ_ACL_UNSAFE, CreateMode.EPHEMERAL);
+
             server.expireSession(client.zookeeper());
 
             client.await(KeeperState.Expired);

@@ -23,6 +23,10 @@ final class Changes {
         }
         // A browser that reconnects repeats the URL, and adds the id of the last event.
         Cursor begin = last.or(() -> since).orElseGet(() -> feed.oldest().or(exchange.now()));
+        Cursor now = exchange.now();
+        if (begin.isBefore(now) && !feed.awaitAcls(now.zxid())) {
+            throw unavailable();
+        }
         if (begin.isBefore(feed.oldest())) {
             throw lost();
         }

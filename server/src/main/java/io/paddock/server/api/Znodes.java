@@ -5,6 +5,7 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.server.http.HttpReply;
 import io.paddock.server.wire.Call;
 import io.paddock.server.wire.ClientStat;
+import io.paddock.server.wire.OperatorPaths;
 import io.paddock.server.wire.Reply;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.regex.Pattern;
 /** The operations on a single znode. */
 final class Znodes {
 
-    private static final String DELETED_TREES = "/zookeeper/paddock/tree";
     private static final int ANY_VERSION = -1;
     private static final Pattern VERSION = Pattern.compile("\"(\\d{1,10})\"");
     /** How often a write tries again because another client created or deleted the znode meanwhile. */
@@ -108,7 +108,7 @@ final class Znodes {
         if (match.isPresent()) {
             throw Failure.badRequest("recursive deletion does not support If-Match");
         }
-        Call deletion = new Call.Write(new Command.Delete(DELETED_TREES + path, ANY_VERSION));
+        Call deletion = new Call.Write(new Command.Delete(OperatorPaths.TREE + path, OperatorPaths.ALWAYS_THE_TREE));
         Reply reply = exchange.callAll(List.of(deletion)).get(0);
         if (reply.error() == ErrorCode.NOT_EMPTY) {
             throw new Failure(

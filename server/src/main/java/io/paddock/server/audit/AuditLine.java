@@ -8,6 +8,7 @@ import io.paddock.tree.CreateMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,17 +19,28 @@ import java.util.stream.Collectors;
 public record AuditLine(String text) {
 
     private static final Set<String> NAMELESS = Set.of(AclScheme.SUPER, AclScheme.ANY_SASL);
+    private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+    private static final int EXCERPT_CHARS = 100;
 
     static AuditLine of() {
         return new AuditLine("");
     }
 
     /**
-     * Returns the line with another pair, unless its value is empty. Line breaks and tabs in the value are replaced, so
-     * a value cannot forge a line or a pair.
+     * Returns the line with another pair, unless its value is empty. A value cannot forge a line or a pair.
      */
     AuditLine with(String key, String value) {
-        return value.isEmpty() ? this : new AuditLine(text + key + "=" + value.replaceAll("[\t\r\n]", " ") + "\t");
+        return value.isEmpty() ? this : new AuditLine(text + key + "=" + plain(value) + "\t");
+    }
+
+    /** Replaces line breaks, tabs and other control characters by spaces. */
+    public static String plain(String text) {
+        return CONTROLS.matcher(text).replaceAll(" ");
+    }
+
+    /** Like {@link #plain}, and shortens a text that is longer than any valid argument. */
+    public static String excerpt(String text) {
+        return plain(text.length() > EXCERPT_CHARS ? text.substring(0, EXCERPT_CHARS) + "..." : text);
     }
 
     /** Returns the complete line. */

@@ -7,6 +7,7 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.outcome.Result;
 import io.paddock.path.ZnodePath;
+import io.paddock.server.wire.Call;
 import io.paddock.server.wire.OpCode;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs every change that a client of this server requested, whether it succeeded or failed, in the format of
+ * Logs every change and every operator request that a client of this server sent, whether it succeeded or failed, in the format of
  * ZooKeeper's {@code audit.enable}. The lines go to the logger {@value #LOGGER}.
  *
  * <p>Thread-safe. The executor writes the lines in order. If the log is off, all methods do nothing.
@@ -103,15 +104,37 @@ public final class AuditLog {
         }
     }
 
+    /**
+     * Logs a request that only operators may send.
+     *
+     * @param rights why the client is an operator, or that it is none
+     */
+    public void operatorAsked(
+            Call.Operate request, long session, List<Identity> client, String rights, ErrorCode error) {
+        if (executor.isEmpty()) {
+            return;
+        }
+        write(lineOf(session, client)
+                .with("operation", request.request().word())
+                .with("argument", AuditLine.excerpt(request.argument()))
+                .with("rights", rights)
+                .with("error", error == ErrorCode.OK ? "" : error.name())
+                .ended(error == ErrorCode.OK ? SUCCESS : FAILURE));
+    }
+
+    private static AuditLine lineOf(long session, List<Identity> client) {
+        return AuditLine.of()
+                .with("session", AuditLine.hex(session))
+                .with("user", AuditLine.users(client))
+                .with("ip", AuditLine.address(client));
+    }
+
     /** Logs the outcome of a client's request. */
     public void answered(OpCode code, Command command, Outcome outcome, long session, List<Identity> client) {
         if (executor.isEmpty()) {
             return;
         }
-        AuditLine line = AuditLine.of()
-                .with("session", AuditLine.hex(session))
-                .with("user", AuditLine.users(client))
-                .with("ip", AuditLine.address(client));
+        AuditLine line = lineOf(session, client);
         boolean isDone = outcome.error() == ErrorCode.OK;
         String result = isDone ? SUCCESS : FAILURE;
         switch (code) {

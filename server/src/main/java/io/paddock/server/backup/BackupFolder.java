@@ -31,7 +31,7 @@ final class BackupFolder {
     BackupFolder(Path folder, int server) {
         this.folder = folder;
         this.prefix = "server-" + server + "-";
-        this.name = Pattern.compile(prefix + "(\\d{8}T\\d{6}Z)-0x[0-9a-f]+\\.snapshot");
+        this.name = Pattern.compile(prefix + "(\\d{8}T\\d{6}Z)-0x[0-9a-f]+(?:-unlisted)?\\.snapshot");
     }
 
     Path path() {
@@ -39,13 +39,14 @@ final class BackupFolder {
     }
 
     /** Returns the path of a new backup. */
-    Path file(Instant time, long zxid) {
-        return folder.resolve(prefix + TIME.format(time) + "-0x" + Long.toHexString(zxid) + ".snapshot");
+    Path file(Instant time, long zxid, Series series) {
+        return folder.resolve(prefix + TIME.format(time) + "-0x" + Long.toHexString(zxid) + series.ending());
     }
 
-    /** Returns the time of the newest backup, without those that a wrong clock has dated after {@code now}. */
+    /** Returns the time of the newest backup of the main series, without those that a wrong clock has dated after {@code now}. */
     Optional<Instant> newest(Instant now) throws IOException {
         return saved().stream()
+                .filter(backup -> Series.of(backup.name()) == Series.MAIN)
                 .map(SavedBackup::time)
                 .filter(time -> !time.isAfter(now))
                 .findFirst();
@@ -91,11 +92,12 @@ final class BackupFolder {
     }
 
     /**
-     * Deletes the oldest backups, so that {@code kept} remain. Those that are dated after {@code saved}, the newest, come from a wrong clock and go
+     * Deletes the oldest backups of the series of {@code saved}, so that {@code kept} remain. Those that are dated after {@code saved}, the newest, come from a wrong clock and go
      * first.
      */
     void deleteOldest(int kept, Path saved) throws IOException {
         List<Path> all = new ArrayList<>(files(""));
+        all.removeIf(file -> Series.of(file.toString()) != Series.of(saved.toString()));
         Collections.rotate(all, all.size() - 1 - all.indexOf(saved));
         for (Path file : all.subList(0, Math.max(0, all.size() - kept))) {
             Files.deleteIfExists(file);

@@ -14,10 +14,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -58,7 +59,9 @@ public final class Backups implements AutoCloseable {
     private final Host host;
     private final ExecutorService worker;
     private final long intervalNanos;
-    private final AtomicBoolean isRunning = new AtomicBoolean();
+    /** The series whose next backup is being saved, or waits for the worker. */
+    private final Set<Series> running = ConcurrentHashMap.newKeySet();
+
     private final CountDownLatch stopping = new CountDownLatch(1);
     /** The time of the last backup, or of this server's start if there is none. */
     private volatile long lastNanos;
@@ -143,20 +146,20 @@ public final class Backups implements AutoCloseable {
     public void runIfDue() {
         boolean isDue = settings.isScheduled() && host.nanoTime().getAsLong() - dueNanos >= 0;
         if (isDue && host.serves().getAsBoolean()) {
-            begin();
+            begin(Series.MAIN);
         }
     }
 
-    /** Starts a backup now, unless one is running. Returns at once; {@link #isRunning} and {@link #lastFailure} have the outcome. */
-    public void begin() {
-        if (isRunning.compareAndSet(false, true)) {
-            worker.execute(this::run);
+    /** Starts a backup, unless one of this series is running. Returns at once; {@link #isRunning} and {@link #lastFailure} have the outcome. */
+    public void begin(Series series) {
+        if (running.add(series)) {
+            worker.execute(() -> run(series));
         }
     }
 
     /** Returns whether a backup is being saved. */
     public boolean isRunning() {
-        return isRunning.get();
+        return !running.isEmpty();
     }
 
     /** Returns why the last backup failed, or an empty text if it did not. */
@@ -174,20 +177,23 @@ public final class Backups implements AutoCloseable {
         return folder.saved();
     }
 
-    private void run() {
+    private void run(Series series) {
+        boolean followsSchedule = series == Series.MAIN;
         long beginNanos = host.nanoTime().getAsLong();
         try {
-            Path saved = save();
-            lastNanos = beginNanos;
-            dueNanos = beginNanos + intervalNanos;
+            Path saved = save(series);
+            if (followsSchedule) {
+                lastNanos = beginNanos;
+                dueNanos = beginNanos + intervalNanos;
+            }
             lastFailure = "";
             deleteOldest(saved);
         } catch (InterruptedException | InterruptedIOException stopped) {
             LOG.info("gave up a backup, because this server stops");
         } catch (IOException | UncheckedIOException | StoreException failed) {
-            dueNanos = host.nanoTime().getAsLong() + RETRY_NANOS;
             lastFailure = SystemErrors.explain(failed);
-            if (settings.isScheduled()) {
+            if (followsSchedule && settings.isScheduled()) {
+                dueNanos = host.nanoTime().getAsLong() + RETRY_NANOS;
                 LOG.warn(
                         "could not save a backup in {}, the next attempt is in an hour: {}",
                         folder.path(),
@@ -196,7 +202,7 @@ public final class Backups implements AutoCloseable {
                 LOG.warn("could not save the requested backup in {}: {}", folder.path(), lastFailure);
             }
         } finally {
-            isRunning.set(false);
+            running.remove(series);
         }
     }
 
@@ -208,13 +214,13 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    private Path save() throws IOException, InterruptedException {
+    private Path save(Series series) throws IOException, InterruptedException {
         Files.createDirectories(folder.path());
         folder.deleteUnfinished();
         Instant now = host.time().instant();
         long beginNanos = host.nanoTime().getAsLong();
         try (FrozenTree tree = freeze.get()) {
-            Path target = folder.file(now, tree.position().zxid());
+            Path target = folder.file(now, tree.position().zxid(), series);
             try (BackupFile file = new BackupFile(target, TreePart.description(tree.position(), release))) {
                 copy(tree, file);
                 if (!host.serves().getAsBoolean()) {

@@ -1,8 +1,6 @@
 package io.paddock.server.changes;
 
-import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Identity;
-import io.paddock.acl.Permission;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -43,8 +41,8 @@ final class Audience {
         return prefix.equals(otherPrefix) && identities.equals(otherIdentities);
     }
 
-    boolean maySee(TreeChange change) {
-        return AccessCheck.allows(change.readers(), Permission.READ, identities);
+    List<Identity> identities() {
+        return identities;
     }
 
     /** Adds an event. Returns whether it is the first one since {@link #send}. */

@@ -62,6 +62,7 @@ final class BlockWriter {
     private void add(TreeChange change) throws IOException {
         // The beginning of a long entry may have been recorded before a crash.
         if (end.cursor().isBefore(change.at())) {
+            log.acls().note(change);
             ChangeCodec.write(change, changes);
             end = new Mark(end.index(), end.digest(), change.at());
             if (changes.size() >= BLOCK_BYTES) {

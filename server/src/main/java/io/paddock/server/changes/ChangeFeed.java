@@ -28,9 +28,10 @@ public final class ChangeFeed implements AutoCloseable {
      * The limits of a feed.
      *
      * @param bytesMax the limit for recorded changes on disk
+     * @param aclBytesMax the limit for the memory of ACLs that hide earlier changes
      * @param readersMax the limit for readers
      */
-    public record Limits(long bytesMax, int readersMax) {}
+    public record Limits(long bytesMax, long aclBytesMax, int readersMax) {}
 
     /**
      * A reader and its wishes.
@@ -61,7 +62,7 @@ public final class ChangeFeed implements AutoCloseable {
             BooleanSupplier isServing,
             ThreadFactory threads) {
         this.readersMax = limits.readersMax();
-        recorder = new ChangeRecorder(folder, limits.bytesMax(), position, threads);
+        recorder = new ChangeRecorder(folder, limits, position, threads);
         delivery = new ChangeDelivery(recorder, format, isServing, threads);
         recorder.notify(delivery::recorded);
     }
@@ -79,6 +80,19 @@ public final class ChangeFeed implements AutoCloseable {
     /** Returns whether changes are available. They are not until a restarted server has reached its last state. */
     public boolean isReady() {
         return recorder.log().isPresent();
+    }
+
+    /**
+     * Waits until the ACLs up to the current transaction hide earlier changes. Call it before reading those, or a reader
+     * could be quicker than an ACL whose client has its reply. Returns false if the feed is too far behind.
+     */
+    public boolean awaitAcls(long zxid) {
+        try {
+            return recorder.awaitAcls(zxid);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** Returns the place from which on all changes are available. */

@@ -24,10 +24,14 @@ final class ChangeLog implements Closeable {
 
     private final Path folder;
     private final long bytesMax;
+    private final long aclBytesMax;
+    private volatile LaterAcls acls;
     private volatile List<Segment> segments = List.of();
     private volatile Mark end = NOTHING;
 
-    private ChangeLog(Path folder, long bytesMax) {
+    private ChangeLog(Path folder, long bytesMax, long aclBytesMax) {
+        this.aclBytesMax = aclBytesMax;
+        this.acls = new LaterAcls(aclBytesMax);
         this.folder = folder;
         this.bytesMax = bytesMax;
     }
@@ -36,12 +40,14 @@ final class ChangeLog implements Closeable {
      * Opens the log in a folder. Changes that were being written when the process or the machine crashed are missing.
      *
      * @param bytesMax the limit for all files
+     * @param aclBytesMax the limit for the memory of {@link LaterAcls}
      * @throws IOException if the disk fails
      */
-    static ChangeLog open(Path folder, long bytesMax) throws IOException {
+    static ChangeLog open(Path folder, long bytesMax, long aclBytesMax) throws IOException {
         Files.createDirectories(folder);
-        ChangeLog log = new ChangeLog(folder, bytesMax);
+        ChangeLog log = new ChangeLog(folder, bytesMax, aclBytesMax);
         log.recover();
+        log.recoverAcls();
         return log;
     }
 
@@ -62,6 +68,26 @@ final class ChangeLog implements Closeable {
         segments = List.copyOf(found);
     }
 
+    /** Reads all changes. A damaged block may have contained an ACL, so nobody can read the changes before its end. */
+    private void recoverAcls() throws IOException {
+        for (Segment segment : segments) {
+            long offset = Segment.firstOffset();
+            for (Optional<Block> block = segment.read(offset); block.isPresent(); block = segment.read(offset)) {
+                ChangeCodec.read(block.get().changes(), acls::note);
+                offset += block.get().bytes();
+            }
+            if (offset < segment.size()) {
+                int next = segments.indexOf(segment) + 1;
+                acls.dropUpTo((next < segments.size() ? segments.get(next).start() : end).cursor());
+            }
+        }
+    }
+
+    /** Returns the ACLs that hide recorded changes. The writer passes each change to it before appending the change. */
+    LaterAcls acls() {
+        return acls;
+    }
+
     /** Returns the files, the newest first. */
     private List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
@@ -76,10 +102,12 @@ final class ChangeLog implements Closeable {
         return end;
     }
 
-    /** Returns the place from which on all changes are recorded. */
+    /** Returns the place from which on all changes can be read. */
     Cursor begin() {
         List<Segment> current = segments;
-        return current.isEmpty() ? NOTHING.cursor() : current.get(0).start().cursor();
+        return current.isEmpty()
+                ? NOTHING.cursor()
+                : current.get(0).start().cursor().or(acls.begin());
     }
 
     /** Returns the length of all files. */
@@ -91,6 +119,7 @@ final class ChangeLog implements Closeable {
     void restart(Mark mark) throws IOException {
         List<Segment> lost = segments;
         segments = List.of();
+        acls = new LaterAcls(aclBytesMax);
         for (Segment segment : lost) {
             segment.delete();
         }
@@ -123,6 +152,7 @@ final class ChangeLog implements Closeable {
             Segment oldest = segments.get(0);
             segments = List.copyOf(segments.subList(1, segments.size()));
             oldest.delete();
+            acls.dropUpTo(segments.get(0).start().cursor());
         }
     }
 

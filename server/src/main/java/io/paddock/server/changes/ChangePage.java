@@ -1,7 +1,5 @@
 package io.paddock.server.changes;
 
-import io.paddock.acl.AccessCheck;
-import io.paddock.acl.Permission;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.changes.ChangeFeed.Subscription;
 import java.io.IOException;
@@ -29,10 +27,12 @@ public record ChangePage(List<TreeChange> changes, Cursor end) {
     /** Takes changes until the page is full. */
     private static final class Taker {
         private final Subscription wanted;
+        private final LogScan scan;
         private final List<TreeChange> changes = new ArrayList<>();
         private int letters;
 
-        Taker(Subscription wanted) {
+        Taker(Subscription wanted, LogScan scan) {
+            this.scan = scan;
             this.wanted = wanted;
         }
 
@@ -45,8 +45,7 @@ public record ChangePage(List<TreeChange> changes, Cursor end) {
         }
 
         void take(TreeChange change) {
-            if (wanted.begin().isBefore(change.at())
-                    && AccessCheck.allows(change.readers(), Permission.READ, wanted.identities())) {
+            if (wanted.begin().isBefore(change.at()) && scan.readersOf(change).include(wanted.identities())) {
                 changes.add(change.withoutData());
                 letters += change.path().length();
             }
@@ -55,15 +54,16 @@ public record ChangePage(List<TreeChange> changes, Cursor end) {
 
     /** Reads the next page, or nothing if its changes are not recorded any more. */
     static Optional<ChangePage> read(ChangeLog log, Subscription wanted) throws IOException {
-        Taker taker = new Taker(wanted);
         try {
             LogScan scan = new LogScan(log, wanted.begin());
+            Taker taker = new Taker(wanted, scan);
             Optional<Block> block = scan.next();
             for (long bytes = 0; block.isPresent(); ) {
                 ChangeCodec.read(block.get().changes(), taker::isWanted, taker::take);
                 bytes += block.get().bytes();
                 block = taker.isFull() || bytes > READ_BYTES_MAX ? Optional.empty() : scan.next();
             }
+            scan.checkAcls(wanted.begin());
             List<TreeChange> changes = taker.changes;
             Cursor end = taker.isFull() ? changes.get(changes.size() - 1).at() : scan.cursor();
             return Optional.of(new ChangePage(changes, end.or(wanted.begin())));

@@ -1,5 +1,6 @@
 package io.paddock.server.changes;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.machine.Decision;
 import io.paddock.store.Position;
 import java.io.IOException;
@@ -35,10 +36,12 @@ final class ChangeRecorder {
     /** How often entries without changes are recorded. */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long AWAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
     private static final Decision NOTHING = new Decision(List.of(), List.of());
 
     private final Path folder;
-    private final long bytesMax;
+    private final ChangeFeed.Limits limits;
     private final Thread thread;
     private final Queue<Applied> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong queuedBytes = new AtomicLong();
@@ -47,6 +50,10 @@ final class ChangeRecorder {
     private volatile boolean isClosing;
     private volatile boolean hasFailed;
     private volatile Optional<ChangeLog> log = Optional.empty();
+
+    /** The last transaction whose ACLs the log knows. */
+    @GuardedBy("this")
+    private long takenZxid;
 
     /** Owned by the apply thread. */
     private Mark last;
@@ -59,9 +66,9 @@ final class ChangeRecorder {
      *
      * @param position of the state before the first entry
      */
-    ChangeRecorder(Path folder, long bytesMax, Position position, ThreadFactory threads) {
+    ChangeRecorder(Path folder, ChangeFeed.Limits limits, Position position, ThreadFactory threads) {
         this.folder = folder;
-        this.bytesMax = bytesMax;
+        this.limits = limits;
         replaced(position);
         this.thread = threads.newThread(this::run);
         thread.start();
@@ -102,7 +109,7 @@ final class ChangeRecorder {
     }
 
     private void run() {
-        try (ChangeLog opened = ChangeLog.open(folder, bytesMax)) {
+        try (ChangeLog opened = ChangeLog.open(folder, limits.bytesMax(), limits.aclBytesMax())) {
             BlockWriter writer = new BlockWriter(opened);
             long writtenNanos = System.nanoTime();
             while (!isClosing) {
@@ -138,7 +145,23 @@ final class ChangeRecorder {
             if (isCurrent && log.isEmpty()) {
                 log = Optional.of(opened);
             }
+            taken(next.after().cursor().zxid());
         }
+    }
+
+    private synchronized void taken(long zxid) {
+        takenZxid = zxid;
+        notifyAll();
+    }
+
+    /** Waits until the log knows the ACLs up to a transaction. Returns false if that takes too long. Any thread. */
+    synchronized boolean awaitAcls(long zxid) throws InterruptedException {
+        long endNanos = System.nanoTime() + AWAIT_NANOS_MAX;
+        while (takenZxid < zxid && !hasFailed && endNanos - System.nanoTime() > 0) {
+            LockSupport.unpark(thread);
+            TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+        }
+        return takenZxid >= zxid;
     }
 
     private void awaitEntries() {

@@ -9,6 +9,8 @@ import java.util.Optional;
 final class LogScan {
 
     private final ChangeLog log;
+    private final LaterAcls acls;
+    private final Cursor begin;
     private Segment segment;
     private long offset;
     private Cursor cursor;
@@ -21,6 +23,9 @@ final class LogScan {
     LogScan(ChangeLog log, Cursor begin) throws IOException, LostChangesException {
         this.log = log;
         segment = log.segmentOf(begin).orElseThrow(() -> new LostChangesException("changes after " + begin));
+        this.acls = log.acls();
+        this.begin = begin;
+        checkAcls(begin);
         offset = segment.offsetBefore(begin);
         cursor = begin;
         for (Optional<Block> block = read(); block.isPresent(); block = read()) {
@@ -54,6 +59,22 @@ final class LogScan {
             cursor = next.get().end().cursor();
         }
         return next;
+    }
+
+    /** Returns who may see a change. Call {@link #checkAcls} before passing it on. */
+    LaterAcls.Readers readersOf(TreeChange change) {
+        return acls.readersOf(change);
+    }
+
+    /**
+     * Checks that {@link #readersOf} was right for the changes after a place.
+     *
+     * @throws LostChangesException if an ACL that may hide one of them is not known any more
+     */
+    void checkAcls(Cursor from) throws LostChangesException {
+        if (from.or(begin).isBefore(acls.begin())) {
+            throw new LostChangesException("the later ACLs of the changes after " + from);
+        }
     }
 
     /** Reads a block without moving on, except to the next file. */

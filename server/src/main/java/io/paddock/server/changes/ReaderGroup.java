@@ -101,6 +101,7 @@ final class ReaderGroup {
             return false;
         }
         ChangeCodec.read(block.get().changes(), this::find, this::address);
+        scan.checkAcls(block.get().from());
         List<FeedReader> sent = new ArrayList<>();
         for (Audience audience : addressed) {
             audience.send();
@@ -130,7 +131,8 @@ final class ReaderGroup {
 
     /** Adds the event of a change to the audiences that were found and may see it. */
     private void address(TreeChange change) {
-        found.removeIf(audience -> !audience.maySee(change));
+        LaterAcls.Readers readers = scan.readersOf(change);
+        found.removeIf(audience -> !readers.include(audience.identities()));
         if (!found.isEmpty()) {
             byte[] event = format.change(change);
             for (Audience audience : found) {

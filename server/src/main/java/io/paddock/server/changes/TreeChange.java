@@ -7,7 +7,7 @@ import io.paddock.tree.Bytes;
  * A change of one znode.
  *
  * @param at the place after this change
- * @param readers the ACL of the znode at this moment, from before a deletion; it decides who may see the change
+ * @param readers the ACL of the znode at this moment, from before a deletion; see {@link LaterAcls}
  * @param timeMs the time of the transaction by the leader's clock, in ms since 1970
  * @param version the version of the data after the change, 0 for a deletion
  * @param owner the session of an ephemeral, as clients see it in a stat; for {@link Kind#CREATED} only

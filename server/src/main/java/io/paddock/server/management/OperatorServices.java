@@ -1,12 +1,16 @@
 package io.paddock.server.management;
 
 import io.paddock.outcome.ErrorCode;
+import io.paddock.path.ZnodePath;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.ProductVersion;
 import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.audit.AuditLog;
 import io.paddock.server.backup.Backups;
+import io.paddock.server.backup.Series;
 import io.paddock.server.changes.ChangeFeed;
 import io.paddock.server.config.BackupSettings;
+import io.paddock.server.config.OperatorSettings;
 import io.paddock.server.io.NamedThreads;
 import io.paddock.server.io.ServerTimer;
 import io.paddock.server.member.EnsembleDuties;
@@ -18,9 +22,12 @@ import io.paddock.server.operations.ChangeReading;
 import io.paddock.server.operations.ChildPages;
 import io.paddock.server.operations.LeadershipMove;
 import io.paddock.server.operations.Operations;
+import io.paddock.server.operations.Operations.Handler;
 import io.paddock.server.operations.OperatorRights;
 import io.paddock.server.operations.RestoreRequest;
 import io.paddock.server.operations.SnapshotReading;
+import io.paddock.server.operations.SubtreeDeletion;
+import io.paddock.server.operations.Upload;
 import io.paddock.server.overview.ClientAddresses;
 import io.paddock.server.overview.Figures;
 import io.paddock.server.overview.Inquiries;
@@ -29,14 +36,15 @@ import io.paddock.server.overview.Overview;
 import io.paddock.server.overview.SessionOverview;
 import io.paddock.server.peer.PeerChannel;
 import io.paddock.server.replica.Leadership;
+import io.paddock.server.request.pipeline.OperatorActions.Answer;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.wire.ReservedRequest;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 
 /** Creates what operators use in a running server: backups, their own requests, and the overview of the ensemble. Any thread. */
 public final class OperatorServices {
@@ -51,6 +59,14 @@ public final class OperatorServices {
     private final Backups backups;
     /** The members of the ensemble, once this server can ask them. */
     private volatile Optional<Members> members = Optional.empty();
+
+    /**
+     * The threads for requests on reserved paths.
+     *
+     * @param worker a single thread that runs them
+     * @param rights a single thread that scans the tree for the permissions of their clients
+     */
+    public record Threads(Executor worker, Executor rights, ServerTimer timer) {}
 
     /** Creates the services of a server that has joined its ensemble. */
     public OperatorServices(
@@ -81,45 +97,64 @@ public final class OperatorServices {
     }
 
     /**
-     * Creates the requests of operators, by the name after {@code /zookeeper/paddock/}.
+     * Creates the requests on reserved paths.
      *
      * @param changes the recorded changes, if there are any
-     * @param worker a single thread that runs them
      */
     public Operations requests(
-            EnsembleDuties ensemble, Optional<ChangeFeed> changes, Executor worker, ServerTimer timer) {
-        SnapshotReading snapshots =
-                new SnapshotReading(() -> published.store().freeze(), ProductVersion.release(), System::nanoTime);
+            OperatorSettings settings,
+            EnsembleDuties ensemble,
+            Optional<ChangeFeed> changes,
+            Threads threads,
+            AuditLog audit) {
+        SnapshotReading snapshots = new SnapshotReading(
+                () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
+        threads.timer().every(IDLE_SNAPSHOTS_MS, () -> threads.worker().execute(snapshots::closeIdle));
+        OperatorRights rights = new OperatorRights(settings.listed(), published, threads.rights());
+        return new Operations(
+                rights::check, settings, threads.worker(), handlers(settings, ensemble, changes, snapshots), audit);
+    }
+
+    private Function<ReservedRequest, Handler> handlers(
+            OperatorSettings settings,
+            EnsembleDuties ensemble,
+            Optional<ChangeFeed> changes,
+            SnapshotReading snapshots) {
+        Upload upload = new Upload(() -> published.znode(ZnodePath.UPLOAD));
         RestoreRequest restore = new RestoreRequest(
                 published::machine,
                 replication.proposer(),
-                () -> replication.restorer().refusal());
-        timer.every(IDLE_SNAPSHOTS_MS, () -> worker.execute(snapshots::closeIdle));
-        return new Operations(
-                new OperatorRights(published)::has,
-                worker,
-                Map.of(
-                        "format", ensemble.formats()::finalizeUpgrade,
-                        "expired-session", replication.sessions()::expire,
-                        "leader", new LeadershipMove(id, replication.raft()),
-                        "restore", restore::begin,
-                        "backup",
-                                argument -> {
-                                    backups.begin();
-                                    return ErrorCode.OK;
-                                }),
-                Map.of("snapshot", snapshots, "restore", restore::describe),
-                clientReadings(changes));
-    }
-
-    private Map<String, Operations.ClientReading> clientReadings(Optional<ChangeFeed> changes) {
-        Map<String, Operations.ClientReading> readings = new TreeMap<>();
-        readings.put("children", new ChildPages(new ChildNames(published)));
-        readings.put(
-                "servers",
-                new ClientAddresses(() -> members.map(Members::collect).orElse(List.of())));
-        changes.ifPresent(feed -> readings.put("changes", new ChangeReading(feed)));
-        return readings;
+                () -> replication.restorer().refusal(),
+                upload);
+        LeadershipMove leadership = new LeadershipMove(id, replication.raft());
+        ChildPages children = new ChildPages(new ChildNames(published));
+        ClientAddresses servers =
+                new ClientAddresses(() -> members.map(Members::collect).orElse(List.of()));
+        return request -> switch (request) {
+            case FINALIZE_UPGRADE ->
+                (wanted, sender) -> Answer.of(ensemble.formats().finalizeUpgrade(wanted.argument()));
+            case EXPIRE_SESSION ->
+                (wanted, sender) -> Answer.of(replication.sessions().expire(wanted.argument()));
+            case MOVE_LEADER -> (wanted, sender) -> Answer.of(leadership.run(wanted.argument()));
+            case BACKUP ->
+                (wanted, sender) -> {
+                    backups.begin(sender.isNamed() ? Series.MAIN : Series.UNLISTED);
+                    return Answer.of(ErrorCode.OK);
+                };
+            case SNAPSHOT -> (wanted, sender) -> snapshots.read(wanted.argument(), sender);
+            case UPLOAD -> upload;
+            case RESTORE -> (wanted, sender) -> Answer.of(restore.begin(wanted.argument(), sender));
+            case DESCRIBE_TREE -> (wanted, sender) -> restore.describe(wanted.argument());
+            case LAST_RESTORE -> (wanted, sender) -> restore.describeLast();
+            case RIGHTS -> Operations.describingRights(settings);
+            case SERVERS -> (wanted, sender) -> servers.read();
+            case CHILDREN -> (wanted, sender) -> children.read(wanted.argument(), sender.identities());
+            case CHANGES ->
+                (wanted, sender) -> changes.map(feed ->
+                                new ChangeReading(feed, published::zxid).read(wanted.argument(), sender.identities()))
+                        .orElse(Answer.of(ErrorCode.NO_NODE));
+            case DELETE_TREE -> new SubtreeDeletion(published::znode);
+        };
     }
 
     /** Creates the overview. From now on, the requests can name the other servers. */

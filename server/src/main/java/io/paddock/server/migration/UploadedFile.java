@@ -15,7 +15,7 @@ import java.util.Objects;
 final class UploadedFile extends InputStream {
 
     /** The parent of the parts. */
-    static final String ROOT = "/zookeeper/restore";
+    static final String ROOT = ZnodePath.UPLOAD;
 
     private final StateStore store;
     private final int parts;

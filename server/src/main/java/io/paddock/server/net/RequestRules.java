@@ -43,10 +43,15 @@ public record RequestRules(
 
     /** Returns the call, or its replacement. */
     Call applyTo(Call call) {
-        if (onlyReads && call.isWrite()) {
+        Call replaced = replace(call);
+        if (onlyReads && replaced.isWrite()) {
             boolean ends = call instanceof Call.Write write && write.command() instanceof Command.CloseSession;
             return new Call.Refused(ends ? ErrorCode.OK : ErrorCode.NOT_READ_ONLY, ends);
         }
+        return replaced;
+    }
+
+    private Call replace(Call call) {
         return switch (call.kind()) {
             case WRITE -> {
                 Command command = ((Call.Write) call).command();
@@ -81,7 +86,8 @@ public record RequestRules(
         return isEnsemble ? call : new Call.Write(new Command.Refused(ErrorCode.UNIMPLEMENTED));
     }
 
-    private Command applyTo(Command command) {
+    private Command applyTo(Command given) {
+        Command command = OperatorPaths.guarded(given);
         if (command instanceof Command.Create create) {
             return applyTo(create);
         }

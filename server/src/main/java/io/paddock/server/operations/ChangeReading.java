@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,24 +23,30 @@ import org.slf4j.LoggerFactory;
  * first line is {@code position=PLACE}, from which the next request continues. The others contain the zxid, the kind and
  * the path of each change. The only line is {@code lost=true} if the changes are not kept any more.
  */
-public final class ChangeReading implements Operations.ClientReading {
+public final class ChangeReading {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeReading.class);
     private static final String LOST = "lost=true\n";
 
     private final ChangeFeed feed;
+    private final LongSupplier zxid;
 
-    public ChangeReading(ChangeFeed feed) {
+    /** @param zxid returns the last published transaction */
+    public ChangeReading(ChangeFeed feed, LongSupplier zxid) {
+        this.zxid = zxid;
         this.feed = feed;
     }
 
-    @Override
+    /** Returns the next page, with what a client with these identities may read. */
     public Answer read(String argument, List<Identity> identities) {
         int slash = argument.indexOf('/');
         String path = slash < 0 ? ZnodePath.ROOT : argument.substring(slash);
         Optional<Cursor> begin = Cursor.parse(slash < 0 ? argument : argument.substring(0, slash));
         if (begin.isEmpty() || !ZnodePath.isLegal(path)) {
             return new Answer(ErrorCode.BAD_ARGUMENTS, Bytes.NULL);
+        }
+        if (feed.isReady() && !feed.awaitAcls(zxid.getAsLong())) {
+            return Answer.of(ErrorCode.OPERATION_TIMEOUT);
         }
         try {
             String text = feed.read(new Subscription(path, identities, begin.get()))

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  *
  * <p>Thread-safe; may wait for the disk.
  */
-public final class ChildPages implements Operations.ClientReading {
+public final class ChildPages {
 
     /** Half of what a Java client accepts by default. */
     public static final int BYTES_MAX = 500_000;
@@ -35,7 +35,7 @@ public final class ChildPages implements Operations.ClientReading {
         this.children = children;
     }
 
-    @Override
+    /** Returns the next page, with what a client with these identities may read. */
     public Answer read(String argument, List<Identity> identities) {
         Matcher wanted = ARGUMENT.matcher(argument);
         String path = wanted.matches() && wanted.group(3) != null ? wanted.group(3) : ZnodePath.ROOT;

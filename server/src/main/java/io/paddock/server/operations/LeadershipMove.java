@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Transfers the leadership to another server on request of an operator. Works on the leader only. */
-public final class LeadershipMove implements Operations.Operation {
+public final class LeadershipMove {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipMove.class);
     private static final int PATIENCE_S = 10;
@@ -27,7 +27,6 @@ public final class LeadershipMove implements Operations.Operation {
     }
 
     /** Transfers it to the voter with this id, or to the one with the newest log if the argument is empty. */
-    @Override
     public ErrorCode run(String argument) throws InterruptedException {
         if (!raft.isLeaderReady()) {
             LOG.info("cannot move the leadership: this server does not lead, send the request to the leader");

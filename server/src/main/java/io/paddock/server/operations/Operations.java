@@ -3,116 +3,129 @@ package io.paddock.server.operations;
 import io.paddock.acl.Identity;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.audit.AuditLine;
+import io.paddock.server.audit.AuditLog;
+import io.paddock.server.config.OperatorSettings;
+import io.paddock.server.operations.Sender.Rights;
 import io.paddock.server.request.pipeline.OperatorActions;
 import io.paddock.server.wire.Call;
+import io.paddock.server.wire.ReservedRequest;
 import io.paddock.store.StoreException;
-import io.paddock.tree.Bytes;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the requests of operators, and long readings of clients, one after the other in a thread of their own. */
+/**
+ * Admits the requests on reserved paths, runs them one after the other in a thread of their own, and writes the audit
+ * log for them. Thread-safe.
+ */
 public final class Operations implements OperatorActions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
 
-    /** A request that changes something outside the tree. */
+    /** Runs one kind of request. */
     @FunctionalInterface
-    public interface Operation {
-        /** Runs it. May take long. */
-        ErrorCode run(String argument) throws InterruptedException;
+    public interface Handler {
+        /**
+         * Runs a request that was admitted. May take long.
+         *
+         * @param sender its rights are checked only if the request depends on them
+         */
+        Next run(Call.Operate wanted, Sender sender) throws InterruptedException;
     }
 
-    /** A request that returns data. */
-    @FunctionalInterface
-    public interface Reading {
-        /** Returns the data. May wait for the disk. */
-        Answer read(String argument);
-    }
-
-    /** A request that returns data to every client that may read it. */
-    @FunctionalInterface
-    public interface ClientReading {
-        /** Checks the permissions and returns the data. May wait for the disk. */
-        Answer read(String argument, List<Identity> identities);
-    }
-
-    private final Predicate<List<Identity>> rights;
+    private final BiConsumer<List<Identity>, Consumer<Sender>> rights;
+    private final OperatorSettings settings;
     private final Executor worker;
-    private final Map<String, Operation> operations;
-    private final Map<String, Reading> readings;
-    private final Map<String, ClientReading> clientReadings;
+    private final Function<ReservedRequest, Handler> handlers;
+    private final AuditLog audit;
 
     /**
-     * Offers these operations and readings by name.
-     *
-     * @param rights whether a client is an operator; may block
+     * @param rights see {@link OperatorRights#check}
      * @param worker has one thread
-     * @param clientReadings are not limited to operators
      */
     public Operations(
-            Predicate<List<Identity>> rights,
+            BiConsumer<List<Identity>, Consumer<Sender>> rights,
+            OperatorSettings settings,
             Executor worker,
-            Map<String, Operation> operations,
-            Map<String, Reading> readings,
-            Map<String, ClientReading> clientReadings) {
+            Function<ReservedRequest, Handler> handlers,
+            AuditLog audit) {
         this.rights = rights;
+        this.settings = settings;
         this.worker = worker;
-        this.operations = Map.copyOf(operations);
-        this.readings = Map.copyOf(readings);
-        this.clientReadings = Map.copyOf(clientReadings);
+        this.handlers = handlers;
+        this.audit = audit;
+    }
+
+    /** Returns the handler that describes the rights of a client to itself. */
+    public static Handler describingRights(OperatorSettings settings) {
+        return (wanted, sender) -> Answer.of("operator=" + sender.isOperator()
+                + "\nsuper=" + (sender.rights() == Rights.SUPER)
+                + "\nsnapshot.enabled=" + settings.allowsSnapshots()
+                + "\nrestore.enabled=" + settings.allowsRestores() + "\n");
     }
 
     @Override
-    public void run(Call.Operate wanted, List<Identity> identities, Consumer<Answer> then) {
-        worker.execute(() -> then.accept(wanted.isReading() ? read(wanted, identities) : run(wanted, identities)));
-    }
-
-    private Answer read(Call.Operate wanted, List<Identity> identities) {
-        try {
-            ClientReading clientReading = clientReadings.get(wanted.operation());
-            return clientReading == null
-                    ? readAsOperator(wanted, identities)
-                    : clientReading.read(wanted.argument(), identities);
-        } catch (StoreException e) {
-            // As when the server has just replaced its store by that of the leader.
-            LOG.warn("an operator cannot read {} {}: {}", wanted.operation(), wanted.argument(), e.getMessage());
-            return new Answer(ErrorCode.SYSTEM_ERROR, Bytes.NULL);
+    public void run(Call.Operate wanted, long session, List<Identity> identities, Consumer<Next> then) {
+        if (wanted.request().isForOperators()) {
+            rights.accept(identities, sender -> worker.execute(() -> then.accept(runAudited(wanted, session, sender))));
+        } else if (wanted.request() == ReservedRequest.RIGHTS) {
+            rights.accept(identities, sender -> worker.execute(() -> then.accept(run(wanted, sender))));
+        } else {
+            worker.execute(() -> then.accept(run(wanted, Sender.of(identities, Rights.NONE))));
         }
     }
 
-    private Answer readAsOperator(Call.Operate wanted, List<Identity> identities) {
-        Reading reading = readings.get(wanted.operation());
-        if (reading == null) {
-            return new Answer(ErrorCode.NO_NODE, Bytes.NULL);
-        }
-        return rights.test(identities) ? reading.read(wanted.argument()) : new Answer(ErrorCode.NO_AUTH, Bytes.NULL);
-    }
-
-    private Answer run(Call.Operate wanted, List<Identity> identities) {
-        Operation operation = operations.get(wanted.operation());
-        if (operation == null) {
-            return new Answer(ErrorCode.NO_NODE, Bytes.NULL);
-        }
-        if (!rights.test(identities)) {
-            return new Answer(ErrorCode.NO_AUTH, Bytes.NULL);
-        }
-        try {
-            ErrorCode error = operation.run(wanted.argument());
+    private Next runAudited(Call.Operate wanted, long session, Sender sender) {
+        boolean isAdmitted = sender.isOperator() && isEnabled(wanted.request());
+        Next next = isAdmitted ? run(wanted, sender) : Answer.of(ErrorCode.NO_AUTH);
+        ErrorCode error = next instanceof Answer answer ? answer.error() : ErrorCode.OK;
+        audit.operatorAsked(
+                wanted, session, sender.identities(), sender.rights().word(), error);
+        if (isAdmitted && !wanted.request().isReading() && wanted.request() != ReservedRequest.UPLOAD) {
             LOG.info(
                     "operator {} asked for {} {}: {}",
-                    AuditLine.users(identities),
-                    wanted.operation(),
-                    wanted.argument(),
+                    AuditLine.plain(AuditLine.users(sender.identities())),
+                    wanted.request().word(),
+                    AuditLine.excerpt(wanted.argument()),
                     error);
-            return new Answer(error, Bytes.NULL);
+        }
+        return next;
+    }
+
+    private boolean isEnabled(ReservedRequest request) {
+        return switch (request) {
+            case SNAPSHOT, BACKUP -> settings.allowsSnapshots();
+            case UPLOAD, RESTORE, DESCRIBE_TREE -> settings.allowsRestores();
+            case FINALIZE_UPGRADE,
+                    EXPIRE_SESSION,
+                    MOVE_LEADER,
+                    LAST_RESTORE,
+                    RIGHTS,
+                    SERVERS,
+                    CHILDREN,
+                    CHANGES,
+                    DELETE_TREE -> true;
+        };
+    }
+
+    private Next run(Call.Operate wanted, Sender sender) {
+        try {
+            return handlers.apply(wanted.request()).run(wanted, sender);
+        } catch (StoreException e) {
+            // As when the server has just replaced its store by that of the leader.
+            LOG.warn(
+                    "an operator cannot read {} {}: {}",
+                    wanted.request().word(),
+                    AuditLine.excerpt(wanted.argument()),
+                    e.getMessage());
+            return Answer.of(ErrorCode.SYSTEM_ERROR);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            return new Answer(ErrorCode.OPERATION_TIMEOUT, Bytes.NULL);
+            return Answer.of(ErrorCode.OPERATION_TIMEOUT);
         }
     }
 }

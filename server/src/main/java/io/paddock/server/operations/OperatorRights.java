@@ -2,69 +2,142 @@ package io.paddock.server.operations;
 
 import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Acl;
+import io.paddock.acl.AclEntry;
+import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
-import io.paddock.acl.Permission;
-import io.paddock.path.ZnodePath;
+import io.paddock.server.auth.AccessPolicy;
+import io.paddock.server.operations.Sender.Rights;
 import io.paddock.server.request.state.PublishedState;
-import io.paddock.store.ColdKey;
-import io.paddock.store.ReadView;
+import io.paddock.server.request.state.TreeGrants;
+import io.paddock.server.request.state.TreeGrants.Grant;
+import io.paddock.store.FrozenTree;
 import io.paddock.store.StateStore;
+import io.paddock.store.StoreException;
 import io.paddock.tree.Znode;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Determines who is an operator: every client with all permissions on the root of the tree. Thread-safe; may block. */
+/**
+ * Decides who is an operator, for every way into the server: the super user and the identities in {@code
+ * paddock.operators}. Without that setting, a client with all permissions on every znode outside {@code /zookeeper} is
+ * one too, because it could do the same with ordinary requests.
+ *
+ * <p>Thread-safe. That last check scans a frozen tree in a thread of its own, so no other client waits for it. The
+ * fields that change belong to that thread.
+ */
 public final class OperatorRights {
 
-    private static final Set<ColdKey> ROOT = Set.of(new ColdKey(ColdKey.Part.ZNODE, ZnodePath.ROOT));
+    private static final Logger LOG = LoggerFactory.getLogger(OperatorRights.class);
+    /** The apply thread checks each new ACL against each of these. */
+    private static final int PASSED_MAX = 4;
+    /** The store cannot close during the scan of a portion. */
+    private static final int PORTION_ZNODES = 10_000;
 
-    private static final int[] ALL = {
-        Permission.READ, Permission.WRITE, Permission.CREATE, Permission.DELETE, Permission.ADMIN
-    };
-
+    private final Acl listed;
     private final PublishedState state;
+    private final Executor scans;
+    /** The clients whose last scan has passed, the oldest first. */
+    private final Map<List<Identity>, Grant> passed = new LinkedHashMap<>();
+    /** The znode at which the last scan has failed. It refuses most strangers without a scan. */
+    private Optional<String> lastRefusing = Optional.empty();
 
-    public OperatorRights(PublishedState state) {
+    /**
+     * @param listed the identities in {@code paddock.operators}; empty if it is not set
+     * @param scans has one thread
+     */
+    public OperatorRights(List<AclEntry> listed, PublishedState state, Executor scans) {
+        this.listed = new Acl(listed);
         this.state = state;
+        this.scans = scans;
     }
 
-    /** Returns whether a client with these identities is an operator. */
-    public boolean has(List<Identity> identities) {
-        Acl acl = rootAcl();
-        for (int permission : ALL) {
-            if (!AccessCheck.allows(acl, permission, identities)) {
-                return false;
+    /** Determines the rights of a client. Does not block; {@code then} may run at once or in another thread. */
+    public void check(List<Identity> identities, Consumer<Sender> then) {
+        // With skipACL, every client has an identity that passes all ACLs. It does not name anybody.
+        List<Identity> proven = identities.stream()
+                .filter(identity -> !identity.equals(AccessPolicy.UNCHECKED))
+                .toList();
+        if (proven.stream().anyMatch(identity -> identity.scheme().equals(AclScheme.SUPER))) {
+            then.accept(Sender.of(identities, Rights.SUPER));
+        } else if (!listed.isEmpty()) {
+            boolean isListed = AccessCheck.allowsEverything(listed, proven);
+            then.accept(Sender.of(identities, isListed ? Rights.LISTED : Rights.NONE));
+        } else {
+            scans.execute(() -> then.accept(byAcls(identities)));
+        }
+    }
+
+    private Sender byAcls(List<Identity> identities) {
+        passed.values().removeIf(grant -> !grant.isCurrent());
+        Optional<Grant> grant = Optional.ofNullable(passed.get(identities)).or(() -> scan(identities));
+        return new Sender(identities, grant.isPresent() ? Rights.ACLS : Rights.NONE, grant);
+    }
+
+    private Optional<Grant> scan(List<Identity> identities) {
+        Grant grant = state.grants().open(identities);
+        try {
+            if (!isRefusedAgain(identities)
+                    && state.read(store -> permitsEverywhere(store, identities))
+                    && grant.isCurrent()) {
+                remember(identities, grant);
+                return Optional.of(grant);
             }
+        } catch (StoreException failed) {
+            LOG.warn("cannot check the permissions of an operator, so its request is refused: {}", failed.getMessage());
         }
-        return true;
+        grant.close();
+        return Optional.empty();
     }
 
-    private Acl rootAcl() {
-        Optional<Znode> root = inMemory();
-        while (root.isEmpty()) {
-            root = state.read(this::load);
-        }
-        return root.get().acl();
+    private boolean isRefusedAgain(List<Identity> identities) {
+        Znode znode = lastRefusing.map(state::znode).orElse(Znode.ABSENT);
+        return znode.exists() && !AccessCheck.allowsEverything(znode.acl(), identities);
     }
 
-    private Optional<Znode> load(StateStore store) {
-        StateStore.Loaded loaded = store.load(ROOT);
-        state.lock().lockShared();
-        try {
-            return store.view(loaded).flatMap(view -> view.znode(ZnodePath.ROOT));
-        } finally {
-            state.lock().unlockShared();
+    private boolean permitsEverywhere(StateStore store, List<Identity> identities) {
+        Scan scan = new Scan(identities);
+        try (FrozenTree tree = store.freeze()) {
+            do {
+                scan.znodes = 0;
+                tree.readAcls(scan.last, scan);
+            } while (scan.isPermitted && scan.znodes > 0);
         }
+        if (!scan.isPermitted) {
+            lastRefusing = Optional.of(scan.last);
+        }
+        return scan.isPermitted;
     }
 
-    private Optional<Znode> inMemory() {
-        state.lock().lockShared();
-        try {
-            ReadView view = state.store().view();
-            return view.znode(ZnodePath.ROOT);
-        } finally {
-            state.lock().unlockShared();
+    private void remember(List<Identity> identities, Grant grant) {
+        if (passed.size() == PASSED_MAX) {
+            passed.remove(passed.keySet().iterator().next()).close();
+        }
+        passed.put(identities, grant);
+    }
+
+    /** Takes znodes until one refuses the client, or a portion is complete. */
+    private static final class Scan implements FrozenTree.AclTaker {
+        private final List<Identity> identities;
+        private String last = "";
+        private int znodes;
+        private boolean isPermitted = true;
+
+        Scan(List<Identity> identities) {
+            this.identities = identities;
+        }
+
+        @Override
+        public boolean take(String path, Acl acl) {
+            last = path;
+            znodes++;
+            isPermitted = TreeGrants.permits(path, acl, identities);
+            return isPermitted && znodes < PORTION_ZNODES;
         }
     }
 }

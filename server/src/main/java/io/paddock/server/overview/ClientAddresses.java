@@ -1,8 +1,6 @@
 package io.paddock.server.overview;
 
-import io.paddock.acl.Identity;
 import io.paddock.outcome.ErrorCode;
-import io.paddock.server.operations.Operations;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
 import io.paddock.tree.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -15,10 +13,10 @@ import java.util.function.Supplier;
  *
  * @param members returns the members; may wait for the other servers
  */
-public record ClientAddresses(Supplier<List<Members.Member>> members) implements Operations.ClientReading {
+public record ClientAddresses(Supplier<List<Members.Member>> members) {
 
-    @Override
-    public Answer read(String argument, List<Identity> identities) {
+    /** Returns the lines. */
+    public Answer read() {
         StringBuilder lines = new StringBuilder();
         for (Members.Member member : members.get()) {
             lines.append(member.id()).append('=').append(member.address()).append('\n');

@@ -16,6 +16,9 @@ import java.util.function.BooleanSupplier;
 /** Derives the change feed from the configuration. */
 public final class ChangeFeedPlan {
 
+    /** The ACLs that hide earlier changes may take one of this many parts of the heap. */
+    private static final int HEAP_PARTS = 32;
+
     private ChangeFeedPlan() {}
 
     /** Opens the feed if the HTTP API is on. Otherwise deletes the changes that an earlier run has recorded. */
@@ -36,7 +39,7 @@ public final class ChangeFeedPlan {
                 Math.min(settings.readersMax(), ProcessLimits.ofThisProcess().connectionsMax() / 2);
         return Optional.of(new ChangeFeed(
                 data.changes(),
-                new ChangeFeed.Limits(settings.bytesMax(), readersMax),
+                new ChangeFeed.Limits(settings.bytesMax(), Runtime.getRuntime().maxMemory() / HEAP_PARTS, readersMax),
                 published.machine().position(),
                 new ChangeEvents(),
                 isServing,

@@ -163,11 +163,18 @@ public final class SessionDuties implements EntryApplier.SessionListener {
         if (session.isEmpty()) {
             return ErrorCode.NO_NODE;
         }
+        return apply(new Command.ExpireSession(id, session.get().owner()));
+    }
+
+    /** Like {@link #expire(String)}, but first applies everything that is committed, so that the session is known here. */
+    public ErrorCode catchUpAndExpire(long id) {
+        ErrorCode caughtUp = apply(new Command.Sync());
+        return caughtUp == ErrorCode.OK ? expire(Long.toHexString(id)) : caughtUp;
+    }
+
+    private ErrorCode apply(Command command) {
         CompletableFuture<ErrorCode> ended = new CompletableFuture<>();
-        batcher.add(ServerRequester.write(
-                self,
-                new Command.ExpireSession(id, session.get().owner()),
-                outcome -> ended.complete(outcome.error())));
+        batcher.add(ServerRequester.write(self, command, outcome -> ended.complete(outcome.error())));
         batcher.move();
         return ended.completeOnTimeout(ErrorCode.OPERATION_TIMEOUT, OPERATOR_PATIENCE_S, TimeUnit.SECONDS)
                 .join();

@@ -87,13 +87,17 @@ public sealed interface Call {
     }
 
     /**
-     * An operator's request, sent as a read or a write of a path that {@code OperatorPaths} knows.
+     * A request on one of the {@link OperatorPaths}. The connection's later requests wait for its reply.
      *
-     * @param operation the name after {@code /zookeeper/paddock/}
-     * @param argument the data of a write as text, or the rest of the path of a read
-     * @param isReading whether the reply contains data
+     * @param argument the data of a write as text, the rest of the path of a read, or the path of {@code write}
+     * @param write the change of the tree that it asks for, or {@link Command.Sync} for none
      */
-    record Operate(String operation, String argument, boolean isReading) implements Call {
+    record Operate(ReservedRequest request, String argument, Command write) implements Call {
+        /** Creates a request that is no change of the tree. */
+        public Operate(ReservedRequest request, String argument) {
+            this(request, argument, new Command.Sync());
+        }
+
         @Override
         public Kind kind() {
             return Kind.OPERATE;

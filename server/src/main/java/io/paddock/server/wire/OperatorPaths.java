@@ -2,30 +2,48 @@ package io.paddock.server.wire;
 
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
+import io.paddock.path.ZnodePath;
+import io.paddock.quota.QuotaPaths;
+import io.paddock.server.wire.ReservedRequest.Verb;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Paths below {@code /zookeeper/paddock} that any ZooKeeper client can use for operations that ZooKeeper does not have.
- * In ZooKeeper these znodes do not exist, so the same request fails without side effects.
+ * The paths that carry each {@link ReservedRequest}: those below {@value #ROOT}, and the upload of a snapshot. In
+ * ZooKeeper the former do not exist, so the same request fails without side effects.
  */
 public final class OperatorPaths {
 
-    private static final String PREFIX = "/zookeeper/paddock/";
-    private static final String TREE = PREFIX + "tree";
+    /** The parent of the paths. No client can create it or a znode below it. */
+    public static final String ROOT = "/zookeeper/paddock";
+    /** Deleting this path, followed by that of a znode, deletes the znode with its descendants. */
+    public static final String TREE = ROOT + "/tree";
     /** The first format in which a subtree can be deleted in one transaction. */
     public static final int TREE_FORMAT = 2;
     /** The maximum number of znodes in that transaction. A transaction with this many deletions delays other clients by less than a tenth of a second. */
     public static final int TREE_LIMIT = 10_000;
+    /**
+     * A deletion below {@link #TREE} with this version always means the subtree. With another one, it means the znode
+     * with that path if an earlier release or an import has created one.
+     */
+    public static final int ALWAYS_THE_TREE = Integer.MAX_VALUE;
+
+    private static final String PREFIX = ROOT + "/";
+    private static final Command FORBIDDEN = new Command.Refused(ErrorCode.NO_AUTH);
+    private static final String QUOTA_OF_ZOOKEEPER = QuotaPaths.limitsOf(ZnodePath.ZOOKEEPER);
+    private static final String QUOTAS_OF_UPLOAD = ZnodePath.QUOTA + ZnodePath.UPLOAD;
 
     private OperatorPaths() {}
 
     /**
-     * Returns the operation that this command stands for, if its path is one of these.
+     * Returns the call that this command stands for, if its path is reserved.
      *
      * @param format the format of the ensemble; operations that need a newer one are refused
      */
     public static Optional<Call> operationOf(Command command, int format) {
+        if (isUpload(command)) {
+            return Optional.of(upload(command));
+        }
         return switch (command.kind()) {
             case SET_DATA -> setting((Command.SetData) command);
             case DELETE -> deletion((Command.Delete) command, format);
@@ -35,25 +53,75 @@ public final class OperatorPaths {
 
     /** Returns the call for reading {@code /zookeeper/paddock/NAME} or {@code /zookeeper/paddock/NAME/ARGUMENT}, or else {@code read}. */
     public static Call operationOr(Call.GetData read) {
-        String path = read.path();
-        if (!path.startsWith(PREFIX)) {
+        if (!read.path().startsWith(PREFIX)) {
             return read;
         }
-        int end = path.indexOf('/', PREFIX.length());
-        return end < 0
-                ? new Call.Operate(path.substring(PREFIX.length()), "", true)
-                : new Call.Operate(path.substring(PREFIX.length(), end), path.substring(end + 1), true);
+        String[] parts = read.path().substring(PREFIX.length()).split("/", 2);
+        return ReservedRequest.of(Verb.GET, parts[0])
+                .<Call>map(request -> new Call.Operate(request, parts.length > 1 ? parts[1] : ""))
+                .orElse(read);
+    }
+
+    /**
+     * Returns a refusal in place of an ordinary write that would take a reserved path, or else the write. A quota on
+     * the upload could block a restore, so its path is reserved too.
+     */
+    public static Command guarded(Command write) {
+        String path = pathOf(write);
+        if (!path.startsWith(ZnodePath.ZOOKEEPER)) {
+            return write;
+        }
+        boolean isReserved = ZnodePath.isWithin(path, ROOT)
+                || path.equals(QUOTA_OF_ZOOKEEPER)
+                || ZnodePath.isWithin(path, QUOTAS_OF_UPLOAD);
+        return isUpload(write) || (isReserved && write.kind() == Command.Kind.CREATE) ? FORBIDDEN : write;
+    }
+
+    /** Returns whether a command changes the upload, and nothing else. */
+    private static boolean isUpload(Command command) {
+        if (command instanceof Command.Multi multi) {
+            return !multi.parts().isEmpty() && multi.parts().stream().allMatch(OperatorPaths::isUpload);
+        }
+        return ZnodePath.isWithin(pathOf(command), ZnodePath.UPLOAD);
+    }
+
+    private static Call upload(Command command) {
+        Command first = command instanceof Command.Multi multi ? multi.parts().get(0) : command;
+        return new Call.Operate(ReservedRequest.UPLOAD, pathOf(first), command);
+    }
+
+    /** Returns the path of the znode that a command changes, or an empty text. */
+    private static String pathOf(Command command) {
+        return switch (command.kind()) {
+            case CREATE -> ((Command.Create) command).path();
+            case DELETE -> ((Command.Delete) command).path();
+            case DELETE_TREE -> ((Command.DeleteTree) command).path();
+            case SET_DATA -> ((Command.SetData) command).path();
+            case SET_ACL -> ((Command.SetAcl) command).path();
+            case CHECK,
+                    MULTI,
+                    REFUSED,
+                    CREATE_SESSION,
+                    ATTACH_SESSION,
+                    CLOSE_SESSION,
+                    EXPIRE_SESSION,
+                    SYNC,
+                    REMOVE_UNUSED,
+                    SET_ENSEMBLE -> "";
+        };
     }
 
     /** Setting the data of {@code /zookeeper/paddock/NAME} runs an operation. */
     private static Optional<Call> setting(Command.SetData command) {
-        String path = command.path();
-        if (!path.startsWith(PREFIX) || path.indexOf('/', PREFIX.length()) >= 0) {
+        if (!command.path().startsWith(PREFIX)) {
             return Optional.empty();
         }
-        String argument =
-                command.data().isNull() ? "" : new String(command.data().array(), StandardCharsets.UTF_8);
-        return Optional.of(new Call.Operate(path.substring(PREFIX.length()), argument.strip(), false));
+        return ReservedRequest.of(Verb.SET, command.path().substring(PREFIX.length()))
+                .map(request -> new Call.Operate(request, argumentOf(command)));
+    }
+
+    private static String argumentOf(Command.SetData command) {
+        return command.data().isNull() ? "" : new String(command.data().array(), StandardCharsets.UTF_8).strip();
     }
 
     /**
@@ -64,10 +132,16 @@ public final class OperatorPaths {
         if (!command.path().startsWith(TREE + "/")) {
             return Optional.empty();
         }
-        if (format < TREE_FORMAT) {
-            return Optional.of(new Call.Write(new Command.Refused(ErrorCode.UNIMPLEMENTED)));
-        }
         int limit = command.version() < 0 ? TREE_LIMIT : Math.min(TREE_LIMIT, command.version());
-        return Optional.of(new Call.Write(new Command.DeleteTree(command.path().substring(TREE.length()), limit)));
+        Command tree = format < TREE_FORMAT
+                ? new Command.Refused(ErrorCode.UNIMPLEMENTED)
+                : new Command.DeleteTree(command.path().substring(TREE.length()), limit);
+        if (isUpload(tree)) {
+            return Optional.of(upload(tree));
+        }
+        return Optional.of(
+                command.version() == ALWAYS_THE_TREE
+                        ? new Call.Write(tree)
+                        : new Call.Operate(ReservedRequest.DELETE_TREE, command.path(), tree));
     }
 }

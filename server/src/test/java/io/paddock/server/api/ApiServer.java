@@ -1,5 +1,6 @@
 package io.paddock.server.api;
 
+import io.paddock.acl.DigestIds;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.command.EnsembleFormat;
@@ -62,6 +63,7 @@ final class ApiServer implements AutoCloseable {
                         "admin.serverAddress=127.0.0.1",
                         "admin.serverPort=" + port,
                         "paddock.httpApi=true",
+                        "paddock.operators=digest:" + DigestIds.idOf("me:secret", DigestIds.DEFAULT_ALGORITHM),
                         "paddock.cacheBytesMax=16M",
                         "paddock.changeFeedBytesMax=1M",
                         "extendedTypesEnabled=true",

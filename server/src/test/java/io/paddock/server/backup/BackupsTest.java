@@ -152,6 +152,22 @@ final class BackupsTest {
                         "server-1-20261225T080000Z-0x100000017.snapshot");
     }
 
+    @Test
+    void backupsOfUnlistedClientsNeitherReplaceOthersNorDelayTheSchedule() {
+        Backups backups = start(1);
+        backups.runIfDue();
+
+        for (int hour = 0; hour < 3; hour++) {
+            seconds += TimeUnit.HOURS.toSeconds(8);
+            backups.begin(Series.UNLISTED);
+        }
+
+        String unlisted = "server-1-20261225T080000Z-0x100000017-unlisted.snapshot";
+        assertThat(files()).containsExactly("server-1-20261224T080000Z-0x100000017.snapshot", unlisted);
+        start(1).runIfDue();
+        assertThat(files()).containsExactly(unlisted, "server-1-20261225T080000Z-0x100000017.snapshot");
+    }
+
     /** The server itself could not go on with a full disk. */
     @Test
     void aBackupThatWouldFillTheDiskLeavesTheOldOnesAndIsTriedAgain() {

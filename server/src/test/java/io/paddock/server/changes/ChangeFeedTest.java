@@ -52,7 +52,7 @@ class ChangeFeedTest {
     void open() throws InterruptedException {
         feed = new ChangeFeed(
                 folder,
-                new ChangeFeed.Limits(1 << 20, READERS_MAX),
+                new ChangeFeed.Limits(1 << 20, 1 << 20, READERS_MAX),
                 position,
                 new PlainFormat(),
                 () -> true,

@@ -52,7 +52,7 @@ class ChangeLogTest {
         Mark start = new Mark(6, 0x1122_3344_5566_7788L, Cursor.after(0x1_0000_0001L));
         ByteWriter changes = new ByteWriter(0);
         SAMPLES.forEach(change -> ChangeCodec.write(change, changes));
-        try (ChangeLog log = ChangeLog.open(folder, BYTES_MAX)) {
+        try (ChangeLog log = ChangeLog.open(folder, BYTES_MAX, BYTES_MAX)) {
             log.restart(start);
             log.append(new Block(start.cursor(), new Mark(7, 9, Cursor.after(0x1_0000_0004L)), changes.toBytes()));
         }
@@ -79,7 +79,7 @@ class ChangeLogTest {
     void aFileOfAnotherFormatIsReplaced() throws IOException {
         Files.writeString(folder.resolve("0000000000000001.changes"), "PaddockChanges2\n" + "x".repeat(100));
 
-        try (ChangeLog log = ChangeLog.open(folder, BYTES_MAX)) {
+        try (ChangeLog log = ChangeLog.open(folder, BYTES_MAX, BYTES_MAX)) {
             assertThat(files()).isEmpty();
             log.restart(new Mark(0, 0, Cursor.after(0)));
             assertThat(new LogScan(log, Cursor.after(7)).cursor()).isEqualTo(Cursor.after(0));
@@ -119,7 +119,7 @@ class ChangeLogTest {
         }
 
         private void open() throws IOException {
-            log = ChangeLog.open(folder, BYTES_MAX);
+            log = ChangeLog.open(folder, BYTES_MAX, BYTES_MAX);
             writer = new BlockWriter(log);
         }
 

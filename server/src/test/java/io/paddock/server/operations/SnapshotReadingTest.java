@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.acl.Acl;
 import io.paddock.acl.AclEntry;
+import io.paddock.acl.Identity;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.migration.TreeRecords;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
-import io.paddock.server.wire.Call;
+import io.paddock.server.request.state.TreeGrants;
 import io.paddock.store.FrozenTree;
 import io.paddock.store.Position;
-import io.paddock.store.StoreException;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;
@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -27,9 +27,12 @@ final class SnapshotReadingTest {
 
     private static final int ZNODES = 5;
 
+    private static final Sender SUPER = Sender.of(List.of(), Sender.Rights.SUPER);
+
+    private final TreeGrants grants = new TreeGrants();
     private final AtomicLong nanos = new AtomicLong();
     private final List<Tree> frozen = new ArrayList<>();
-    private final SnapshotReading reading = new SnapshotReading(this::freeze, "1.2", nanos::get);
+    private final SnapshotReading reading = new SnapshotReading(this::freeze, grants, "1.2", nanos::get);
 
     /** Has some znodes of 100 KB, so that each part holds three. */
     private static final class Tree implements FrozenTree {
@@ -74,69 +77,84 @@ final class SnapshotReadingTest {
 
     @Test
     void aTreeIsReadInPartsEachOfWhichMayBeRepeated() {
-        String description = text(reading.read(""));
+        String description = text(read(""));
         assertThat(description).matches("id=\\d+\nzxid=23\ntime=1000\nznodes=5\nbytes=300\nrelease=1.2\n");
 
         String id = idIn(description);
-        Bytes first = reading.read(id + "/0").data();
-        assertThat(reading.read(id + "/0").data()).isEqualTo(first);
-        Bytes second = reading.read(id + "/1").data();
-        assertThat(reading.read(id + "/1").data()).isEqualTo(second);
+        Bytes first = read(id + "/0").data();
+        assertThat(read(id + "/0").data()).isEqualTo(first);
+        Bytes second = read(id + "/1").data();
+        assertThat(read(id + "/1").data()).isEqualTo(second);
 
         assertThat(first.length()).isBetween(300_000, 301_000);
         assertThat(second.length()).isBetween(200_000, 201_000);
-        assertThat(reading.read(id + "/2").data()).isEqualTo(Bytes.EMPTY);
+        assertThat(read(id + "/2").data()).isEqualTo(Bytes.EMPTY);
         assertThat(frozen.get(0).isClosed).isTrue();
     }
 
     @Test
     void wrongRequestsAreRefused() {
-        String id = idIn(text(reading.read("")));
+        String id = idIn(text(read("")));
 
-        assertThat(reading.read("2/0").error()).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(reading.read("nonsense").error()).isEqualTo(ErrorCode.NO_NODE);
-        assertThat(reading.read(id + "/1").error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(read("2/0").error()).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(read("nonsense").error()).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(read(id + "/1").error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
     }
 
     @Test
     void onlyFourTreesAreFrozenAtATimeUntilNobodyReadsThem() {
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            ids.add(idIn(text(reading.read(""))));
+            ids.add(idIn(text(read(""))));
         }
-        assertThat(reading.read("")).isEqualTo(new Answer(ErrorCode.THROTTLED_OP, Bytes.NULL));
+        assertThat(read("")).isEqualTo(new Answer(ErrorCode.THROTTLED_OP, Bytes.NULL));
 
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(50));
-        reading.read(ids.get(2) + "/0");
+        read(ids.get(2) + "/0");
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(50));
         reading.closeIdle();
 
         assertThat(frozen).extracting(tree -> tree.isClosed).containsExactly(true, true, false, true);
-        assertThat(reading.read("").error()).isEqualTo(ErrorCode.OK);
+        assertThat(read("").error()).isEqualTo(ErrorCode.OK);
     }
 
     /** A client whose connection moves there would otherwise mix two snapshots in one file. */
     @Test
     void anotherServerDoesNotKnowTheSnapshotsOfThisOne() {
-        SnapshotReading other = new SnapshotReading(this::freeze, "1.2", nanos::get);
-        other.read("");
+        SnapshotReading other = new SnapshotReading(this::freeze, grants, "1.2", nanos::get);
+        other.read("", SUPER);
 
-        assertThat(other.read(idIn(text(reading.read(""))) + "/0").error()).isEqualTo(ErrorCode.NO_NODE);
+        assertThat(other.read(idIn(text(read(""))) + "/0", SUPER).error()).isEqualTo(ErrorCode.NO_NODE);
     }
 
-    /** As when the server takes over the store of the leader. The client would otherwise wait forever. */
     @Test
-    void aStoreThatWasClosedIsAnAnswerToo() {
-        Operations.Reading closed = argument -> {
-            throw new StoreException("closed");
-        };
-        Operations operations =
-                new Operations(all -> true, Runnable::run, Map.of(), Map.of("snapshot", closed), Map.of());
-        List<Answer> answers = new ArrayList<>();
+    void otherClientsCanNeitherUseUpNorReadTheTreesOfANamedOperator() {
+        String id = idIn(text(read("")));
+        for (int i = 0; i < 4; i++) {
+            assertThat(reading.read("", stranger("10.0.0.1")).error()).isEqualTo(ErrorCode.OK);
+        }
 
-        operations.run(new Call.Operate("snapshot", "1/0", true), List.of(), answers::add);
+        assertThat(reading.read("", stranger("10.0.0.1")).error()).isEqualTo(ErrorCode.THROTTLED_OP);
+        assertThat(reading.read(id + "/0", stranger("10.0.0.1")).error()).isEqualTo(ErrorCode.NO_AUTH);
+        assertThat(read("").error()).isEqualTo(ErrorCode.OK);
+        assertThat(read(id + "/0").error()).isEqualTo(ErrorCode.OK);
+    }
 
-        assertThat(answers).containsExactly(new Answer(ErrorCode.SYSTEM_ERROR, Bytes.NULL));
+    @Test
+    void anUnlistedOperatorReadsOnlyItsOwnTrees() {
+        String id = idIn(text(reading.read("", stranger("10.0.0.1"))));
+
+        assertThat(reading.read(id + "/0", stranger("10.0.0.2")).error()).isEqualTo(ErrorCode.NO_AUTH);
+        assertThat(reading.read(id + "/0", stranger("10.0.0.1")).error()).isEqualTo(ErrorCode.OK);
+    }
+
+    private Sender stranger(String address) {
+        List<Identity> identities = List.of(new Identity("ip", address));
+        return new Sender(identities, Sender.Rights.ACLS, Optional.of(grants.open(identities)));
+    }
+
+    private Answer read(String argument) {
+        return reading.read(argument, SUPER);
     }
 
     @Test

@@ -12,8 +12,7 @@ final class ExpireSessionCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return Syntax.named(
-                        "expire-session", "Ends a session and deletes its ephemerals. Requires all permissions on /.")
+        return Syntax.named("expire-session", "Ends a session and deletes its ephemerals. For operators only.")
                 .argument("id", "the session as 'stat' and '4lw cons' show it: hexadecimal")
                 .example("expire-session 0x100000a1b2c0003", "frees the lock of a client that hangs");
     }

@@ -16,7 +16,7 @@ final class MoveLeaderCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return Syntax.named("move-leader", "Transfers the leadership to another server. Requires all permissions on /.")
+        return Syntax.named("move-leader", "Transfers the leadership to another server. For operators only.")
                 .optional("server", "its id, or its host:port; the one with the newest log when left out")
                 .example("move-leader", "before maintenance of the leader's machine")
                 .example("move-leader 2", "to server 2");

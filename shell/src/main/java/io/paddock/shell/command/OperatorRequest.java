@@ -13,6 +13,8 @@ import org.apache.zookeeper.ZooKeeper;
 /** Requests of operators to Paddock, which are reads and writes below a path that is not part of the tree. */
 final class OperatorRequest {
     private static final String ROOT = ServerExtension.FEATURES;
+    private static final String LOG_IN =
+            "Log in with --auth as the super user, or with an identity that paddock.operators lists on the servers";
 
     private OperatorRequest() {}
 
@@ -30,8 +32,6 @@ final class OperatorRequest {
     static Map<String, String> describe(OtherSession server, String name) throws KeeperException, InterruptedException {
         try {
             return ServerExtension.values(read(server, name));
-        } catch (KeeperException.NoAuthException e) {
-            throw noOperator();
         } catch (KeeperException.NoNodeException e) {
             throw ShellFailure.refused(
                     features(server.zooKeeper()).isEmpty()
@@ -40,14 +40,40 @@ final class OperatorRequest {
         }
     }
 
-    /** Reads data. */
+    /** Reads data. Fails if the client is not an operator. */
     static byte[] read(OtherSession server, String name) throws KeeperException, InterruptedException {
-        return server.zooKeeper().getData(ROOT + "/" + name, false, null);
+        try {
+            return server.zooKeeper().getData(ROOT + "/" + name, false, null);
+        } catch (KeeperException.NoAuthException e) {
+            throw refusal(server, name);
+        }
     }
 
-    private static ShellFailure noOperator() {
-        return new ShellFailure(
-                ExitStatus.NOT_AUTHORISED, "Only a client with all permissions on / may do this: come with --auth");
+    /** Returns the failure of a request that the server has refused with NoAuth, with the setting that decides. */
+    static ShellFailure refusal(OtherSession server, String name) throws KeeperException, InterruptedException {
+        String kind = name.replaceFirst("/.*", "");
+        Map<String, String> rights = rights(server);
+        String message;
+        if (rights.isEmpty()) {
+            message = "Only a client with all permissions on / may do this: come with --auth";
+        } else if (rights.getOrDefault(kind + ".enabled", "").equals("false")) {
+            message = "The server refuses this to everybody, because it runs with admin." + kind + ".enabled=false";
+        } else if (rights.getOrDefault("operator", "").equals("true")) {
+            message = "Another client has protected a znode or an upload that this request needs. " + LOG_IN;
+        } else {
+            message = "Only an operator may do this. " + LOG_IN
+                    + ". Without that setting, all permissions on every znode are enough";
+        }
+        return new ShellFailure(ExitStatus.NOT_AUTHORISED, message);
+    }
+
+    /** Returns nothing for an earlier release, where the ACL of the root decides. */
+    private static Map<String, String> rights(OtherSession server) throws KeeperException, InterruptedException {
+        try {
+            return ServerExtension.values(server.zooKeeper().getData(ROOT + "/rights", false, null));
+        } catch (KeeperException.NoNodeException earlierRelease) {
+            return Map.of();
+        }
     }
 
     /** Sends a request. Fails if the server is not Paddock, or the client is not an operator. */
@@ -55,7 +81,7 @@ final class OperatorRequest {
         try {
             server.zooKeeper().setData(ROOT + "/" + name, argument.getBytes(StandardCharsets.UTF_8), -1);
         } catch (KeeperException.NoAuthException e) {
-            throw noOperator();
+            throw refusal(server, name);
         } catch (KeeperException.NoNodeException e) {
             if (features(server.zooKeeper()).isEmpty()) {
                 throw ShellFailure.refused("This server is no Paddock: it has no such request");

@@ -34,7 +34,7 @@ final class SnapshotCommand implements ShellCommand {
                 .argument("file", "the snapshot; 'save' replaces it")
                 .optional("folder", "for to-zookeeper: the dataDir of the ZooKeeper server")
                 .flag("for restore: do not ask", "--yes", "-y")
-                .example("snapshot save a.snapshot", "needs all permissions on /")
+                .example("snapshot save a.snapshot", "for operators only")
                 .example("snapshot inspect a.snapshot", "its moment, size and largest subtrees")
                 .example("snapshot restore a.snapshot", "replaces the whole tree, asks first")
                 .example("snapshot to-zookeeper a.snapshot zk", "writes zk/version-2");

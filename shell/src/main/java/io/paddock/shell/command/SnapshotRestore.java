@@ -5,6 +5,7 @@ import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
+import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.snapshot.SnapshotFile;
 import io.paddock.shell.snapshot.SnapshotInfo;
 import java.io.IOException;
@@ -18,14 +19,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Stat;
 
 /**
- * Replaces the whole tree of a running ensemble by a snapshot. Uploads the file as znodes that only operators can read, and then requests to
+ * Replaces the whole tree of a running ensemble by a snapshot. Uploads the file as znodes, which the server protects, and then requests to
  * restore it, which all servers do in the same transaction.
  */
 final class SnapshotRestore {
@@ -129,18 +128,15 @@ final class SnapshotRestore {
 
     /** Uploads the file and returns the number of the upload. Removes the remains of an earlier one. */
     private String upload(OtherSession server) throws KeeperException, InterruptedException {
-        List<ACL> operators = operators(server.zooKeeper());
-        if (server.zooKeeper().exists(UPLOAD, false) != null) {
-            ZKUtil.deleteRecursive(server.zooKeeper(), UPLOAD);
-        }
-        create(server, UPLOAD, new byte[0], operators);
+        removeUpload(server);
+        create(server, UPLOAD, new byte[0]);
         String number = String.valueOf(server.zooKeeper().exists(UPLOAD, false).getCzxid());
         try (InputStream in = Files.newInputStream(file)) {
             long size = Math.max(1, Files.size(file));
             long sent = 0;
             byte[] part = in.readNBytes(PART_BYTES);
             for (int next = 0; part.length > 0; next++) {
-                create(server, String.format(Locale.ROOT, "%s/%010d", UPLOAD, next), part, operators);
+                create(server, String.format(Locale.ROOT, "%s/%010d", UPLOAD, next), part);
                 sent += part.length;
                 call.output().progress("uploaded " + Math.min(PERCENT, sent * PERCENT / size) + " %");
                 part = in.readNBytes(PART_BYTES);
@@ -151,12 +147,33 @@ final class SnapshotRestore {
         }
     }
 
-    /** Returns an ACL for those who may do everything on the root. */
-    private static List<ACL> operators(ZooKeeper client) throws KeeperException, InterruptedException {
-        List<ACL> operators = client.getACL("/", new Stat()).stream()
-                .filter(entry -> entry.getPerms() == ZooDefs.Perms.ALL)
-                .toList();
-        return operators.isEmpty() ? ZooDefs.Ids.CREATOR_ALL_ACL : operators;
+    /** Removes an upload, which the client cannot read. */
+    private static void removeUpload(OtherSession server) throws KeeperException, InterruptedException {
+        ZooKeeper client = server.zooKeeper();
+        try {
+            if (!ServerExtension.deleteTreeAt(client, UPLOAD)) {
+                for (String part : client.getChildren(UPLOAD, false)) {
+                    ServerExtension.deleteTreeAt(client, UPLOAD + "/" + part);
+                }
+                client.delete(UPLOAD, -1);
+            }
+        } catch (KeeperException.NoNodeException none) {
+            return;
+        } catch (KeeperException.NoAuthException e) {
+            throw OperatorRequest.refusal(server, REQUEST);
+        }
+    }
+
+    /** The server replaces the ACL. An earlier release keeps it, and refuses the first one without a login. */
+    private static void create(OtherSession server, String path, byte[] data)
+            throws KeeperException, InterruptedException {
+        try {
+            create(server, path, data, ZooDefs.Ids.CREATOR_ALL_ACL);
+        } catch (KeeperException.InvalidACLException noLogin) {
+            create(server, path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE);
+        } catch (KeeperException.NoAuthException e) {
+            throw OperatorRequest.refusal(server, REQUEST);
+        }
     }
 
     private static void create(OtherSession server, String path, byte[] data, List<ACL> acl)
@@ -184,8 +201,7 @@ final class SnapshotRestore {
         try {
             while (true) {
                 try (OtherSession server = call.session().openWithoutRoot()) {
-                    OperatorRequest.send(server, REQUEST, upload);
-                    Map<String, String> outcome = OperatorRequest.describe(server, REQUEST);
+                    Map<String, String> outcome = request(server, upload);
                     if (outcome.get("last.upload").equals(upload)) {
                         return outcome;
                     }
@@ -194,10 +210,6 @@ final class SnapshotRestore {
                         | KeeperException.OperationTimeoutException e) {
                     checkPatience(begin, e.getMessage());
                 } catch (ShellFailure e) {
-                    if (e.status().equals(ExitStatus.NOT_AUTHORISED)) {
-                        call.output().remark("/ has the ACL of the snapshot now, which does not make you an operator");
-                        return Map.of("last.restored", "true");
-                    }
                     if (!e.status().equals(ExitStatus.NO_CONNECTION)) {
                         throw e;
                     }
@@ -212,6 +224,37 @@ final class SnapshotRestore {
         }
     }
 
+    /** Sends the request and returns the outcome of the last restore, which may be an earlier one. */
+    private Map<String, String> request(OtherSession server, String upload)
+            throws KeeperException, InterruptedException {
+        try {
+            OperatorRequest.send(server, REQUEST, upload);
+            return OperatorRequest.describe(server, REQUEST);
+        } catch (KeeperException.NoNodeException e) {
+            throw ShellFailure.refused("Another operator has removed the upload, and nothing changed");
+        } catch (ShellFailure e) {
+            if (!e.status().equals(ExitStatus.NOT_AUTHORISED)) {
+                throw e;
+            }
+            Map<String, String> last = lastRestore(server, upload);
+            if (!last.get("last.upload").equals(upload)) {
+                throw e;
+            }
+            call.output().remark("The tree has the ACLs of the snapshot now, which do not make you an operator");
+            return last;
+        }
+    }
+
+    /** In an earlier release, only a restore changes who is an operator without a change of the root's ACL. */
+    private static Map<String, String> lastRestore(OtherSession server, String upload)
+            throws KeeperException, InterruptedException {
+        try {
+            return ServerExtension.values(OperatorRequest.read(server, "last-restore"));
+        } catch (KeeperException.NoNodeException earlierRelease) {
+            return Map.of("last.upload", upload, "last.restored", "true");
+        }
+    }
+
     private static void checkPatience(long begin, String reason) {
         if (System.nanoTime() - begin > SILENCE_NANOS_MAX) {
             throw ShellFailure.noConnection("The outcome is unknown, see the servers' logs: " + reason);
@@ -220,7 +263,7 @@ final class SnapshotRestore {
 
     private ShellFailure refused(String reason) throws KeeperException, InterruptedException {
         try (OtherSession server = call.session().openWithoutRoot()) {
-            ZKUtil.deleteRecursive(server.zooKeeper(), UPLOAD);
+            removeUpload(server);
         }
         return ShellFailure.refused("The servers refused the snapshot, and nothing changed"
                 + (reason.isEmpty() ? "; see their logs" : ": " + reason));

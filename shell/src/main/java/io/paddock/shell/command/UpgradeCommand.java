@@ -30,7 +30,7 @@ final class UpgradeCommand implements ShellCommand {
         return Syntax.named("upgrade", "Shows the data format of each server, and finalises an upgrade.")
                 .optional(FINALIZE, "move to the newest format: servers of the previous release cannot join any more")
                 .example("upgrade", "")
-                .example("upgrade finalize", "needs all permissions on /");
+                .example("upgrade finalize", "for operators only");
     }
 
     @Override

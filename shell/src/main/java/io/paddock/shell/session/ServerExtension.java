@@ -24,6 +24,9 @@ public final class ServerExtension {
 
     private static final String PAGE_BYTES = "children.page.bytes";
     private static final String TREE_ZNODES = "delete.tree.znodes";
+    /** With this version, the server deletes the subtree even if old data has a znode at the path of the request. */
+    private static final int ALWAYS_THE_TREE = Integer.MAX_VALUE;
+
     private static final String CHANGES = "changes";
     /** Longer names are rare. */
     private static final int NAME_BYTES = 256;
@@ -73,13 +76,27 @@ public final class ServerExtension {
         return extension.isPresent() ? extension.get().deleteTree(path) : OptionalInt.empty();
     }
 
+    /**
+     * Deletes a subtree without reading it. Returns false if it is too large for one transaction.
+     *
+     * @param client is connected to Paddock, without a root path
+     */
+    public static boolean deleteTreeAt(ZooKeeper client, String path) throws KeeperException, InterruptedException {
+        try {
+            client.delete(FEATURES + "/tree" + path, ALWAYS_THE_TREE);
+            return true;
+        } catch (KeeperException.NotEmptyException tooLarge) {
+            return false;
+        }
+    }
+
     private OptionalInt deleteTree(String path) throws KeeperException, InterruptedException {
         int count = client.getAllChildrenNumber(path) + 1;
         if (count > Integer.parseInt(features.get(TREE_ZNODES))) {
             return OptionalInt.empty();
         }
         try {
-            client.deleteServerPath(FEATURES + "/tree" + client.serverPath(path), -1);
+            client.deleteServerPath(FEATURES + "/tree" + client.serverPath(path), ALWAYS_THE_TREE);
             return OptionalInt.of(count);
         } catch (KeeperException.NotEmptyException moreByNow) {
             return OptionalInt.empty();

@@ -92,6 +92,7 @@ public final class EntryApplier {
             for (DecidedBatch batch : decision.batches()) {
                 publish(batch);
             }
+            state.grants().check(decision);
             state.machine().finish(decision);
             state.countEphemerals();
             state.digests().add(state.machine().position());

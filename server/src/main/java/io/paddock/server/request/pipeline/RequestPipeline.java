@@ -3,6 +3,7 @@ package io.paddock.server.request.pipeline;
 import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
+import io.paddock.budget.HeldMemory;
 import io.paddock.command.Command;
 import io.paddock.outcome.Change;
 import io.paddock.outcome.ErrorCode;
@@ -353,8 +354,15 @@ public final class RequestPipeline implements ConnectedClient {
             return;
         }
         if (write.call() instanceof Call.Operate operate && outcome.error() == ErrorCode.OK) {
+            // The request keeps its memory, because its data may still go through the log.
+            PendingRequest operation = write.withCall(operate);
+            write.hold(HeldMemory.NONE);
             parts.operator()
-                    .run(operate, write.identities(), answer -> loop().execute(() -> endOperation(write, answer)));
+                    .run(
+                            operate,
+                            sessionId,
+                            write.identities(),
+                            next -> loop().execute(() -> endOperation(operation, next)));
             return;
         }
         if (write.call() instanceof Call.Write call) {
@@ -381,8 +389,26 @@ public final class RequestPipeline implements ConnectedClient {
                 this, reconfig.xid(), reconfig.opCode(), new Call.Write(last.get()), reconfig.identities(), 0)));
     }
 
-    /** Replies to an operator. No later request was taken meanwhile. Only for the event loop. */
-    private void endOperation(PendingRequest operation, OperatorActions.Answer answer) {
+    /** Continues a request on a reserved path. No later request was taken meanwhile. Only for the event loop. */
+    private void endOperation(PendingRequest operation, OperatorActions.Next next) {
+        if (next instanceof OperatorActions.Write write) {
+            PendingRequest admitted = new PendingRequest(
+                    this,
+                    operation.xid(),
+                    operation.opCode(),
+                    new Call.Write(write.command()),
+                    write.identities(),
+                    operation.bytes());
+            admitted.hold(operation.memory());
+            take(List.of(admitted));
+        } else {
+            reply(operation, (OperatorActions.Answer) next);
+        }
+        link.opened();
+        flush();
+    }
+
+    private void reply(PendingRequest operation, OperatorActions.Answer answer) {
         parts.state().lock().lockShared();
         try {
             if (!isClosed) {
@@ -390,18 +416,17 @@ public final class RequestPipeline implements ConnectedClient {
                 Outcome outcome = new Outcome(zxid, answer.error(), result(operation, answer), List.of(), 0);
                 answer(operation, zxid, WriteReplies.frame(operation, outcome));
             }
+            operation.memory().release();
         } finally {
             parts.state().lock().unlockShared();
         }
-        link.opened();
-        flush();
     }
 
     private static Result result(PendingRequest operation, OperatorActions.Answer answer) {
         if (answer.error() != ErrorCode.OK) {
             return Result.None.INSTANCE;
         }
-        return ((Call.Operate) operation.call()).isReading()
+        return ((Call.Operate) operation.call()).request().isReading()
                 ? new Result.Data(answer.data(), ServerFeatures.statOf(answer.data()))
                 : new Result.Stated(ServerFeatures.statOf(Bytes.NULL));
     }

@@ -160,7 +160,7 @@ public final class ClientReads {
         if (found.isEmpty()) {
             return missing(ColdKey.Part.ZNODE, call.path());
         }
-        Znode znode = features.orAt(call.path(), found.get());
+        Znode znode = features.overAt(call.path(), found.get());
         if (znode.exists() && !mayRead(znode, read)) {
             return error(read, ErrorCode.NO_AUTH);
         }
@@ -176,7 +176,7 @@ public final class ClientReads {
             // Short data is loaded with the znode. Before long data is loaded, there must be memory for it.
             return missing(ColdKey.Part.ZNODE, call.path());
         }
-        Znode znode = features.orAt(call.path(), found.get().znode());
+        Znode znode = features.overAt(call.path(), found.get().znode());
         ErrorCode refusal = refusal(znode, read);
         if (refusal == ErrorCode.OK && znode.stat().dataLength() >= BodyWriter.LONG_BYTES) {
             Room room = client.roomFor(znode.stat().dataLength());
@@ -188,7 +188,7 @@ public final class ClientReads {
         if (refusal != ErrorCode.OK) {
             return error(read, refusal);
         }
-        boolean areFeatures = features.isAt(call.path(), found.get().znode());
+        boolean areFeatures = call.path().equals(ServerFeatures.PATH);
         Optional<Bytes> data =
                 areFeatures ? Optional.of(features.data()) : found.get().data();
         if (data.isEmpty()) {

@@ -62,13 +62,13 @@ final class ManyReads implements ReplyWriter.Body {
     }
 
     private void take(int part, String path, Znode found) {
-        Znode znode = features.orAt(path, found);
+        boolean isData = parts.get(part) instanceof Call.GetData;
+        Znode znode = isData ? features.overAt(path, found) : features.orAt(path, found);
         znodes[part] = znode;
         ErrorCode refusal = refusals.apply(znode);
-        boolean isData = parts.get(part) instanceof Call.GetData;
         if (refusal != ErrorCode.OK) {
             contents[part] = refusal;
-        } else if (features.isAt(path, found)) {
+        } else if (isData ? path.equals(ServerFeatures.PATH) : features.isAt(path, found)) {
             contents[part] = isData ? features.data() : Texts.NONE;
         } else {
             bytes += isData ? znode.stat().dataLength() : (long) znode.stat().numChildren() * ClientReads.CHILD_BYTES;

@@ -1,27 +1,26 @@
 package io.paddock.server.request.read;
 
 import io.paddock.acl.Acl;
-import io.paddock.acl.AclEntry;
-import io.paddock.acl.Permission;
+import io.paddock.server.wire.OperatorPaths;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
  * Describes this server's features beyond ZooKeeper as the znode {@value #PATH}. Every client can read it, but it
- * appears in no listing. It is not part of the tree: no replica stores it, and no digest includes it. If a client
- * creates a znode with this path, that znode is returned instead.
+ * appears in no listing. It is not part of the tree: no replica stores it, and no digest includes it. Data of an earlier
+ * release or of ZooKeeper may contain a znode with this path. Then only getData and exists return the description, so
+ * that an operator can list and delete that znode.
  *
  * <p>Thread-safe.
  */
 public final class ServerFeatures {
 
     /** The path of the description. */
-    public static final String PATH = "/zookeeper/paddock";
+    public static final String PATH = OperatorPaths.ROOT;
 
     private final Supplier<SortedMap<String, String>> features;
 
@@ -40,7 +39,12 @@ public final class ServerFeatures {
         return isAt(path, found) ? znode() : found;
     }
 
-    /** Returns whether a read of the path returns the description. */
+    /** Returns the description if the path matches, otherwise {@code found}. */
+    Znode overAt(String path, Znode found) {
+        return path.equals(PATH) ? znode() : found;
+    }
+
+    /** Returns whether a listing of the path is that of the description. */
     boolean isAt(String path, Znode found) {
         return !found.exists() && path.equals(PATH);
     }
@@ -55,7 +59,6 @@ public final class ServerFeatures {
     }
 
     private Znode znode() {
-        Acl readable = new Acl(List.of(new AclEntry(Permission.READ, "world", "anyone")));
-        return new Znode(statOf(data()), readable, 0);
+        return new Znode(statOf(data()), Acl.READ_ONLY, 0);
     }
 }

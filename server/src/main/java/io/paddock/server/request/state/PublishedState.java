@@ -6,11 +6,15 @@ import io.paddock.command.Command;
 import io.paddock.command.Request;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.server.request.ConnectedClient;
+import io.paddock.store.ColdKey;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
+import io.paddock.tree.Znode;
 import io.paddock.watch.WatchTable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -26,6 +30,7 @@ public final class PublishedState {
     private final Map<Long, ConnectedClient> attached = new ConcurrentHashMap<>();
     private final MemoryBudget budget;
     private final DigestHistory digests = new DigestHistory();
+    private final TreeGrants grants = new TreeGrants();
 
     @GuardedBy("lock")
     private StateStore store;
@@ -78,6 +83,25 @@ public final class PublishedState {
         }
     }
 
+    /** Returns a znode, or {@link Znode#ABSENT}. Without the lock; may wait for the disk. */
+    public Znode znode(String path) {
+        Optional<Znode> found = Optional.empty();
+        while (found.isEmpty()) {
+            found = read(current -> load(current, path));
+        }
+        return found.get();
+    }
+
+    private Optional<Znode> load(StateStore current, String path) {
+        StateStore.Loaded loaded = current.load(Set.of(new ColdKey(ColdKey.Part.ZNODE, path)));
+        lock.lockShared();
+        try {
+            return current.view(loaded).flatMap(view -> view.znode(path));
+        } finally {
+            lock.unlockShared();
+        }
+    }
+
     private StateStore currentStore() {
         lock.lockShared();
         try {
@@ -101,6 +125,11 @@ public final class PublishedState {
     /** Returns the watches of this server's clients. Requires the lock. */
     public WatchTable<ConnectedClient> watches() {
         return watches;
+    }
+
+    /** Returns the clients with all permissions on the whole tree. Thread-safe. */
+    public TreeGrants grants() {
+        return grants;
     }
 
     /** Returns the digests of recent entries. Requires the lock. */
@@ -152,6 +181,7 @@ public final class PublishedState {
         machine = newMachine;
         zxid = newMachine.position().zxid();
         digests.clear();
+        grants.revokeAll();
         countEphemerals();
     }
 

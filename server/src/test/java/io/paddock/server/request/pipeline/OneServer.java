@@ -126,7 +126,8 @@ public final class OneServer {
                 new RecordLoader(loaders, loaders),
                 new ServerFeatures(TreeMap::new),
                 (wanted, identities, then) -> then.accept(Optional.empty()),
-                (operation, identities, then) -> then.accept(new OperatorActions.Answer(ErrorCode.NO_NODE, Bytes.NULL)),
+                (operation, session, identities, then) ->
+                        then.accept(new OperatorActions.Answer(ErrorCode.NO_NODE, Bytes.NULL)),
                 statistics,
                 AuditLog.off(),
                 budget);

@@ -108,6 +108,8 @@ final class Servers implements AutoCloseable {
                 .withConfig("reconfigEnabled", "true")
                 .withConfig("enforceQuota", "true")
                 .withConfig("DigestAuthenticationProvider.superDigest", Members.SUPER_DIGEST)
+                // The faults include requests of operators, and some clients protect their znodes.
+                .withConfig("paddock.operators", "ip:0.0.0.0/0")
                 .withConfig("paddock.linearizableReads", Boolean.toString(setup.has(Feature.LINEARIZABLE)))
                 .withConfig("paddock.httpApi", "true")
                 // So small that snapshots and purges of the log happen all the time.
