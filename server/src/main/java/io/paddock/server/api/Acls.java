@@ -2,6 +2,7 @@ package io.paddock.server.api;
 
 import io.paddock.acl.AclEntry;
 import io.paddock.acl.Permission;
+import io.paddock.path.ZnodePath;
 import io.paddock.server.http.HttpReply;
 import io.paddock.server.wire.Call;
 import io.paddock.server.wire.Reply;
@@ -13,12 +14,12 @@ import java.util.Map;
 /** Returns ACLs. */
 final class Acls {
 
-    private static final Map<Integer, String> LETTERS = letters();
+    private static final Map<Integer, String> LETTERS = allLetters();
 
     private Acls() {}
 
     /** In the order in which ZooKeeper's tools show them. */
-    private static Map<Integer, String> letters() {
+    private static Map<Integer, String> allLetters() {
         Map<Integer, String> letters = new LinkedHashMap<>();
         letters.put(Permission.CREATE, "c");
         letters.put(Permission.DELETE, "d");
@@ -36,16 +37,26 @@ final class Acls {
         fields.put("path", path);
         fields.put("acl", acl);
         fields.put("version", reply.stat().aversion());
+        fields.put("granted", letters(exchange.permissions(path).orElse(0)));
+        fields.put(
+                "grantedOnParent",
+                ZnodePath.isRoot(path)
+                        ? ""
+                        : letters(exchange.permissions(ZnodePath.parentOf(path)).orElse(0)));
         return Json.reply(200, fields, Map.of());
     }
 
     private static Map<String, Object> fields(AclEntry entry) {
-        StringBuilder permissions = new StringBuilder();
-        LETTERS.forEach((bit, letter) -> permissions.append((entry.permissions() & bit) == 0 ? "" : letter));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("scheme", entry.scheme());
         fields.put("id", entry.id());
-        fields.put("permissions", permissions.toString());
+        fields.put("permissions", letters(entry.permissions()));
         return fields;
+    }
+
+    private static String letters(int permissions) {
+        StringBuilder text = new StringBuilder();
+        LETTERS.forEach((bit, letter) -> text.append((permissions & bit) == 0 ? "" : letter));
+        return text.toString();
     }
 }

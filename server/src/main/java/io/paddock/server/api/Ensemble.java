@@ -130,6 +130,9 @@ final class Ensemble {
         if (reply.error() == ErrorCode.NO_NODE) {
             throw noSession();
         }
+        if (reply.error() == ErrorCode.NO_AUTH) {
+            throw Rights.noOperator();
+        }
         if (reply.error() != ErrorCode.OK) {
             throw Failure.of(reply.error());
         }
@@ -216,7 +219,14 @@ final class Ensemble {
     }
 
     static HttpReply save(Exchange exchange) throws Failure, IOException {
-        exchange.call(operation("backup", ""));
+        ErrorCode error =
+                exchange.callAll(List.of(operation("backup", ""))).get(0).error();
+        if (error == ErrorCode.NO_AUTH) {
+            throw Rights.of(exchange).noBackup();
+        }
+        if (error != ErrorCode.OK) {
+            throw Failure.of(error);
+        }
         return backups(exchange, 202);
     }
 }

@@ -15,6 +15,7 @@ final class Routes {
 
     Routes() {
         routes = Stream.of(
+                        login(),
                         znodes(),
                         search(),
                         writes(),
@@ -25,6 +26,18 @@ final class Routes {
                         EnsembleRoutes.all())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private static List<Route> login() {
+        return List.of(new Route(
+                "GET",
+                "/v1/login",
+                "readLogin",
+                "Returns whether you are the super user or an operator.",
+                List.of(),
+                Route.Body.NONE,
+                "super and operator, and whether this server lets operators save and restore the whole tree.",
+                Rights::describe));
     }
 
     private static List<Route> znodes() {
@@ -117,7 +130,8 @@ final class Routes {
                         "Returns the ACL of a znode.",
                         List.of(Parameter.PATH, Parameter.LEASE),
                         Route.Body.NONE,
-                        "The ACL. Only users with the permission a see the hashes of passwords.",
+                        "The ACL, and your permissions on the znode and its parent. Only users with the permission a see"
+                                + " the hashes of passwords.",
                         Acls::get),
                 new Route(
                         "POST",

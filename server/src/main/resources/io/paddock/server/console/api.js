@@ -10,12 +10,14 @@ const UNAVAILABLE = [429, 502, 503, 504];
 
 /** Kept in memory only, so it is gone when the page is closed or loaded again. */
 let credentials = GUEST;
+let granted = {};
 
 /** Sends "change" when the user logs in or out. */
 export const login = new EventTarget();
 
 /** Sets the user of all later requests. Without arguments, the user logs out. */
-export function logIn(user, password) {
+export function logIn(user, password, rights = {}) {
+  granted = rights;
   credentials = user ? `${user}:${password}` : GUEST;
   login.dispatchEvent(new Event('change'));
 }
@@ -23,6 +25,11 @@ export function logIn(user, password) {
 /** Returns the name of the user, or an empty text. */
 export function user() {
   return credentials === GUEST ? '' : credentials.slice(0, credentials.indexOf(':'));
+}
+
+/** Returns what the server has answered to `check` for the current user. */
+export function rights() {
+  return granted;
 }
 
 /** An error that the server has returned, or no reply at all, which has the status 0. */
@@ -122,9 +129,9 @@ export async function write(method, path, options = {}) {
   }
 }
 
-/** Fails if the server does not accept this user. */
+/** Returns the rights of a user. Fails if the server does not accept this user. */
 export function check(name, password) {
-  return send('GET', 'znodes/?encoding=none', {as: `${name}:${password}`});
+  return send('GET', 'login', {as: `${name}:${password}`});
 }
 
 /** Returns the address of a znode in the API. */

@@ -1,8 +1,8 @@
-import {login, read, user, write} from './api.js';
+import {login, read, rights, user, write} from './api.js';
 import {size} from './bytes.js';
 import {notify} from './dialog.js';
 import {button, element, fill} from './dom.js';
-import {openLogin} from './login.js';
+import {openLogin, operatorsOnly} from './login.js';
 import {poll} from './polling.js';
 
 const POLL_MS = 5000;
@@ -28,9 +28,7 @@ export function backupsSection(signal) {
       element('h2', {}, 'Backups'),
       element('p.hint', {}, element('code', {}, 'bin/shell.sh snapshot restore FILE'), ' restores one.'),
       (failed || found.failure) && element('p.error', {role: 'alert'}, failed || `The last backup failed: ${found.failure}`),
-      user()
-        ? button(found.saving ? 'Saving…' : 'Save a backup', save, {disabled: found.saving})
-        : button('Log in to save a backup', openLogin, {class: 'link'}),
+      obstacle() ?? button(found.saving ? 'Saving…' : 'Save a backup', save, {disabled: found.saving}),
       ...all.map(files));
   };
   const load = async () => show(await read('backups', {signal}));
@@ -38,6 +36,17 @@ export function backupsSection(signal) {
   poll(load, POLL_MS, signal, showFailure);
   login.addEventListener('change', () => load().catch(showFailure), {signal});
   return place;
+}
+
+/** Returns why the user cannot save a backup, or nothing. */
+function obstacle() {
+  if (!user()) {
+    return button('Log in to save a backup', openLogin, {class: 'link'});
+  }
+  if (!rights().snapshotEnabled) {
+    return element('p.hint', {}, element('code', {}, 'admin.snapshot.enabled'), ' is false, so this server saves no backup on request.');
+  }
+  return rights().operator ? undefined : operatorsOnly('save a backup');
 }
 
 /** Returns the files of a server. */

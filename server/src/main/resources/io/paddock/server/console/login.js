@@ -1,11 +1,31 @@
-import {check, logIn, login, user} from './api.js';
-import {field, openDialog} from './dialog.js';
+import {check, logIn, login, rights, user} from './api.js';
+import {field, notify, openDialog} from './dialog.js';
 import {element} from './dom.js';
 
-/** Makes the button in the header log in and out. */
-export function connectLogin(button) {
+/** The server knows no list of users, so it accepts every password. Only the rights show a wrong one. */
+function describe() {
+  if (rights().super) {
+    return {role: 'Super user', meaning: 'You may do everything.'};
+  }
+  const meaning = `ACLs decide which znodes you may read and change. ${rights().operator
+    ? 'You may also end sessions and save backups.' : 'Only operators may end sessions and save backups.'}`;
+  return user() === 'super'
+    ? {role: 'Not the super user', meaning: `The password is wrong, or the server has no super user. ${meaning}`, isMistake: true}
+    : {role: rights().operator ? 'Operator' : 'No operator', meaning};
+}
+
+/** Returns the hint for a user who may not do what `action` describes. */
+export function operatorsOnly(action) {
+  return element('p.hint', {}, 'Only the super user and users in ', element('code', {}, 'paddock.operators'), ` may ${action}.`);
+}
+
+/** Makes the button in the header log in and out, and shows the rights of the user in `label`. */
+export function connectLogin(button, label) {
   const show = () => {
-    button.textContent = user() ? `Log out ${user()}` : 'Log in';
+    const {role, meaning, isMistake = false} = describe();
+    button.textContent = user() ? `Log out ${isMistake ? '' : user()}`.trim() : 'Log in';
+    Object.assign(label, {hidden: !user(), textContent: role, title: meaning});
+    label.classList.toggle('mistake', isMistake);
     document.body.classList.toggle('guest', !user());
   };
   button.addEventListener('click', () => (user() ? logIn() : openLogin()));
@@ -25,8 +45,9 @@ export function openLogin() {
     action: 'Log in',
     async submit(form) {
       const [name, password] = [form.elements.user.value, form.elements.password.value];
-      await check(name, password);
-      logIn(name, password);
+      logIn(name, password, await check(name, password));
+      const {role, meaning} = describe();
+      notify(`${role}. ${meaning}`);
     },
   });
 }

@@ -35,7 +35,7 @@ function route() {
 
 fill(tabs, ...Object.entries(VIEWS).map(([name, {title}], index) =>
   element('a', {href: `#/${name}`, 'data-view': name, 'data-key': index + 1}, title)));
-connectLogin(document.getElementById('login'));
+connectLogin(document.getElementById('login'), document.getElementById('rights'));
 connectShortcuts();
 addEventListener('hashchange', route);
 route();

@@ -1,8 +1,8 @@
-import {login, read, user, write} from './api.js';
+import {login, read, rights, user, write} from './api.js';
 import {notify, openDialog} from './dialog.js';
 import {button, element, fill} from './dom.js';
 import {duration} from './ensemble.js';
-import {openLogin} from './login.js';
+import {openLogin, operatorsOnly} from './login.js';
 import {linkTo} from './paths.js';
 
 const PAGE = 200;
@@ -104,12 +104,17 @@ function sessionDetails(found, ended) {
   return [
     element('h1', {}, session),
     element('p', {}, client(answers, address, server), ` The session expires after ${duration(timeout)} of silence.`),
-    user()
-      ? element('div.actions', {}, button('End session', end, {class: 'danger'}))
-      : element('p.hint', {}, button('Log in', openLogin, {class: 'link'}), ' to end it.'),
+    actions(end),
     paths('Ephemerals', ephemerals, ephemeralCount, 'None'),
     paths('Watches', watches, watchCount, answers ? 'None' : `Only server ${server} knows them.`),
   ];
+}
+
+function actions(end) {
+  if (!user()) {
+    return element('p.hint', {}, button('Log in', openLogin, {class: 'link'}), ' to end it.');
+  }
+  return rights().operator ? element('div.actions', {}, button('End session', end, {class: 'danger'})) : operatorsOnly('end it');
 }
 
 function client(answers, address, server) {
@@ -127,5 +132,5 @@ function paths(title, shown, count, none) {
     count === 0
       ? element('p.hint', {}, none)
       : element('ul.paths', {}, ...shown.map(path => element('li', {}, element('a', {href: linkTo(path)}, path)))),
-    count > shown.length && element('p.hint', {}, `These are the first ${shown.length.toLocaleString()}.`));
+    count > shown.length && element('p.hint', {}, `Not shown: ${(count - shown.length).toLocaleString()}. The list has at most 1,000 paths, and none that ACLs hide from you.`));
 }

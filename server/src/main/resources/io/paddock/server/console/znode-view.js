@@ -107,7 +107,7 @@ export class ZnodeView {
     this.facts = element('dl', {}, ...facts(loaded.stat, this.watches));
     fill(this.place,
       this.head(loaded.path),
-      this.actions(loaded),
+      this.actions(loaded, acl),
       element('div.bar', {},
         element('div.tabs', {role: 'group', 'aria-label': 'Format'}, ...tabs),
         element('span.size', {}, size(loaded.stat.dataLength)),
@@ -124,17 +124,24 @@ export class ZnodeView {
         : [element('a', {href: linkTo(part)}, nameOf(part) || '/'), part === '/' ? '' : element('i', {}, '/')]).flat());
   }
 
-  actions(loaded) {
+  /** Offers what the ACLs of the znode and its parent grant to the user. */
+  actions(loaded, {acl = [], granted = '', grantedOnParent = ''}) {
     const {path} = loaded;
     if (!user()) {
       return element('p.actions.hint', {}, 'Read-only. ', button('Log in', openLogin, {class: 'link'}), ' to make changes.');
     }
     const again = () => this.show(path);
-    return element('div.actions', {},
-      button('Edit', () => openEditor(loaded, again), {'data-key': 'e', class: 'primary'}),
-      !isEphemeral(loaded.stat) && button('New child', () => openCreation(path, this.created), {'data-key': 'n'}),
-      path !== '/' && !isEphemeral(loaded.stat) && button('Copy', () => openCopy(loaded, this.created), {'data-key': 'c'}),
-      path !== '/' && button('Delete', () => openDeletion(loaded, () => this.deleted(path)), {'data-key': 'Delete', class: 'danger'}));
+    const isLasting = !isEphemeral(loaded.stat);
+    // A copy needs the hashes of the ACL. Its parent is not known yet.
+    const isCopyable = path !== '/' && isLasting && (granted.includes('a') || acl.every(({scheme}) => scheme !== 'digest'));
+    const offered = [
+      granted.includes('w') && button('Edit', () => openEditor(loaded, again), {'data-key': 'e', class: 'primary'}),
+      granted.includes('c') && isLasting && button('New child', () => openCreation(path, this.created), {'data-key': 'n'}),
+      isCopyable && button('Copy', () => openCopy(loaded, this.created), {'data-key': 'c'}),
+      grantedOnParent.includes('d') && button('Delete', () => openDeletion(loaded, () => this.deleted(path)), {'data-key': 'Delete', class: 'danger'}),
+    ];
+    return element('div.actions', {}, ...offered,
+      !granted.includes('w') && element('span.hint', {}, 'The ACL does not let this login change the data.'));
   }
 }
 

@@ -85,6 +85,34 @@ class HiddenZnodesTest {
     }
 
     @Test
+    void anAclComesWithThePermissionsOfTheCaller() throws Exception {
+        assertThat(compact(asStranger("GET /acls/app/readable")))
+                .contains("\"granted\":\"r\",\"grantedOnParent\":\"cdrwa\"");
+        assertThat(compact(asStranger("GET /acls/app/closed/hidden-name")))
+                .contains("\"granted\":\"cdrwa\",\"grantedOnParent\":\"\"");
+    }
+
+    @Test
+    void aStrangerIsNoOperatorAndLearnsTheSetting() throws Exception {
+        assertThat(compact(server.send("GET /login", ""))).contains("\"super\":false,\"operator\":true");
+        assertThat(compact(asStranger("GET /login"))).contains("\"super\":false,\"operator\":false");
+        for (String request : new String[] {"DELETE /sessions/" + session, "POST /backups"}) {
+            HttpResponse<String> refusal = asStranger(request);
+
+            assertThat(refusal.statusCode()).isEqualTo(403);
+            assertThat(refusal.body()).contains("NoAuth", "paddock.operators");
+        }
+    }
+
+    @Test
+    void aServerWithoutSnapshotsNamesThatSetting(@TempDir Path other) throws Exception {
+        try (ApiServer strict = ApiServer.with(other, "admin.snapshot.enabled=false")) {
+            assertThat(compact(strict.send("GET /login", ""))).contains("\"snapshotEnabled\":false");
+            assertThat(strict.send("POST /backups", "").body()).contains("NoAuth", "admin.snapshot.enabled");
+        }
+    }
+
+    @Test
     void aServerThatEnforcesAnotherSchemeRefusesEveryRoute(@TempDir Path other) throws Exception {
         try (ApiServer strict = ApiServer.with(
                 other,

@@ -21,6 +21,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +49,10 @@ final class WebConsoleTest {
         Browser.require();
         ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3)
                 .withConfig("admin.serverAddress", "127.0.0.1")
+                .withConfig(
+                        "DigestAuthenticationProvider.superDigest",
+                        DigestAuthenticationProvider.generateDigest("super:secret"))
+                .withConfig("paddock.operators", "digest:" + DigestAuthenticationProvider.generateDigest("ann:secret"))
                 .withConfig("paddock.httpApi", "true"));
         for (ServerProcess server : ensemble.servers()) {
             PORTS.add(FreePorts.next());
@@ -83,11 +88,16 @@ final class WebConsoleTest {
     }
 
     private static void logIn() throws InterruptedException {
-        browser.click("#login", "Log in");
-        browser.type("dialog [name=user]", "ann");
-        browser.type("dialog [name=password]", "secret");
-        browser.submit();
+        logIn("ann", "secret", "Operator");
         browser.find("#login", "Log out ann");
+    }
+
+    private static void logIn(String user, String password, String rights) throws InterruptedException {
+        browser.click("#login", "Log in");
+        browser.type("dialog [name=user]", user);
+        browser.type("dialog [name=password]", password);
+        browser.submit();
+        browser.find("#rights", rights);
     }
 
     private static ZooKeeper zookeeper() {
@@ -135,6 +145,29 @@ final class WebConsoleTest {
         browser.submit();
         browser.awaitGone(".row", "shop-copy");
         assertThat(zookeeper().exists("/shop-copy", false)).isNull();
+    }
+
+    @Test
+    void theConsoleShowsTheRightsOfALoginAndOffersOnlyWhatTheyPermit() throws Exception {
+        zookeeper().create("/fixed", new byte[0], Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
+
+        logIn("super", "wrong", "Not the super user");
+
+        assertThat(browser.find("#login", "Log out").getText()).isEqualTo("Log out");
+        browser.go("#/znodes/fixed");
+        assertThat(browser.find(".actions", "does not let this login").getText())
+                .doesNotContain("Edit", "New child");
+        browser.go("#/sessions/0x" + Long.toHexString(zookeeper().getSessionId()));
+        browser.find(".session .hint", "paddock.operators");
+        browser.go("#/ensemble");
+        browser.find(".backups .hint", "paddock.operators");
+
+        browser.click("#login", "Log out");
+        logIn("super", "secret", "Super user");
+
+        browser.find(".backups button", "Save a backup");
+        browser.go("#/znodes/fixed");
+        browser.find(".actions button", "Edit");
     }
 
     @Test
