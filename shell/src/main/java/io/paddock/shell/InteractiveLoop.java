@@ -3,6 +3,7 @@ package io.paddock.shell;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
+import io.paddock.shell.output.TerminalText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ final class InteractiveLoop {
     boolean isConfirmed(String question) {
         LineReader reader = LineReaderBuilder.builder().terminal(terminal).build();
         try {
-            return Shell.isYes(reader.readLine(question + " [y/N] "));
+            return Shell.isYes(reader.readLine(literal(question + " [y/N] ")));
         } catch (EndOfFileException | UserInterruptException no) {
             return false;
         }
@@ -122,7 +123,7 @@ final class InteractiveLoop {
     private boolean readAndRun(RunningShell shell, LineReader reader) {
         String line;
         try {
-            line = reader.readLine(prompt(shell));
+            line = reader.readLine(literal(prompt(shell)));
         } catch (UserInterruptException lineDropped) {
             return true;
         } catch (EndOfFileException endOfInput) {
@@ -148,5 +149,10 @@ final class InteractiveLoop {
         String path = shell.session().workingPath().path();
         return "[zk: " + shell.session().servers() + "(" + shell.session().state() + ") "
                 + shell.history().size() + "] " + (path.equals("/") ? "" : path + "> ");
+    }
+
+    /** Returns a prompt that shows this text. JLine expands patterns that begin with a percent sign. */
+    private static String literal(String text) {
+        return TerminalText.of(text).replace("%", "%%");
     }
 }

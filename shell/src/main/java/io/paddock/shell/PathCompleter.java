@@ -3,6 +3,7 @@ package io.paddock.shell;
 import io.paddock.shell.command.CommandTable;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
+import io.paddock.shell.output.TerminalText;
 import io.paddock.shell.session.ShellSession;
 import java.util.List;
 import java.util.Optional;
@@ -61,8 +62,11 @@ final class PathCompleter implements Completer {
         String typedParent = typed.substring(0, typed.lastIndexOf('/') + 1);
         String parent = session.workingPath().resolve(typedParent.isEmpty() ? "." : typedParent);
         for (String child : session.childrenForCompletion(parent)) {
-            // No blank after it, because a slash may follow.
-            candidates.add(new Candidate(typedParent + child, child, null, null, null, null, false));
+            // JLine echoes a completed name as it is, so names that a terminal would execute are left out.
+            if (TerminalText.of(child).equals(child)) {
+                // No blank after it, because a slash may follow.
+                candidates.add(new Candidate(typedParent + child, child, null, null, null, null, false));
+            }
         }
     }
 }

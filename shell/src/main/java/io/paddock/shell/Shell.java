@@ -7,17 +7,17 @@ import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.output.OutputFormat;
+import io.paddock.shell.output.Sink;
+import io.paddock.shell.output.TerminalText;
 import io.paddock.shell.session.ShellSession;
 import java.io.BufferedReader;
 import java.io.Console;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -34,11 +34,15 @@ import org.jline.terminal.Terminal;
 public final class Shell {
     private final Map<String, String> environment;
     private final InputStream input;
-    private final PrintStream data;
-    private final PrintStream remarks;
+    private final Sink data;
+    private final Sink remarks;
     private Optional<Surroundings.Person> asked = Optional.empty();
 
     Shell(Map<String, String> environment, InputStream input, PrintStream data, PrintStream remarks) {
+        this(environment, input, Sink.plain(data), Sink.plain(remarks));
+    }
+
+    Shell(Map<String, String> environment, InputStream input, Sink data, Sink remarks) {
         this.environment = environment;
         this.input = input;
         this.data = data;
@@ -47,16 +51,22 @@ public final class Shell {
 
     /** Runs the shell, and exits with its status. */
     public static void main(String[] words) {
-        Shell shell = new Shell(
-                System.getenv(),
-                System.in,
-                stream(new StandardOutput()),
-                stream(new FileOutputStream(FileDescriptor.err)));
+        Shell shell = new Shell(System.getenv(), System.in, StandardStreams.output(), StandardStreams.error());
+        Thread.setDefaultUncaughtExceptionHandler(shell::printCrash);
         System.exit(shell.run(words).code());
     }
 
+    /** The message of an exception may quote a server, so it takes the same way as other remarks. */
+    private void printCrash(Thread thread, Throwable cause) {
+        StringWriter trace = new StringWriter();
+        cause.printStackTrace(new PrintWriter(trace));
+        output(OutputFormat.TEXT)
+                .remark("Exception in thread \"" + thread.getName() + "\" "
+                        + trace.toString().stripTrailing());
+    }
+
     private static Surroundings.Person atConsole(Console console) {
-        return question -> isYes(console.readLine("%s [y/N] ", question));
+        return question -> isYes(console.readLine("%s [y/N] ", TerminalText.of(question)));
     }
 
     /** Directs questions to this person instead of the console. */
@@ -140,7 +150,7 @@ public final class Shell {
      * JDK 21 too.
      */
     @SuppressWarnings("SystemConsoleNull")
-    private static Optional<Console> console() {
+    static Optional<Console> console() {
         return Optional.ofNullable(System.console());
     }
 
@@ -173,11 +183,6 @@ public final class Shell {
             output.atTerminal();
         }
         return output;
-    }
-
-    /** Uses UTF-8 regardless of the locale, because the contents of znodes do not depend on the terminal. */
-    private static PrintStream stream(OutputStream bytes) {
-        return new PrintStream(bytes, true, StandardCharsets.UTF_8);
     }
 
     private BufferedReader readingStandardInput() {

@@ -6,6 +6,7 @@ import io.paddock.shell.command.CommandTable;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.output.OutputFormat;
+import io.paddock.shell.output.Sink;
 import io.paddock.shell.session.SessionSettings;
 import io.paddock.shell.session.ShellSession;
 import java.io.IOException;
@@ -80,7 +81,7 @@ class GoldenTest {
 
     private static String run(List<String> commands, String address, OutputFormat format) throws InterruptedException {
         Transcript transcript = new Transcript();
-        Output output = new Output(transcript.data(), transcript.remarks(), format);
+        Output output = new Output(Sink.plain(transcript.data()), Sink.plain(transcript.remarks()), format);
         // Events may overtake the answer on their way to the screen: here they follow it.
         Queue<String> events = new ConcurrentLinkedQueue<>();
         output.asideTo(events::add);

@@ -1,5 +1,7 @@
 package io.paddock.shell.command;
 
+import io.paddock.shell.output.Colour;
+import io.paddock.shell.output.Output;
 import io.paddock.shell.provision.DesiredTree;
 import io.paddock.shell.provision.Marker;
 import io.paddock.shell.provision.Markers;
@@ -108,7 +110,7 @@ final class ProvisionOptions {
     }
 
     static void print(Invocation call, List<String> lines) {
-        lines.forEach(line -> call.output().line(coloured(call, line)));
+        lines.forEach(line -> printColoured(call.output(), line));
     }
 
     static Marker marker(Invocation call, Scope scope, Plan plan, String revision) {
@@ -118,15 +120,12 @@ final class ProvisionOptions {
         return new Marker(scope.source(), revision, now, user + "@" + host, plan.secrets());
     }
 
-    private static String coloured(Invocation call, String line) {
-        if (!call.output().isAtTerminal()) {
-            return line;
+    private static void printColoured(Output output, String line) {
+        switch (line.charAt(0)) {
+            case '+' -> output.line(line, Colour.GREEN);
+            case '-' -> output.line(line, Colour.RED);
+            case '~' -> output.line(line, Colour.YELLOW);
+            default -> output.line(line);
         }
-        return switch (line.charAt(0)) {
-            case '+' -> "\u001b[32m" + line + "\u001b[0m";
-            case '-' -> "\u001b[31m" + line + "\u001b[0m";
-            case '~' -> "\u001b[33m" + line + "\u001b[0m";
-            default -> line;
-        };
     }
 }

@@ -1,20 +1,19 @@
 package io.paddock.shell.output;
 
-import java.io.PrintStream;
 import java.util.function.Consumer;
 
 /**
  * The output of commands: data and remarks.
  *
  * <p>Only data goes to standard output, so that scripts can read it. Remarks, warnings and errors go to standard error.
- * Thread-safe: each call writes complete lines.
+ * A stream that is a terminal gets all text as {@link TerminalText}; other streams get it unchanged. Thread-safe: each call writes complete lines.
  */
 public final class Output {
     private static final String CLEAR_LINE = "\u001b[K";
     private static final long PROGRESS_NANOS = 50_000_000;
 
-    private final PrintStream data;
-    private final PrintStream remarks;
+    private final Sink data;
+    private final Sink remarks;
     private final OutputFormat format;
     private volatile Consumer<String> aside;
     private volatile Consumer<String> remarkAside;
@@ -23,7 +22,7 @@ public final class Output {
     private volatile long progressNanos;
 
     /** Creates an output with these streams. */
-    public Output(PrintStream data, PrintStream remarks, OutputFormat format) {
+    public Output(Sink data, Sink remarks, OutputFormat format) {
         this.data = data;
         this.remarks = remarks;
         this.format = format;
@@ -42,22 +41,36 @@ public final class Output {
         data.println(text);
     }
 
+    /** Prints a line of data, in this colour if a person is at a terminal. */
+    public void line(String text, Colour colour) {
+        if (isAtTerminal && data.isTerminal()) {
+            endProgress();
+            data.stream().println(colour.paint(TerminalText.of(text)));
+        } else {
+            line(text);
+        }
+    }
+
     /** Prints a JSON value as a line of data. */
     public void json(Json value) {
         endProgress();
-        data.println(value);
+        data.println(value.toString());
     }
 
     /** Prints bytes without anything after them. */
     public void bytes(byte[] bytes) {
         endProgress();
-        data.write(bytes, 0, bytes.length);
-        data.flush();
+        data.write(bytes);
+    }
+
+    /** Returns whether a terminal displays the data, so that {@link #bytes} does not pass every byte on. */
+    public boolean isDataDisplayed() {
+        return data.isTerminal();
     }
 
     /** Returns whether data could not be written, for example because the disk is full. */
     public boolean hasLostData() {
-        return data.checkError();
+        return data.stream().checkError();
     }
 
     /** Prints a remark. */
@@ -83,8 +96,8 @@ public final class Output {
         if (isAtTerminal && isDue) {
             isProgressShown = true;
             progressNanos = nowNanos;
-            remarks.print("\r" + CLEAR_LINE + text);
-            remarks.flush();
+            remarks.stream().print("\r" + CLEAR_LINE + TerminalText.of(text));
+            remarks.stream().flush();
         }
     }
 
@@ -92,8 +105,8 @@ public final class Output {
     public void endProgress() {
         if (isProgressShown) {
             isProgressShown = false;
-            remarks.print("\r" + CLEAR_LINE);
-            remarks.flush();
+            remarks.stream().print("\r" + CLEAR_LINE);
+            remarks.stream().flush();
         }
     }
 
@@ -118,7 +131,7 @@ public final class Output {
 
     /** Redirects {@link #aside} and {@link #remarkAside} to a terminal that prints above the current line. */
     public void asideAndRemarksTo(Consumer<String> printer) {
-        aside = printer;
-        remarkAside = printer;
+        aside = text -> printer.accept(TerminalText.of(text));
+        remarkAside = aside;
     }
 }

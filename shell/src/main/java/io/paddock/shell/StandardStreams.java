@@ -1,0 +1,45 @@
+package io.paddock.shell;
+
+import io.paddock.shell.output.Sink;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Opens standard output and standard error, and finds out for each whether it is a terminal. */
+final class StandardStreams {
+    private static final int TYPE = 0170000;
+    private static final int CHARACTER_DEVICE = 0020000;
+
+    private StandardStreams() {}
+
+    static Sink output() {
+        return sink(new StandardOutput(), Path.of("/dev/fd/1"));
+    }
+
+    static Sink error() {
+        return sink(new FileOutputStream(FileDescriptor.err), Path.of("/dev/fd/2"));
+    }
+
+    /** Uses UTF-8 regardless of the locale, because the contents of znodes do not depend on the terminal. */
+    private static Sink sink(OutputStream bytes, Path descriptor) {
+        return new Sink(new PrintStream(bytes, true, StandardCharsets.UTF_8), isTerminal(descriptor));
+    }
+
+    /**
+     * Java 17 has no isatty, and JLine takes too long to load for a single command. So every character device except
+     * for /dev/null counts as a terminal.
+     */
+    private static boolean isTerminal(Path descriptor) {
+        try {
+            int type = (int) Files.getAttribute(descriptor, "unix:mode") & TYPE;
+            return type == CHARACTER_DEVICE && !Files.isSameFile(descriptor, Path.of("/dev/null"));
+        } catch (IOException | UnsupportedOperationException withoutDescriptorFiles) {
+            return Shell.console().isPresent();
+        }
+    }
+}
