@@ -51,8 +51,11 @@ public final class Apply {
         for (Change change : plan.changes()) {
             if (change.kind() == Change.Kind.SET_ACL) {
                 try {
+                    // The client asks the list whether it contains null, which an immutable list refuses.
                     zooKeeper.setACL(
-                            change.path(), change.after().acl(), change.before().aclVersion());
+                            change.path(),
+                            new ArrayList<>(change.after().acl()),
+                            change.before().aclVersion());
                 } catch (KeeperException e) {
                     throw explain(change.path(), e, done, plan);
                 }
