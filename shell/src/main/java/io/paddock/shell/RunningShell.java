@@ -26,6 +26,7 @@ final class RunningShell implements CommandHost {
     private final CommandHistory history = new CommandHistory();
     private final CommandRunner runner = new CommandRunner(this);
     private volatile boolean isQuitting;
+    private boolean isScript;
 
     RunningShell(ShellSession session, Output output, Surroundings surroundings) {
         this.session = session;
@@ -57,6 +58,11 @@ final class RunningShell implements CommandHost {
     @Override
     public Map<String, String> environment() {
         return surroundings.environment();
+    }
+
+    @Override
+    public boolean isAttended() {
+        return !isScript && !surroundings.terminal().equals(Surroundings.Person.NOBODY);
     }
 
     @Override
@@ -145,6 +151,7 @@ final class RunningShell implements CommandHost {
      * @return the status of the first failure, or success
      */
     ExitStatus runScript(Iterable<String> lines, boolean isKeepingGoing) {
+        isScript = true;
         ExitStatus first = ExitStatus.DONE;
         for (String line : lines) {
             ExitStatus status = runNumbered(line);

@@ -54,6 +54,28 @@ class MirrorTest {
             mirror.interrupt();
             assertThat(mirror.join()).isEqualTo(ExitStatus.INTERRUPTED);
         }
+        assertThat(shell.transcript().dataLines())
+                .isNotEmpty()
+                .allMatch(line -> line.matches("\\d to create, \\d to change, \\d to delete"));
+    }
+
+    @Test
+    void aMirrorPrintsProtectedDataAndHashesOnlyForADryRun() {
+        Map<String, String> ann = Map.of("PADDOCK_SERVERS", servers, "PADDOCK_AUTH", "digest:ann:password");
+        ShellUnderTest dry = new ShellUnderTest(ann);
+        dry.run("-c", "create -p /to/key before; create /from/key hunter2 auth::cdrwa; mirror /from /to --dry-run");
+        ShellUnderTest real = new ShellUnderTest(ann);
+
+        ExitStatus status = real.run("mirror", "/from", "/to", "--yes", "--no-backup");
+
+        assertThat(status).isEqualTo(ExitStatus.DONE);
+        assertThat(dry.transcript().text()).contains("hunter2", "=:cdrwa");
+        assertThat(real.transcript().dataLines())
+                .contains(
+                        "~ /to/key (secret) -> (secret)",
+                        "~ /to/key acl world:anyone:cdrwa -> digest:ann:x:cdrwa",
+                        "+ /to/old \"1\"");
+        assertThat(real.run("diff", "/from", "/to")).isEqualTo(ExitStatus.DONE);
     }
 
     @Test

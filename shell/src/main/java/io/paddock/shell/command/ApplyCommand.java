@@ -24,10 +24,13 @@ final class ApplyCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String source = call.argument(0);
+        if (ProvisionOptions.isPruning(call)) {
+            call.value("--root").ifPresent(root -> DoubtfulPath.check(call, root));
+        }
         DesiredTree desired = ProvisionOptions.read(call, source);
         Scope scope = ProvisionOptions.scope(call, ProvisionOptions.root(call), ProvisionOptions.nameOf(source));
         Plan plan = ProvisionOptions.plan(call, call.zooKeeper(), scope, desired);
-        ProvisionOptions.print(call, plan);
+        ProvisionOptions.announce(call, plan);
         if (call.has("--dry-run")) {
             if (!plan.isEmpty()) {
                 throw ShellFailure.silent(ExitStatus.DIFFERENT);

@@ -26,6 +26,9 @@ public interface CommandHost {
     /** Returns the environment variables. */
     Map<String, String> environment();
 
+    /** Returns whether a person at a terminal has given this command, rather than a script. */
+    boolean isAttended();
+
     /** Asks the person at the terminal a question. Throws a usage failure if there is none. */
     boolean isConfirmed(String question);
 

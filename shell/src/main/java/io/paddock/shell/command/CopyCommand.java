@@ -40,6 +40,10 @@ final class CopyCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
+        if (isMove() || call.has("-f")) {
+            DoubtfulPath.check(call, call.argument(0));
+            checkTarget(call, call.argument(1));
+        }
         try (Place from = Place.of(call, call.argument(0));
                 Place named = target(call)) {
             boolean isUnder = call.argument(1).endsWith("/");
@@ -66,6 +70,12 @@ final class CopyCommand implements ShellCommand {
 
     private boolean isMove() {
         return name.equals("mv");
+    }
+
+    /** A slash at the end of the target is no mistake: the znode goes below it. */
+    private static void checkTarget(Invocation call, String typed) {
+        String name = ZnodePaths.name(call.session().workingPath().resolve(call.argument(0)));
+        DoubtfulPath.check(call, typed.endsWith("/") ? typed + name : typed);
     }
 
     private static Place target(Invocation call) {

@@ -21,7 +21,7 @@ final class DelQuotaCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
-        String path = call.path(0);
+        String path = DoubtfulPath.argument(call, 0);
         QuotaZnodes quota = new QuotaZnodes(call.zooKeeper(), path);
         if (!quota.hasLimits()) {
             throw ShellFailure.refused("Quota does not exist for " + path);

@@ -30,7 +30,7 @@ final class DeleteAllCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
-        String path = call.path(0);
+        String path = DoubtfulPath.argument(call, 0);
         int batch = call.intValue("-b", BATCH);
         if (path.equals("/")) {
             throw ShellFailure.refused("The root cannot be removed; remove the znodes under it");

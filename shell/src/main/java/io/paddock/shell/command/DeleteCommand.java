@@ -17,7 +17,7 @@ final class DeleteCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
-        String path = call.path(0);
+        String path = DoubtfulPath.argument(call, 0);
         int version = DeprecatedVersionWord.version(call, 1, "delete path [version]", "delete [-v version] path");
         call.zooKeeper().delete(path, version);
         if (call.output().isJson()) {

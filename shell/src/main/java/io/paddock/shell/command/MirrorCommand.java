@@ -5,6 +5,7 @@ import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.DesiredTree;
 import io.paddock.shell.provision.Plan;
+import io.paddock.shell.provision.PlanText;
 import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.tree.HiddenAcl;
@@ -47,6 +48,9 @@ final class MirrorCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
+        if (ProvisionOptions.isPruning(call)) {
+            call.argumentsFrom(0).forEach(typed -> DoubtfulPath.check(call, typed));
+        }
         PlanWriter writer = new PlanWriter(call);
         if (!call.has("--continuous")) {
             try (Place from = Place.of(call, call.argument(0));
@@ -136,8 +140,10 @@ final class MirrorCommand implements ShellCommand {
         HiddenAcl.refuse(source, "");
         DesiredTree desired = DesiredTree.of(from.zooKeeper(), from.path(), source);
         Plan plan = ProvisionOptions.plan(call, to.zooKeeper(), scope, desired);
-        if (!plan.isEmpty() || !call.has("--continuous")) {
-            ProvisionOptions.print(call, plan);
+        if (!call.has("--continuous")) {
+            ProvisionOptions.announce(call, plan);
+        } else if (!plan.isEmpty()) {
+            printTotals(call, plan);
         }
         if (!call.has("--dry-run")) {
             writer.write(to.zooKeeper(), servers(call, to), scope, plan, desired.revision());
@@ -150,6 +156,15 @@ final class MirrorCommand implements ShellCommand {
             }
         } else if (!plan.isEmpty()) {
             throw ShellFailure.silent(ExitStatus.DIFFERENT);
+        }
+    }
+
+    /** The output of a mirror that runs for days ends up in a log, which is no place for data. */
+    private static void printTotals(Invocation call, Plan plan) {
+        if (call.output().isJson()) {
+            call.output().json(PlanText.totalsJson(plan));
+        } else {
+            call.output().line(PlanText.totals(plan));
         }
     }
 

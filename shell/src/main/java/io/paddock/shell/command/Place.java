@@ -39,6 +39,12 @@ final class Place implements AutoCloseable {
         return on(call, remote.group(1), path);
     }
 
+    /** Returns the servers that an argument begins with, or an empty text. */
+    static String serversOf(String typed) {
+        Matcher remote = REMOTE.matcher(typed);
+        return remote.matches() ? remote.group(1) : "";
+    }
+
     /** Returns a path on other servers. */
     static Place on(Invocation call, String servers, String typed) {
         String path = typed.length() > 1 && typed.endsWith("/") ? typed.substring(0, typed.length() - 1) : typed;

@@ -8,6 +8,7 @@ import io.paddock.shell.provision.Markers;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanText;
 import io.paddock.shell.provision.Planner;
+import io.paddock.shell.provision.PublicPlan;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.provision.SourceReader;
 import io.paddock.shell.session.ShellSession;
@@ -42,6 +43,10 @@ final class ProvisionOptions {
     }
 
     static DesiredTree read(Invocation call, String source) {
+        // Java reads an empty name as the current folder.
+        if (source.isEmpty() || call.values("--overlay").contains("")) {
+            throw call.usage("The name of a source is empty; write . for the current folder");
+        }
         return new SourceReader(call.host().environment(), call.host()::standardInput, call.has("--env"))
                 .read(source, call.values("--overlay"));
     }
@@ -55,6 +60,11 @@ final class ProvisionOptions {
                 call.values("--protect").stream().map(call::absolute).toList(),
                 call.intValue("--max-bytes", DATA_BYTES_MAX),
                 call.session().authenticatedIds());
+    }
+
+    /** Returns whether the command deletes what the source does not have. */
+    static boolean isPruning(Invocation call) {
+        return call.has("--prune") && !call.has("--dry-run");
     }
 
     static String root(Invocation call) {
@@ -99,6 +109,11 @@ final class ProvisionOptions {
         } finally {
             call.output().endProgress();
         }
+    }
+
+    /** Prints a plan that a command is about to execute. Only with --dry-run has the user asked to see protected data. */
+    static void announce(Invocation call, Plan plan) {
+        print(call, call.has("--dry-run") ? plan : PublicPlan.of(plan));
     }
 
     static void print(Invocation call, Plan plan) {

@@ -25,7 +25,7 @@ final class PutCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
-        String path = call.path(0);
+        String path = DoubtfulPath.argument(call, 0);
         byte[] data = DataArgument.read(call, 1);
         ZooKeeper zooKeeper = call.zooKeeper();
         Stat stat = new Stat();

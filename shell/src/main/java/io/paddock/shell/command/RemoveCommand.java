@@ -26,6 +26,7 @@ final class RemoveCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
+        call.argumentsFrom(0).forEach(typed -> DoubtfulPath.check(call, typed));
         for (String typed : call.argumentsFrom(0)) {
             try (Place place = Place.of(call, typed)) {
                 remove(call, place);

@@ -38,7 +38,7 @@ final class RollbackCommand implements ShellCommand {
         Scope scope = ProvisionOptions.scope(
                 call, unnamed.root(), planner.owner(actual).orElse(unnamed.source()));
         Plan plan = Backup.undo(file, actual, call.has("--force"));
-        ProvisionOptions.print(call, plan);
+        ProvisionOptions.announce(call, plan);
         if (call.has("--dry-run")) {
             if (!plan.isEmpty()) {
                 throw ShellFailure.silent(ExitStatus.DIFFERENT);

@@ -29,7 +29,7 @@ final class SetAclCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
-        String path = call.path(0);
+        String path = DoubtfulPath.argument(call, 0);
         List<ACL> acl = AclText.parse(call.argument(1));
         int version = call.version("-v");
         if (call.has("-R")) {

@@ -23,7 +23,7 @@ final class SetCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
-        String path = call.path(0);
+        String path = DoubtfulPath.argument(call, 0);
         int version =
                 DeprecatedVersionWord.version(call, 2, "set path data [version]", "set path data [-s] [-v version]");
         Stat stat = call.zooKeeper().setData(path, DataArgument.read(call, 1), version);

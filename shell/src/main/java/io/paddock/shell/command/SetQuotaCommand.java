@@ -25,7 +25,7 @@ final class SetQuotaCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
-        String path = call.path(0);
+        String path = DoubtfulPath.argument(call, 0);
         if (path.startsWith(Quotas.quotaZookeeper)) {
             throw ShellFailure.refused("cannot set a quota under the path: " + Quotas.quotaZookeeper);
         }

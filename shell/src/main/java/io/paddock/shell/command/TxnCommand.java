@@ -56,8 +56,8 @@ final class TxnCommand implements ShellCommand {
         Invocation inner = new Invocation(call.host(), syntax, syntax.parse(words.subList(1, words.size())));
         return switch (name) {
             case "create" -> CreateCommand.op(inner);
-            case "set" -> Op.setData(inner.path(0), DataArgument.read(inner, 1), versionOf(inner, 2));
-            case "delete" -> Op.delete(inner.path(0), versionOf(inner, 1));
+            case "set" -> Op.setData(DoubtfulPath.argument(inner, 0), DataArgument.read(inner, 1), versionOf(inner, 2));
+            case "delete" -> Op.delete(DoubtfulPath.argument(inner, 0), versionOf(inner, 1));
             default -> Op.check(inner.path(0), inner.count() > 1 ? inner.intArgument(1, "version") : -1);
         };
     }

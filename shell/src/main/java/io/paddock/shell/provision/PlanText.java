@@ -20,9 +20,7 @@ public final class PlanText {
     public static List<String> lines(Plan plan) {
         List<String> lines = new ArrayList<>();
         plan.changes().forEach(change -> lines.add(line(change)));
-        String extra =
-                plan.extra().isEmpty() ? "" : "; " + plan.extra().size() + " not in the source (--prune removes them)";
-        lines.add((plan.isEmpty() ? "Nothing to do" : sum(plan)) + extra);
+        lines.add(totals(plan));
         return lines;
     }
 
@@ -49,6 +47,21 @@ public final class PlanText {
                         "changes",
                         Json.array(plan.changes().stream().map(PlanText::json).toList()))
                 .and("notInSource", Json.strings(plan.extra()));
+    }
+
+    /** Returns the numbers of changes as a line, without paths or data. */
+    public static String totals(Plan plan) {
+        String extra =
+                plan.extra().isEmpty() ? "" : "; " + plan.extra().size() + " not in the source (--prune removes them)";
+        return (plan.isEmpty() ? "Nothing to do" : sum(plan)) + extra;
+    }
+
+    /** Returns the same as a JSON object. */
+    public static Json totalsJson(Plan plan) {
+        return Json.object("root", Json.string(plan.root()))
+                .and("toCreate", Json.number(plan.count(Change.Kind.CREATE)))
+                .and("toChange", Json.number(plan.count(Change.Kind.SET) + plan.count(Change.Kind.SET_ACL)))
+                .and("toDelete", Json.number(plan.count(Change.Kind.DELETE)));
     }
 
     private static String sum(Plan plan) {

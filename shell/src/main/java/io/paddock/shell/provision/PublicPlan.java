@@ -1,0 +1,43 @@
+package io.paddock.shell.provision;
+
+import io.paddock.shell.tree.HiddenAcl;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+
+/** Prepares a plan for output that may end up in a log: without password hashes, and without data that an ACL protects. */
+public final class PublicPlan {
+    private PublicPlan() {}
+
+    /** Returns a plan to print. It must not be executed, because its ACLs are incomplete. */
+    public static Plan of(Plan plan) {
+        // The data and the ACL of a znode change in separate steps.
+        Set<String> protectedPaths = plan.changes().stream()
+                .filter(change -> isProtected(change.before()) || isProtected(change.after()))
+                .map(Change::path)
+                .collect(Collectors.toSet());
+        List<Change> changes = plan.changes().stream()
+                .map(change -> new Change(
+                        change.kind(),
+                        change.path(),
+                        withoutHashes(change.before()),
+                        withoutHashes(change.after()),
+                        change.isSecret() || protectedPaths.contains(change.path())))
+                .toList();
+        return new Plan(plan.root(), changes, plan.extra(), plan.actual(), plan.secrets(), plan.isMarkerStale());
+    }
+
+    private static boolean isProtected(State state) {
+        return !state.acl().isEmpty() && state.acl().stream().noneMatch(PublicPlan::letsAnyoneRead);
+    }
+
+    private static boolean letsAnyoneRead(ACL entry) {
+        return entry.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE) && (entry.getPerms() & ZooDefs.Perms.READ) != 0;
+    }
+
+    private static State withoutHashes(State state) {
+        return new State(state.content(), HiddenAcl.hide(state.acl()), state.version(), state.aclVersion());
+    }
+}
