@@ -11,6 +11,7 @@ import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.files.DataDirectory;
 import io.paddock.server.files.DirectoryLock;
+import io.paddock.server.files.PrivateFiles;
 import io.paddock.server.migration.ZooKeeperData;
 import io.paddock.server.plan.ClientPorts;
 import io.paddock.server.report.SystemErrors;
@@ -119,7 +120,7 @@ public final class ImportMain {
     }
 
     private static void write(ZooKeeperData data, DataDirectory work) throws IOException {
-        Files.createDirectories(work.root());
+        PrivateFiles.claimFolder(work.root());
         Path filled = work.root().resolve("filled");
         SnapshotFiles snapshots = SnapshotFiles.open(work.checkpoints());
         Path target = snapshots.unfinished();

@@ -1,11 +1,11 @@
 package io.paddock.shell;
 
+import io.paddock.shell.file.PrivateFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.output.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ final class HistoryFile {
     }
 
     /**
-     * Returns the file, which only its owner can read. If it cannot be created, prints a remark and returns nothing.
+     * Returns the file, which only its owner can read. If that cannot be arranged, prints a remark and returns nothing.
      */
     Optional<Path> prepare(Output output) {
         String name = environment.getOrDefault(
@@ -28,11 +28,10 @@ final class HistoryFile {
         Path file = Path.of(name).toAbsolutePath();
         try {
             if (Files.notExists(file)) {
-                Files.createDirectories(file.getParent());
-                Files.createFile(file);
-                if (Files.getFileStore(file).supportsFileAttributeView("posix")) {
-                    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-                }
+                PrivateFiles.createFolders(file.getParent());
+                PrivateFiles.create(file, new byte[0]);
+            } else {
+                PrivateFiles.restrict(file);
             }
             return Optional.of(file);
         } catch (IOException e) {

@@ -32,14 +32,19 @@ final class StandardStreams {
 
     /**
      * Java 17 has no isatty, and JLine takes too long to load for a single command. So every character device except
-     * for /dev/null counts as a terminal.
+     * for /dev/null and /dev/full counts as a terminal.
      */
     private static boolean isTerminal(Path descriptor) {
         try {
             int type = (int) Files.getAttribute(descriptor, "unix:mode") & TYPE;
-            return type == CHARACTER_DEVICE && !Files.isSameFile(descriptor, Path.of("/dev/null"));
+            return type == CHARACTER_DEVICE && !isDevice(descriptor, "/dev/null") && !isDevice(descriptor, "/dev/full");
         } catch (IOException | UnsupportedOperationException withoutDescriptorFiles) {
             return Shell.console().isPresent();
         }
+    }
+
+    private static boolean isDevice(Path descriptor, String name) throws IOException {
+        Path device = Path.of(name);
+        return Files.exists(device) && Files.isSameFile(descriptor, device);
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -59,7 +60,7 @@ final class CheckpointFiles {
         checkTarget(live);
         Path made = unfinished(live);
         deleteTree(made);
-        Files.createDirectory(made);
+        createPrivate(made);
         for (Path file : files(checkpoint)) {
             Path copy = made.resolve(file.getFileName());
             if (isTable(file)) {
@@ -69,6 +70,16 @@ final class CheckpointFiles {
             }
         }
         finish(made, live);
+    }
+
+    /** Other users of the machine must not read what ACLs protect. */
+    private static void createPrivate(Path directory) throws IOException {
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createDirectory(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } else {
+            Files.createDirectory(directory);
+        }
     }
 
     private static void linkOrCopy(Path file, Path copy) throws IOException {

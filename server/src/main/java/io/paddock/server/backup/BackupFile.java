@@ -1,6 +1,7 @@
 package io.paddock.server.backup;
 
 import io.paddock.raft.DurableFiles;
+import io.paddock.server.files.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -36,15 +36,14 @@ final class BackupFile implements AutoCloseable {
     private long syncedBytes;
 
     /**
-     * Begins a file.
+     * Begins a file that only its owner can read.
      *
      * @param description lines {@code key=value}
      */
     BackupFile(Path target, String description) throws IOException {
         this.target = target;
         this.unfinished = target.resolveSibling(target.getFileName() + UNFINISHED);
-        this.file = FileChannel.open(
-                unfinished, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+        this.file = PrivateFiles.create(unfinished);
         this.out = new DataOutputStream(new DigestOutputStream(
                 new GZIPOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES)), digest));
         out.write((FIRST_LINE + description + "\n").getBytes(StandardCharsets.UTF_8));

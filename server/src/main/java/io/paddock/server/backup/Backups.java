@@ -1,6 +1,7 @@
 package io.paddock.server.backup;
 
 import io.paddock.server.config.BackupSettings;
+import io.paddock.server.files.PrivateFiles;
 import io.paddock.server.migration.TreePart;
 import io.paddock.server.report.SystemErrors;
 import io.paddock.store.FrozenTree;
@@ -8,7 +9,6 @@ import io.paddock.store.StoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,7 +120,7 @@ public final class Backups implements AutoCloseable {
     /** Warns while the server starts, when an operator still reads its messages. */
     private void checkFolder(long nowNanos) {
         try {
-            Files.createDirectories(folder.path());
+            PrivateFiles.createFolders(folder.path());
         } catch (IOException impossible) {
             lastFailure = SystemErrors.explain(impossible);
             LOG.warn("backups cannot be saved in {}: {}", folder.path(), lastFailure);
@@ -215,7 +215,7 @@ public final class Backups implements AutoCloseable {
     }
 
     private Path save(Series series) throws IOException, InterruptedException {
-        Files.createDirectories(folder.path());
+        PrivateFiles.createFolders(folder.path());
         folder.deleteUnfinished();
         Instant now = host.time().instant();
         long beginNanos = host.nanoTime().getAsLong();

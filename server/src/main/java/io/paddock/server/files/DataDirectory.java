@@ -75,7 +75,7 @@ public record DataDirectory(Path root, Path logRoot) {
     }
 
     /**
-     * Creates missing folders, and removes the remains of a store that was being replaced.
+     * Creates missing folders, closes them to other users, and removes the remains of a store that was being replaced.
      *
      * @throws IOException also if the directory holds only ZooKeeper's data, or if this state differs from that of the majority
      */
@@ -88,7 +88,8 @@ public record DataDirectory(Path root, Path logRoot) {
             refuseZooKeepers(root);
             refuseZooKeepers(logRoot);
         }
-        Files.createDirectories(log());
+        PrivateFiles.claimFolder(log());
+        PrivateFiles.claimFolder(checkpoints());
         // Relative, so that a copy of the directory is complete.
         String place = logRoot.equals(root) ? "." : logRoot.toAbsolutePath().toString();
         DurableFiles.replace(root.resolve(LOG_PLACE), (place + "\n").getBytes(StandardCharsets.UTF_8));
@@ -99,6 +100,7 @@ public record DataDirectory(Path root, Path logRoot) {
                 delete(old);
             }
         }
+        PrivateFiles.claimFolder(store(newest));
     }
 
     /** Makes every later start refuse this data, for this reason. */

@@ -6,6 +6,7 @@ import io.paddock.server.changes.ChangeFeed;
 import io.paddock.server.config.ChangeFeedSettings;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.files.DataDirectory;
+import io.paddock.server.files.PrivateFiles;
 import io.paddock.server.io.NamedThreads;
 import io.paddock.server.limits.ProcessLimits;
 import io.paddock.server.request.state.PublishedState;
@@ -34,6 +35,7 @@ public final class ChangeFeedPlan {
             DataDirectory.delete(data.changes());
             return Optional.empty();
         }
+        PrivateFiles.claimFolder(data.changes());
         ChangeFeedSettings settings = config.changeFeed();
         int readersMax =
                 Math.min(settings.readersMax(), ProcessLimits.ofThisProcess().connectionsMax() / 2);

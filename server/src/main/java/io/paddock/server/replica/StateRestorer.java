@@ -4,6 +4,7 @@ import io.paddock.command.RestoreBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.StateBuilder;
 import io.paddock.server.files.DataDirectory;
+import io.paddock.server.files.PrivateFiles;
 import io.paddock.server.migration.SnapshotRestore;
 import io.paddock.store.Position;
 import io.paddock.store.StateStore;
@@ -48,6 +49,7 @@ public final class StateRestorer {
         long begin = System.nanoTime();
         LOG.info("restoring a snapshot, as an operator requested; writes wait until it is done");
         DataDirectory.delete(work);
+        PrivateFiles.claimFolder(work);
         Position position = machine.position();
         try (StateStore next = opener.open(work)) {
             StateBuilder state = new StateBuilder(next, position.term(), position.index());

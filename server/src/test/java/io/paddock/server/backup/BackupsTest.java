@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
@@ -103,6 +104,16 @@ final class BackupsTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Test
+    void onlyTheOwnerCanReadABackup() throws IOException {
+        start(2).runIfDue();
+
+        Path folder = data.resolve("backups");
+        assertThat(Files.getPosixFilePermissions(folder)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Files.getPosixFilePermissions(folder.resolve(files().get(0))))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +27,22 @@ class DataDirectoryTest {
     void makeDirectories() throws IOException {
         data = Files.createDirectories(folder.resolve("data"));
         logs = Files.createDirectories(folder.resolve("logs"));
+    }
+
+    @Test
+    void theFoldersWithZnodesAreClosedToOtherUsersAndTheDataDirIsNot() throws IOException {
+        Set<PosixFilePermission> open = PosixFilePermissions.fromString("rwxr-xr-x");
+        Files.setPosixFilePermissions(data, open);
+        Files.setPosixFilePermissions(Files.createDirectory(data.resolve("store-3")), open);
+        Files.setPosixFilePermissions(Files.createDirectory(logs.resolve("raft")), open);
+        DataDirectory directory = new DataDirectory(data, logs);
+
+        directory.prepare();
+
+        for (Path closed : List.of(directory.store(3), directory.log(), directory.checkpoints())) {
+            assertThat(Files.getPosixFilePermissions(closed)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
+        assertThat(Files.getPosixFilePermissions(data)).isEqualTo(open);
     }
 
     @Test

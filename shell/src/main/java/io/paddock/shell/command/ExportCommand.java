@@ -1,5 +1,6 @@
 package io.paddock.shell.command;
 
+import io.paddock.shell.file.TargetFile;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.DirectoryExport;
@@ -47,7 +48,7 @@ final class ExportCommand implements ShellCommand {
         }
     }
 
-    private static void export(Invocation call, String root, Collection<Znode> read) {
+    private static void export(Invocation call, String root, Collection<Znode> read) throws InterruptedException {
         Collection<Znode> znodes = call.has("--open") ? opened(read) : read;
         HiddenAcl.refuse(znodes, ", or leave the ACLs out with --open");
         String target = call.count() > 1 ? call.argument(1) : "";
@@ -99,13 +100,14 @@ final class ExportCommand implements ShellCommand {
         return target.isEmpty() || format.isPresent() ? format.map(it -> name).orElse("yaml") : "of " + target;
     }
 
-    private static void write(Invocation call, String target, String text) {
-        if (target.isEmpty()) {
-            call.output().bytes(text.getBytes(StandardCharsets.UTF_8));
+    private static void write(Invocation call, String target, String text) throws InterruptedException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (target.isEmpty() || TargetFile.isStandardOutput(Path.of(target))) {
+            call.output().bytes(bytes);
             return;
         }
         try {
-            Files.writeString(Path.of(target), text);
+            TargetFile.write(Path.of(target), out -> out.write(bytes));
         } catch (IOException e) {
             throw ShellFailure.refused("Cannot write " + target + ": " + FileFailures.reason(e));
         }

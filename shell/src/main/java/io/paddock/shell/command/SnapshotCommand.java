@@ -1,5 +1,6 @@
 package io.paddock.shell.command;
 
+import io.paddock.shell.file.TargetFile;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
@@ -11,6 +12,7 @@ import io.paddock.shell.snapshot.SnapshotWriter;
 import io.paddock.shell.snapshot.Subtrees;
 import io.paddock.shell.snapshot.ZooKeeperFiles;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +33,7 @@ final class SnapshotCommand implements ShellCommand {
     public Syntax syntax() {
         return Syntax.named("snapshot", "Saves the whole tree as of one moment, or restores it.")
                 .argument("action", "save, inspect, restore or to-zookeeper")
-                .argument("file", "the snapshot; 'save' replaces it")
+                .argument("file", "the snapshot; 'save' replaces it, and takes - for standard output")
                 .optional("folder", "for to-zookeeper: the dataDir of the ZooKeeper server")
                 .flag("for restore: do not ask", "--yes", "-y")
                 .example("snapshot save a.snapshot", "for operators only")
@@ -62,28 +64,42 @@ final class SnapshotCommand implements ShellCommand {
     }
 
     private static void save(Invocation call, Path file) throws IOException, KeeperException, InterruptedException {
+        boolean isPiped = TargetFile.isStandardOutput(file);
+        if (isPiped && call.output().isDataDisplayed()) {
+            throw call.usage("A snapshot is not text: name a file, or redirect standard output");
+        }
         try (OtherSession server = call.session().openWithoutRoot()) {
             Map<String, String> description = OperatorRequest.describe(server, READING);
             SnapshotInfo info = SnapshotInfo.of(description);
-            try (SnapshotWriter writer = new SnapshotWriter(file, info)) {
-                long expected = Math.max(1, info.bytes() + info.znodes() * ZNODE_BYTES);
-                long read = 0;
-                byte[] part = part(server, description, 0);
-                for (int number = 1; part.length > 0; number++) {
-                    writer.add(part);
-                    read += part.length;
-                    call.output()
-                            .progress("saved " + Math.min(PERCENT - 1, read * PERCENT / expected) + " % of "
-                                    + info.znodes() + " znodes");
-                    part = part(server, description, number);
+            String saved = "Saved " + info.znodes() + " znodes as of zxid 0x" + Long.toHexString(info.zxid());
+            if (isPiped) {
+                copy(call, server, description, call.output().byteStream());
+                if (!call.output().hasLostData()) {
+                    call.output().remark(call.output().isJson() ? json(info).toString() : saved);
                 }
-                writer.finish();
+            } else {
+                TargetFile.write(file, out -> copy(call, server, description, out));
+                print(call, info, saved + " in " + file);
             }
-            print(
-                    call,
-                    info,
-                    "Saved " + info.znodes() + " znodes as of zxid 0x" + Long.toHexString(info.zxid()) + " in " + file);
         }
+    }
+
+    private static void copy(Invocation call, OtherSession server, Map<String, String> description, OutputStream out)
+            throws IOException, KeeperException, InterruptedException {
+        SnapshotInfo info = SnapshotInfo.of(description);
+        SnapshotWriter writer = new SnapshotWriter(out, info);
+        long expected = Math.max(1, info.bytes() + info.znodes() * ZNODE_BYTES);
+        long read = 0;
+        byte[] part = part(server, description, 0);
+        for (int number = 1; part.length > 0; number++) {
+            writer.add(part);
+            read += part.length;
+            call.output()
+                    .progress("saved " + Math.min(PERCENT - 1, read * PERCENT / expected) + " % of " + info.znodes()
+                            + " znodes");
+            part = part(server, description, number);
+        }
+        writer.finish();
     }
 
     private static byte[] part(OtherSession server, Map<String, String> description, int number)

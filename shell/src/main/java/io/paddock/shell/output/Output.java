@@ -1,5 +1,7 @@
 package io.paddock.shell.output;
 
+import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
@@ -61,6 +63,21 @@ public final class Output {
     public void bytes(byte[] bytes) {
         endProgress();
         data.write(bytes);
+    }
+
+    /** Returns a stream that prints by {@link #bytes}. Closing it has no effect. */
+    public OutputStream byteStream() {
+        return new OutputStream() {
+            @Override
+            public void write(int one) {
+                bytes(new byte[] {(byte) one});
+            }
+
+            @Override
+            public void write(byte[] some, int offset, int length) {
+                bytes(Arrays.copyOfRange(some, offset, offset + length));
+            }
+        };
     }
 
     /** Returns whether a terminal displays the data, so that {@link #bytes} does not pass every byte on. */

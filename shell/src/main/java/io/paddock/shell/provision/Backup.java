@@ -1,5 +1,6 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.file.PrivateFiles;
 import io.paddock.shell.file.TextFile;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
@@ -10,10 +11,9 @@ import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
@@ -44,16 +44,9 @@ public final class Backup {
                         .and("root", Json.string(plan.root()))
                         .and("changes", Json.array(changes));
         try {
-            Path parent = file.toAbsolutePath().getParent();
-            Files.createDirectories(parent);
-            if (Files.getFileStore(parent).supportsFileAttributeView("posix")) {
-                Files.createFile(
-                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            } else {
-                Files.createFile(file);
-            }
+            PrivateFiles.createFolders(file.toAbsolutePath().getParent());
             // The first line contains only the format of the second one.
-            Files.writeString(file, text + "\n");
+            PrivateFiles.create(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (FileAlreadyExistsException e) {
             throw ShellFailure.usage("The backup " + file + " is there already");
         } catch (IOException e) {

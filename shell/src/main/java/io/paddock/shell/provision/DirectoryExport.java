@@ -1,11 +1,13 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.file.PrivateFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.Znode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,14 +31,16 @@ public final class DirectoryExport {
             Export.Node tree = Export.tree(root, znodes);
             export.directory(directory, tree);
             String text = "{\n  " + String.join(",\n  ", export.directives) + "\n}\n";
-            Files.writeString(directory.resolve(DirectorySource.DIRECTIVES), text);
+            Path file = directory.resolve(DirectorySource.DIRECTIVES);
+            Files.deleteIfExists(file);
+            PrivateFiles.create(file, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw ShellFailure.refused("Cannot write the export to " + directory + ": " + FileFailures.reason(e));
         }
     }
 
     private static void clear(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        PrivateFiles.createFolders(directory);
         boolean isExport = Files.exists(directory.resolve(DirectorySource.DIRECTIVES));
         for (Path file : list(directory)) {
             boolean isOurs = !file.getFileName().toString().startsWith(".");
@@ -64,10 +68,10 @@ public final class DirectoryExport {
     }
 
     private void directory(Path directory, Export.Node node) throws IOException {
-        Files.createDirectories(directory);
+        PrivateFiles.createFolders(directory);
         Content content = node.znode().content();
         if (!content.isNull()) {
-            Files.write(directory.resolve(DirectorySource.DATA), content.bytesOrNull());
+            PrivateFiles.create(directory.resolve(DirectorySource.DATA), content.bytesOrNull());
         }
         directive(node, false);
         for (Export.Node child : node.children()) {
@@ -78,7 +82,7 @@ public final class DirectoryExport {
                 directory(file, child);
             } else {
                 if (!data.isNull()) {
-                    Files.write(file, data.bytesOrNull());
+                    PrivateFiles.create(file, data.bytesOrNull());
                 }
                 directive(child, data.isNull());
             }

@@ -1,12 +1,12 @@
 package io.paddock.shell.snapshot;
 
+import io.paddock.shell.file.PrivateFiles;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class ZooKeeperFiles {
         acls.put(ZooDefs.Ids.OPEN_ACL_UNSAFE, OPEN_ACL);
         // Verifies the whole file before anything is written.
         SnapshotInfo info = source.read(znode -> acls.computeIfAbsent(znode.acl(), any -> (long) acls.size()));
-        Files.createDirectories(folder);
+        PrivateFiles.createFolders(folder);
         writeLog(folder.resolve("log." + Long.toHexString(info.zxid() + 1)));
         Path snapshot = folder.resolve("snapshot." + Long.toHexString(info.zxid()));
         writeSnapshot(source, acls, snapshot);
@@ -64,7 +64,7 @@ public final class ZooKeeperFiles {
 
     /** Without transactions: only the header. */
     private static void writeLog(Path file) throws IOException {
-        try (DataOutputStream out = new DataOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW))) {
+        try (DataOutputStream out = new DataOutputStream(PrivateFiles.create(file))) {
             writeHeader(BinaryOutputArchive.getArchive(out), LOG_MAGIC);
         }
     }
@@ -76,8 +76,8 @@ public final class ZooKeeperFiles {
     }
 
     private static void writeSnapshot(SnapshotFile source, Map<List<ACL>, Long> acls, Path file) throws IOException {
-        try (CheckedOutputStream out = new CheckedOutputStream(
-                new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)), new Adler32())) {
+        try (CheckedOutputStream out =
+                new CheckedOutputStream(new BufferedOutputStream(PrivateFiles.create(file)), new Adler32())) {
             BinaryOutputArchive archive = BinaryOutputArchive.getArchive(out);
             writeHeader(archive, SNAPSHOT_MAGIC);
             archive.writeInt(0, "sessions");

@@ -7,6 +7,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,8 @@ class SnapshotFileTest {
     @BeforeEach
     void write() throws IOException {
         file = folder.resolve("a.snapshot");
-        try (SnapshotWriter writer = new SnapshotWriter(file, INFO)) {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            SnapshotWriter writer = new SnapshotWriter(out, INFO);
             writer.add(encoded("/", null, 0));
             writer.add(encoded("/a", new byte[] {1, 2}, 0, "/a/b", new byte[0], 0x1000_0000_0000_0001L));
             writer.finish();
@@ -72,18 +74,6 @@ class SnapshotFileTest {
         assertThat(znodes).extracting(SavedZnode::isEphemeral).containsExactly(false, false, true);
         assertThat(znodes.get(1).stat()).isEqualTo(new StatPersisted(1, 2, 3, 4, 5, 6, 7, 0, 9));
         assertThat(znodes.get(1).acl()).isEqualTo(ZooDefs.Ids.OPEN_ACL_UNSAFE);
-        assertThat(folder).isDirectoryNotContaining("glob:**.part");
-    }
-
-    @Test
-    void anUnfinishedFileLeavesTheOldOneInPlace() throws IOException {
-        byte[] before = Files.readAllBytes(file);
-        try (SnapshotWriter writer = new SnapshotWriter(file, INFO)) {
-            writer.add(encoded("/", null, 0));
-        }
-
-        assertThat(file).hasBinaryContent(before);
-        assertThat(folder).isDirectoryNotContaining("glob:**.part");
     }
 
     @Test

@@ -16,12 +16,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
@@ -74,12 +76,15 @@ final class SnapshotTest {
                 assertThat(transfers).hasValueGreaterThanOrEqualTo(TRANSFERS_MIN);
             }
             assertThat(shell.run("snapshot", "inspect", file.toString())).contains("ephemerals  1", "/first/many");
+            assertSavedToStandardOutput(shell);
         }
         assertThat(sumOfExport(file)).isZero();
         Path converted = folder.resolve("zookeeper");
         String said =
                 new ShellProgram("127.0.0.1:1").run("snapshot", "to-zookeeper", file.toString(), converted.toString());
         assertThat(said).contains("Start ZooKeeper with dataDir=" + converted);
+        assertPrivate(file);
+        assertPrivate(converted);
 
         EnsembleSettings zooKeeper =
                 EnsembleSettings.of(ServerKind.ZOOKEEPER, 1).withJvmArgument(EXTENDED_TYPES);
@@ -92,6 +97,21 @@ final class SnapshotTest {
         try (LocalEnsemble next = LocalEnsemble.start(paddock(3))) {
             restoreInto(next, file);
             assertSame(next, before);
+        }
+    }
+
+    private void assertSavedToStandardOutput(ShellProgram shell) throws Exception {
+        Path piped = Files.write(folder.resolve("piped.snapshot"), shell.standardOutput("snapshot", "save", "-"));
+        assertThat(shell.run("snapshot", "inspect", piped.toString())).contains("/first/many");
+    }
+
+    private static void assertPrivate(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.toList()) {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                        .as("%s", file)
+                        .endsWith("------");
+            }
         }
     }
 

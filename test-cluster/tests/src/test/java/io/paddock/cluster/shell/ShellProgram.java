@@ -39,6 +39,15 @@ public final class ShellProgram {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
+    /** Returns the bytes that the command writes to standard output. */
+    public byte[] standardOutput(String... words) throws IOException {
+        Process process = builder(words)
+                .redirectErrorStream(false)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        return process.getInputStream().readAllBytes();
+    }
+
     /** Starts a command that prints to a file. */
     public Process start(Path output, String... words) throws IOException {
         return builder(words).redirectOutput(output.toFile()).start();
