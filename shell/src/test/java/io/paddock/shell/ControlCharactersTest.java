@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What other clients have stored is text for a terminal, and unchanged for a file. */
+/** A terminal gets stored control characters as text, and a file gets them unchanged. */
 @OnAServer
 class ControlCharactersTest {
     private static final String DATA = "a\u001b]0;title\u0007\r\u009bz";
