@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.acl.AclScheme;
 import io.paddock.server.config.SettingSource.Setting;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +38,12 @@ final class RestrictionReview {
 
     private final ServerConfig config;
     private final SettingSource source;
+    private final Map<String, String> systemProperties;
 
-    RestrictionReview(ServerConfig config, SettingSource source) {
+    RestrictionReview(ServerConfig config, SettingSource source, Map<String, String> systemProperties) {
         this.config = config;
         this.source = source;
+        this.systemProperties = systemProperties;
     }
 
     /** Must run after all other settings were read, to recognise the unknown ones. */
@@ -48,6 +51,7 @@ final class RestrictionReview {
         checkUnsupported();
         checkClasses();
         checkCertificates();
+        checkTrust();
         checkLogins();
         checkSpelling();
     }
@@ -107,6 +111,28 @@ final class RestrictionReview {
     private boolean needsCertificate(String prefix) {
         return source.text(prefix + "clientAuth", "").equalsIgnoreCase("need")
                 && !isMissing(prefix + "keyStore.location");
+    }
+
+    /**
+     * Without a trust store, Java trusts all public authorities, so anybody can get a valid certificate. ZooKeeper 3.9.5
+     * gives clients no identity in that case.
+     */
+    private void checkTrust() throws ConfigException {
+        TlsSettings tls = config.clientPort().tls();
+        if (tls.clientAuth() == TlsSettings.ClientAuth.NONE
+                || !tls.trustStore().isNone()
+                || systemProperties.containsKey("javax.net.ssl.trustStore")) {
+            return;
+        }
+        String expected =
+                "certificates of all public authorities would count: expected ssl.trustStore.location to be set as well";
+        refuseIf(!config.auth().x509SuperUser().isEmpty(), "X509AuthenticationProvider.superUser", expected);
+        refuseIf(config.auth().enforcedSchemes().contains(AclScheme.X509), SCHEMES, expected);
+        refuseIf(
+                config.operators().listed().stream()
+                        .anyMatch(entry -> entry.scheme().equals(AclScheme.X509)),
+                OperatorSettings.OPERATORS,
+                expected);
     }
 
     private void checkLogins() throws ConfigException {

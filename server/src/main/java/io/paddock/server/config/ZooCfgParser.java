@@ -95,7 +95,7 @@ public final class ZooCfgParser {
         new ConfigReview(config, source).run();
         IgnoredSettings.note(source);
         LAUNCHER_PROPERTIES.forEach(source::find);
-        new RestrictionReview(config, source).run();
+        new RestrictionReview(config, source, surroundings.systemProperties()).run();
         new JmxReview(surroundings.systemProperties()).run();
         return new ParsedConfig(config, source.notices());
     }

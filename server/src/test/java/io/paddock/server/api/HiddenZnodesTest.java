@@ -119,6 +119,7 @@ class HiddenZnodesTest {
                 "enforce.auth.enabled=true",
                 "enforce.auth.schemes=x509",
                 "client.portUnification=true",
+                "ssl.trustStore.location=src/test/resources/io/paddock/server/tls/identity.pem",
                 "ssl.keyStore.location=src/test/resources/io/paddock/server/tls/identity.pem")) {
             for (Route route : new Routes().all()) {
                 String path = route.template().replace("/v1", "").replaceFirst("\\{.*", "0x1");

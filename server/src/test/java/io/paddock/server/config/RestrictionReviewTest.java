@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** In the tables, a blank separates lines, and {@code jmx.} begins one of Java's properties for JMX. */
 class RestrictionReviewTest {
     private static final String METRICS = " metricsProvider.className=" + MetricsSettings.PROMETHEUS;
+    private static final String TLS = " secureClientPort=2281 ssl.keyStore.location=/k.p12";
     private static final String ENSEMBLE = " server.1=h1:2888:3888 server.2=h2:2888:3888 server.3=h3:2888:3888";
 
     @ParameterizedTest
@@ -27,6 +28,9 @@ class RestrictionReviewTest {
         "ssl.clientAuth=need ssl.keyStore.location=/k.p12,expected secureClientPort",
         "ssl.quorum.clientAuth=need ssl.quorum.keyStore.location=/k.p12" + ENSEMBLE + ",expected sslQuorum",
         "enforce.auth.schemes=digest,expected enforce.auth.enabled",
+        "enforce.auth.schemes=x509 enforce.auth.enabled=true" + TLS + ",ssl.trustStore.location",
+        "X509AuthenticationProvider.superUser=CN=a" + TLS + ",ssl.trustStore.location",
+        "paddock.operators=x509:CN=a" + TLS + ",ssl.trustStore.location",
         "skipACL=yes paddock.operators=sasl:admin,paddock.operators",
         "quorum.auth.serverRequireSasl=true,expected quorum.auth.enableSasl",
         "quorum.auth.learnerRequireSasl=true,expected quorum.auth.enableSasl",
@@ -57,6 +61,7 @@ class RestrictionReviewTest {
                 "metricsProvider.ssl.need.client.auth=true",
                 "metricsProvider.ssl.enabled=false" + METRICS,
                 "admin.needClientAuth=true admin.rateLimiterIntervalInMS=1",
+                "paddock.operators=x509:CN=a ssl.trustStore.location=/t.p12" + TLS,
                 "fips-mode=true portUnification=true netty.server.outstandingHandshake.limit=1",
                 "ssl.clientAuth=need ssl.quorum.clientAuth=need",
                 "ssl.quorum.clientAuth=need ssl.quorum.keyStore.location=/k.p12 sslQuorum=false" + ENSEMBLE,
