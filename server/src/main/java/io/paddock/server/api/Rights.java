@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the caller may do beyond ACLs. The server decides that as for every other client. */
+/** The rights of the caller beyond ACLs. The server determines them as for every other client. */
 record Rights(boolean isSuper, boolean isOperator, boolean allowsSnapshots, boolean allowsRestores) {
 
     private static final String PATH = "/zookeeper/paddock/rights";
