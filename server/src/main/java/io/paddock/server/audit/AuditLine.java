@@ -2,6 +2,7 @@ package io.paddock.server.audit;
 
 import io.paddock.acl.AclEntry;
 import io.paddock.acl.AclScheme;
+import io.paddock.acl.DigestIds;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.tree.CreateMode;
@@ -90,8 +91,12 @@ public record AuditLine(String text) {
 
     static String acl(List<AclEntry> acl) {
         return acl.stream()
-                .map(entry -> entry.scheme() + ":" + entry.id() + ":" + permissions(entry.permissions()))
+                .map(entry -> entry.scheme() + ":" + idOf(entry) + ":" + permissions(entry.permissions()))
                 .collect(Collectors.joining());
+    }
+
+    private static String idOf(AclEntry entry) {
+        return entry.scheme().equals(AclScheme.DIGEST) ? DigestIds.masked(entry.id()) : entry.id();
     }
 
     private static String permissions(int permissions) {

@@ -481,7 +481,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private void takeRequest(PendingRequest request) {
         if (!proof.suffices()) {
-            conclude(proof.refusal(request.xid()));
+            conclude(proof.refusal(request));
         } else if (large.admit(request.bytes())) {
             arrive(request);
         } else {

@@ -5,6 +5,7 @@ import io.paddock.server.auth.AccessPolicy;
 import io.paddock.server.auth.Authenticator;
 import io.paddock.server.auth.Proof;
 import io.paddock.server.auth.SaslConversation;
+import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.text.Printable;
 import io.paddock.server.wire.Call;
@@ -132,9 +133,10 @@ final class ClientProof {
     }
 
     /** Returns the result for a client that has not authenticated sufficiently. */
-    Conclusion refusal(int xid) {
+    Conclusion refusal(PendingRequest request) {
+        pipeline.auditRefusal(request, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
         return Conclusion.refused(
-                ReplyWriter.reply(xid, NO_ZXID, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH),
+                ReplyWriter.reply(request.xid(), NO_ZXID, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH),
                 "it has proven nothing by any of " + policy.enforcedSchemes());
     }
 }

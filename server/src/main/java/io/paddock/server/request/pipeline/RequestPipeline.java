@@ -156,6 +156,13 @@ public final class RequestPipeline implements ConnectedClient {
         loop.execute(parts.batcher());
     }
 
+    /** Logs an operator request that was refused before it entered this pipeline. Only for the event loop. */
+    public void auditRefusal(PendingRequest request, ErrorCode error) {
+        if (request.call() instanceof Call.Operate operate && operate.request().isForOperators()) {
+            parts.audit().operatorAsked(operate, sessionId, request.identities(), "none", error);
+        }
+    }
+
     /** Records that the client was heard from. Only for the event loop. */
     public void heard() {
         lastHeardNanos = System.nanoTime();

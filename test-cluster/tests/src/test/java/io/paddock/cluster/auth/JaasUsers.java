@@ -6,12 +6,12 @@ import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
 import javax.security.auth.login.Configuration;
 
 /** The JAAS sections of the clients in this JVM: one for each user, with the user's name. Immutable. */
-final class JaasUsers extends Configuration {
+public final class JaasUsers extends Configuration {
     private static final String LOGIN_MODULE = "org.apache.zookeeper.server.auth.DigestLoginModule";
 
     private final Map<String, String> passwords;
 
-    JaasUsers(Map<String, String> passwords) {
+    public JaasUsers(Map<String, String> passwords) {
         this.passwords = Map.copyOf(passwords);
     }
 

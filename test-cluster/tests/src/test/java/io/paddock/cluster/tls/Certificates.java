@@ -25,8 +25,8 @@ import javax.net.ssl.TrustManagerFactory;
  * Creates keys and certificates for a test in a temporary folder. Each owner has a key and a self-signed certificate
  * for 127.0.0.1. Also creates trust stores. Owned by one thread.
  */
-final class Certificates {
-    static final String PASSWORD = "changeit";
+public final class Certificates {
+    public static final String PASSWORD = "changeit";
     private static final String HERE = "san=ip:127.0.0.1,dns:localhost";
     /** By default 10000, which costs servers and tests a tenth of a second whenever they open a key store. */
     private static final String ITERATIONS = "1";
@@ -38,13 +38,13 @@ final class Certificates {
 
     private final Path folder;
 
-    Certificates(Path folder) {
+    public Certificates(Path folder) {
         this.folder = folder;
         ITERATION_COUNTS.forEach(name -> Security.setProperty(name, ITERATIONS));
     }
 
     /** Creates a key and a self-signed certificate for 127.0.0.1; {@code owner} is an X.500 name. */
-    void make(String alias, String owner) throws IOException, InterruptedException {
+    public void make(String alias, String owner) throws IOException, InterruptedException {
         makePair(alias, owner, alias, HERE, "bc=ca:true");
     }
 
@@ -130,7 +130,7 @@ final class Certificates {
     }
 
     /** Returns the file with the owner's key and certificate, in the format p12, jks or pem; creates it if needed. */
-    Path keys(String alias, String form) throws IOException, GeneralSecurityException {
+    public Path keys(String alias, String form) throws IOException, GeneralSecurityException {
         Path file = file(alias, form);
         if (!Files.exists(file)) {
             KeyStore source = load(file(alias, "p12"));
@@ -149,7 +149,7 @@ final class Certificates {
     }
 
     /** Creates a trust store with the certificates of these owners, in the format p12, jks or pem. */
-    Path trust(String form, List<String> aliases) throws IOException, GeneralSecurityException {
+    public Path trust(String form, List<String> aliases) throws IOException, GeneralSecurityException {
         Path file = file("trust-" + String.join("-", aliases), form);
         KeyStore store = empty(form.equals("jks") ? "JKS" : "PKCS12");
         StringBuilder text = new StringBuilder();
@@ -177,7 +177,7 @@ final class Certificates {
      * Returns a context for sockets that present this owner's certificate, or none if the alias is empty, and trust the
      * listed owners.
      */
-    SSLContext context(String alias, List<String> trusted) throws IOException, GeneralSecurityException {
+    public SSLContext context(String alias, List<String> trusted) throws IOException, GeneralSecurityException {
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(alias.isEmpty() ? empty("PKCS12") : load(file(alias, "p12")), PASSWORD.toCharArray());
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -90,7 +90,8 @@ public class ReadBenchmark {
                 new RecordLoader(loaders, loaders),
                 new ServerFeatures(TreeMap::new),
                 (wanted, identities, then) -> then.accept(Optional.empty()),
-                (operation, identities, then) -> then.accept(new OperatorActions.Answer(ErrorCode.NO_NODE, Bytes.NULL)),
+                (operation, session, identities, then) ->
+                        then.accept(new OperatorActions.Answer(ErrorCode.NO_NODE, Bytes.NULL)),
                 new ServerStatistics(),
                 AuditLog.off(),
                 budget);

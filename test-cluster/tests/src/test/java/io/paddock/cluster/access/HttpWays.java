@@ -1,0 +1,220 @@
+package io.paddock.cluster.access;
+
+import static io.paddock.cluster.access.GuardedServer.KAFKA;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.access.Way.Gate;
+import io.paddock.cluster.access.Way.Seen;
+import io.paddock.cluster.wire.RawClient;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
+
+/** The rows for the routes of the HTTP API and for the other pages on its port. */
+final class HttpWays {
+
+    private static final List<String> ADMIN_PAGES = List.of(
+            "configuration",
+            "connection_stat_reset",
+            "connections",
+            "digests",
+            "dirs",
+            "dump",
+            "environment",
+            "get_trace_mask",
+            "hash",
+            "is_read_only",
+            "leader",
+            "monitor",
+            "raft",
+            "ruok",
+            "server_stats",
+            "set_trace_mask",
+            "stat_reset",
+            "stats",
+            "voting_view",
+            "watch_summary",
+            "watches",
+            "watches_by_path",
+            "zabstate");
+
+    private HttpWays() {}
+
+    /** Returns the value of the variable in a route, followed by parameters. */
+    private interface Target {
+        String in(GuardedServer server) throws KeeperException, InterruptedException;
+    }
+
+    static List<Way> all() {
+        return Stream.of(znodes(), sessions(), pages()).flatMap(List::stream).toList();
+    }
+
+    private static List<Way> znodes() {
+        return List.of(
+                route("GET /v1/znodes/{path}", Who.READERS, server -> KAFKA).showingSecret(),
+                route(
+                        "GET /v1/znodes/{path}, with the data of children",
+                        Who.USERS_OF_ROOT,
+                        server -> "/?children=data&limit=10"),
+                route("PUT /v1/znodes/{path}", Who.OWNERS, GuardedServer::plant),
+                route("POST /v1/znodes/{path}", Who.OWNERS, server -> server.plant() + "/c"),
+                route("DELETE /v1/znodes/{path}", Who.OWNERS, GuardedServer::plant),
+                route("DELETE /v1/znodes/{path}, recursive", Who.OWNERS, server -> server.plant() + "?recursive=true"),
+                route("GET /v1/znodes/{path}, a reserved one", Who.OPERATORS, server -> "/zookeeper/paddock/restore"),
+                route("GET /v1/acls/{path}", Who.READERS, server -> KAFKA),
+                route(
+                        "POST /v1/copies/{path}",
+                        Who.OWNERS,
+                        server -> server.mark(server.plant()) + "/copy?from=" + server.plant()),
+                new Way(
+                        "route GET /v1/search/{path}",
+                        Gate.HTTP_LOGIN,
+                        Who.READERS,
+                        (caller, server) -> containing(
+                                KAFKA + "/controller",
+                                send(caller, server, "GET /v1/search" + KAFKA + "?name=control", ""))),
+                new Way(
+                        "route POST /v1/transactions",
+                        Gate.HTTP_LOGIN,
+                        Who.OWNERS,
+                        (caller, server) -> send(
+                                caller,
+                                server,
+                                "POST /v1/transactions",
+                                "{\"steps\":[{\"delete\":\"" + server.plant() + "\"}]}")),
+                new Way("route GET /v1/changes/{path}", Gate.HTTP_LOGIN, Who.READERS, HttpWays::changes)
+                        .showingSecret());
+    }
+
+    private static List<Way> sessions() {
+        return List.of(
+                new Way(
+                        "route GET /v1/login",
+                        Gate.HTTP_LOGIN,
+                        Who.OPERATORS,
+                        (caller, server) ->
+                                containing("\"operator\" : true", send(caller, server, "GET /v1/login", ""))),
+                route("GET /v1/servers", Who.EVERYBODY, server -> ""),
+                route("GET /v1/sessions", Who.EVERYBODY, server -> ""),
+                route(
+                        "GET /v1/sessions/{session}",
+                        Who.EVERYBODY,
+                        server -> "/0x"
+                                + Long.toHexString(server.client(Caller.OWNER).getSessionId())),
+                new Way("route DELETE /v1/sessions/{session}", Gate.HTTP_LOGIN, Who.OPERATORS, HttpWays::endSession),
+                route("GET /v1/watches/{path}", Who.READERS, server -> KAFKA),
+                route("GET /v1/backups", Who.EVERYBODY, server -> ""),
+                route("POST /v1/backups", Who.OPERATORS, server -> ""),
+                route("POST /v1/leases", Who.EVERYBODY, server -> ""),
+                new Way(
+                        "route PUT /v1/leases",
+                        Gate.HTTP_LOGIN,
+                        Who.EVERYBODY,
+                        (caller, server) -> withLease("PUT", caller, server)),
+                new Way(
+                        "route DELETE /v1/leases",
+                        Gate.HTTP_LOGIN,
+                        Who.EVERYBODY,
+                        (caller, server) -> withLease("DELETE", caller, server)));
+    }
+
+    private static List<Way> pages() {
+        Stream<Way> others = Stream.of(
+                page("pages HttpApi", Gate.HTTP_PORT, "/v1/openapi.json"),
+                page("pages Console", Gate.HTTP_PORT, "/"),
+                page("pages AdminPages", Gate.HTTP_PORT, "/commands"),
+                page("pages MetricsPage", Gate.HTTP_PORT, "/metrics"),
+                page("pages HealthPages", Gate.NONE, "/live"),
+                page("pages HealthPages, ready", Gate.NONE, "/ready"));
+        return Stream.concat(
+                        others,
+                        ADMIN_PAGES.stream()
+                                .map(name ->
+                                        page("admin " + name, Gate.HTTP_PORT, "/commands/" + name + "?traceMask=306")))
+                .toList();
+    }
+
+    private static Way route(String name, Who who, Target target) {
+        String start = name.replaceFirst("(/\\{|,).*", "");
+        return new Way(
+                "route " + name,
+                Gate.HTTP_LOGIN,
+                who,
+                (caller, server) -> send(caller, server, start + target.in(server), ""));
+    }
+
+    private static Way page(String name, Gate gate, String path) {
+        return new Way(name, gate, Who.EVERYBODY, (caller, server) -> send(caller, server, "GET " + path, ""));
+    }
+
+    private static Seen containing(String expected, Seen seen) {
+        return new Seen(seen.text().contains(expected), seen.text());
+    }
+
+    /** @param line the method and the path */
+    static Seen send(Caller caller, GuardedServer server, String line, String json, String... headers)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder request = request(caller, server, line, json);
+        for (int i = 0; i < headers.length; i += 2) {
+            request.header(headers[i], headers[i + 1]);
+        }
+        HttpResponse<String> reply = server.http(caller).send(request.build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(reply.statusCode()).as(reply.body()).isIn(200, 201, 202, 204, 401, 403);
+        return new Seen(reply.statusCode() < 300, reply.headers() + reply.body());
+    }
+
+    private static HttpRequest.Builder request(Caller caller, GuardedServer server, String line, String json) {
+        String[] parts = line.split(" ", 2);
+        HttpRequest.Builder request = HttpRequest.newBuilder(server.uri(caller, parts[1]))
+                .method(parts[0], HttpRequest.BodyPublishers.ofString(json))
+                .header("Content-Type", json.isEmpty() ? "application/octet-stream" : "application/json")
+                .timeout(Duration.ofMinutes(1));
+        caller.login()
+                .ifPresent(login -> request.header(
+                        "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8))));
+        return request;
+    }
+
+    private static Seen changes(Caller caller, GuardedServer server) throws Exception {
+        String path = server.plantAndProtect();
+        String line = "GET /v1/changes" + path + "?since=" + server.placeBefore(path);
+        String mark = server.mark(path);
+        HttpResponse<Stream<String>> reply = server.http(caller)
+                .send(request(caller, server, line, "").build(), HttpResponse.BodyHandlers.ofLines());
+        assertThat(reply.statusCode()).isIn(200, 401, 403);
+        try (Stream<String> lines = reply.body()) {
+            String events = lines.takeWhile(next -> !next.contains(mark)).collect(Collectors.joining("\n"));
+            return new Seen(events.contains("\"path\":\"" + path + "\""), events);
+        }
+    }
+
+    private static Seen endSession(Caller caller, GuardedServer server) throws Exception {
+        try (RawClient victim = RawClient.openSession(server.process().address(), GuardedServer.TIMEOUT_MS)) {
+            return send(
+                    caller,
+                    server,
+                    "DELETE /v1/sessions/0x" + Long.toHexString(victim.session().sessionId()),
+                    "");
+        }
+    }
+
+    /** The lease is its own password, and brings none of its creator's permissions. */
+    private static Seen withLease(String method, Caller caller, GuardedServer server) throws Exception {
+        String lease = send(Caller.SUPER_USER, server, "POST /v1/leases", "")
+                .text()
+                .replaceFirst("(?s).*\"lease\" : \"([^\"]*)\".*", "$1");
+        assertThat(send(Caller.SUPER_USER, server, "GET /v1/znodes" + KAFKA, "", "Paddock-Lease", lease)
+                        .isAllowed())
+                .isTrue();
+        Seen read = send(caller, server, "GET /v1/znodes" + KAFKA, "", "Paddock-Lease", lease);
+        Seen seen = send(caller, server, method + " /v1/leases", "", "Paddock-Lease", lease);
+        return new Seen(seen.isAllowed(), read.text() + seen.text());
+    }
+}

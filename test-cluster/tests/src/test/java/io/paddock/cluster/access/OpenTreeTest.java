@@ -1,0 +1,270 @@
+package io.paddock.cluster.access;
+
+import static io.paddock.cluster.access.ClientPortWays.NO_DATA;
+import static io.paddock.cluster.access.GuardedServer.SECRET;
+import static io.paddock.cluster.access.GuardedServer.soon;
+import static io.paddock.cluster.access.ReservedPathWays.PART;
+import static io.paddock.cluster.access.ReservedPathWays.ROOT;
+import static io.paddock.cluster.access.ReservedPathWays.UPLOAD;
+import static io.paddock.cluster.access.ReservedPathWays.freeze;
+import static io.paddock.cluster.access.ReservedPathWays.get;
+import static io.paddock.cluster.access.ReservedPathWays.parts;
+import static io.paddock.cluster.access.ReservedPathWays.set;
+import static io.paddock.cluster.access.ReservedPathWays.upload;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.acl.DigestIds;
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ReleasedBuild;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.shell.ShellProgram;
+import io.paddock.cluster.wire.RawClient;
+import io.paddock.cluster.wire.Requests;
+import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.command.EnsembleFormat;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** In a tree without ACLs, every client is an operator. It still cannot read secrets, or disturb the super user. */
+final class OpenTreeTest {
+
+    private static final String SUPER = "super:password";
+    private static final EnsembleSettings SETTINGS = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+            .withConfig("DigestAuthenticationProvider.superDigest", DigestIds.idOf(SUPER, DigestIds.DEFAULT_ALGORITHM))
+            .withConfig("paddock.finalizeUpgrades", "true");
+
+    private static LocalEnsemble shared;
+
+    @TempDir
+    Path folder;
+
+    private OfficialClient superUser;
+    private OfficialClient anonymous;
+    private ZooKeeper root;
+    private ZooKeeper stranger;
+
+    @BeforeAll
+    static void start() throws Exception {
+        shared = LocalEnsemble.start(SETTINGS);
+        awaitFormat(shared.server(1));
+    }
+
+    private static void awaitFormat(ServerProcess server) throws InterruptedException {
+        soon().await("the newest format", () -> {
+            try {
+                return Integer.toString(EnsembleFormat.CURRENT)
+                        .equals(server.words().monitor().get("zk_format"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        shared.close();
+    }
+
+    private static OfficialClient connect(LocalEnsemble ensemble) throws IOException, InterruptedException {
+        return OfficialClient.connect(ensemble.connectString(), GuardedServer.TIMEOUT_MS);
+    }
+
+    @BeforeEach
+    void connectBoth() throws Exception {
+        superUser = connect(shared);
+        anonymous = connect(shared);
+        root = superUser.zookeeper();
+        root.addAuthInfo("digest", SUPER.getBytes(UTF_8));
+        stranger = anonymous.zookeeper();
+    }
+
+    /** Most znodes are ephemerals, so the tree is open again afterwards. */
+    @AfterEach
+    void disconnect() {
+        anonymous.close();
+        superUser.close();
+    }
+
+    private static void assertRefused(ThrowingCallable request) {
+        assertThatThrownBy(request).isInstanceOf(KeeperException.NoAuthException.class);
+    }
+
+    private void plant(String path) throws KeeperException, InterruptedException {
+        root.create(path, SECRET.getBytes(UTF_8), Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
+    }
+
+    @Test
+    void aClientIsAnOperatorExactlyWhileNoAclRestrictsIt() throws Exception {
+        assertThat(get(stranger, "rights")).contains("operator=true");
+
+        plant("/secret");
+        assertRefused(() -> freeze(stranger));
+        root.setACL("/secret", Ids.READ_ACL_UNSAFE, -1);
+        assertRefused(() -> freeze(stranger));
+        root.setACL("/secret", Ids.OPEN_ACL_UNSAFE, -1);
+
+        assertThat(parts(stranger, freeze(stranger))).contains(SECRET);
+    }
+
+    @Test
+    void aFrozenTreeIsRefusedOnceOneOfItsZnodesWasProtected() throws Exception {
+        root.create("/secret", SECRET.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        String id = freeze(stranger);
+
+        root.setACL("/secret", Ids.CREATOR_ALL_ACL, -1);
+        root.delete("/secret", -1);
+
+        assertRefused(() -> parts(stranger, id));
+    }
+
+    @Test
+    void aSnapshotHasNoSecretFromBelowZookeeper() throws Exception {
+        plant("/zookeeper/secret");
+
+        assertThat(get(stranger, "rights")).contains("operator=true");
+        assertRefused(() -> parts(stranger, freeze(stranger)));
+        assertThat(parts(root, freeze(root))).contains(SECRET);
+    }
+
+    @Test
+    void aStrangerCanNeitherReadNorDisturbTheUploadOfTheSuperUser() throws Exception {
+        upload(root);
+        String number = Long.toString(stranger.exists(UPLOAD, false).getCzxid());
+
+        assertRefused(() -> stranger.getData(PART, false, null));
+        assertThat(parts(stranger, freeze(stranger))).contains(PART).doesNotContain(SECRET);
+        assertRefused(() -> stranger.setData(PART, NO_DATA, -1));
+        assertRefused(
+                () -> stranger.create(UPLOAD + "/0000000001", NO_DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+        assertRefused(() -> stranger.delete(ROOT + "/tree" + UPLOAD, -1));
+        assertRefused(() -> set(stranger, "restore", number));
+        assertRefused(() -> stranger.create(
+                "/zookeeper/quota/zookeeper/zookeeper_limits", NO_DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+        assertThatThrownBy(() -> set(stranger, "restore", "99999999999999999"))
+                .isInstanceOf(KeeperException.NoNodeException.class);
+        root.delete(PART, -1);
+        assertRefused(() -> stranger.delete(UPLOAD, -1));
+        root.delete(UPLOAD, -1);
+    }
+
+    @Test
+    void theShellRestoresProtectedZnodesWithoutALoginAndThenNamesTheSetting() throws Exception {
+        String file = folder.resolve("backup").toString();
+        plant("/ephemeral");
+        root.create("/kafka", SECRET.getBytes(UTF_8), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        String saved = new ShellProgram(shared.connectString())
+                .run(
+                        "--auth",
+                        "@" + Files.writeString(folder.resolve("login"), "digest:" + SUPER),
+                        "snapshot",
+                        "save",
+                        file);
+        root.delete("/kafka", -1);
+        assertThat(saved).startsWith("Saved");
+
+        try (LocalEnsemble fresh = LocalEnsemble.start(SETTINGS)) {
+            awaitFormat(fresh.server(1));
+            try (OfficialClient earlier = connect(fresh)) {
+                upload(earlier.zookeeper());
+                earlier.zookeeper().setACL("/zookeeper", Ids.READ_ACL_UNSAFE, -1);
+            }
+            ShellProgram shell = new ShellProgram(fresh.connectString());
+
+            assertThat(shell.run("snapshot", "restore", file, "--yes"))
+                    .contains("do not make you an operator", "Restored");
+            assertThat(shell.run("snapshot", "restore", file, "--yes"))
+                    .contains("paddock.operators")
+                    .doesNotContain("Restored");
+        }
+    }
+
+    @Test
+    void aServerThatRequiresALoginAuditsTheOperatorRequestOfAClientWithoutOne() throws Exception {
+        EnsembleSettings settings = SETTINGS.withConfig("audit.enable", "true")
+                .withConfig("enforce.auth.enabled", "true")
+                .withConfig("enforce.auth.schemes", "digest");
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
+                RawClient client = RawClient.openSession(ensemble.server(1).address(), GuardedServer.TIMEOUT_MS)) {
+            client.call(Requests.setData(1, ROOT + "/leader", "2\nforged"), soon());
+
+            soon().await(
+                            "the line of the refusal",
+                            () -> WaysInTest.read(ensemble.server(1).log())
+                                    .contains("operation=leader\targument=2 forged\trights=none"));
+        }
+    }
+
+    @Test
+    void snapshotsAndRestoresCanBeSwitchedOffForTheSuperUserToo() throws Exception {
+        EnsembleSettings settings =
+                SETTINGS.withConfig("admin.snapshot.enabled", "false").withConfig("admin.restore.enabled", "false");
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
+                OfficialClient client = connect(ensemble)) {
+            ZooKeeper operator = client.zookeeper();
+            operator.addAuthInfo("digest", SUPER.getBytes(UTF_8));
+
+            assertRefused(() -> freeze(operator));
+            assertRefused(() -> set(operator, "backup", ""));
+            assertRefused(() -> upload(operator));
+            assertRefused(() -> set(operator, "restore", "1"));
+            assertThat(new ShellProgram(ensemble.connectString())
+                            .run("snapshot", "save", folder.resolve("none").toString()))
+                    .contains("admin.snapshot.enabled=false");
+        }
+    }
+
+    @Test
+    void znodesOfAnEarlierReleaseAtReservedPathsDoNoHarm() throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(SETTINGS)) {
+            ServerProcess server = ensemble.server(1);
+            server.install(Optional.of(ReleasedBuild.of(ReleasedBuild.FIRST)));
+            server.start();
+            server.awaitServing(soon());
+            try (OfficialClient client = connect(ensemble)) {
+                for (String path :
+                        List.of("/kafka", "/old", ROOT, ROOT + "/tree", ROOT + "/tree/kafka", ROOT + "/tree/old")) {
+                    client.zookeeper()
+                            .create(path, "product=other".getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                }
+            }
+            server.stop();
+            server.install(Optional.empty());
+            server.start();
+            server.awaitServing(soon());
+            awaitFormat(server);
+
+            try (OfficialClient client = connect(ensemble)) {
+                ZooKeeper zookeeper = client.zookeeper();
+                assertThat(new String(zookeeper.getData(ROOT, false, null), UTF_8))
+                        .contains("product=paddock");
+                zookeeper.delete(ROOT + "/tree/kafka", -1);
+                ShellProgram shell = new ShellProgram(ensemble.connectString());
+                shell.run("deleteall", "/old");
+                assertThat(zookeeper.getChildren(ROOT + "/tree", false)).containsExactly("old");
+                shell.run("deleteall", ROOT);
+
+                assertThat(zookeeper.getChildren("/", false)).containsExactlyInAnyOrder("kafka", "zookeeper");
+                assertThat(zookeeper.getChildren("/zookeeper", false)).containsExactlyInAnyOrder("config", "quota");
+            }
+        }
+    }
+}

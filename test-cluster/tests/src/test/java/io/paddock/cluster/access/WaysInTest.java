@@ -1,0 +1,215 @@
+package io.paddock.cluster.access;
+
+import static io.paddock.cluster.access.GuardedServer.HASH;
+import static io.paddock.cluster.access.GuardedServer.SECRET;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.paddock.cluster.access.Way.Seen;
+import io.paddock.cluster.tls.Certificates;
+import io.paddock.server.admin.FourLetterCommand;
+import io.paddock.server.wire.OpCode;
+import io.paddock.server.wire.ReservedRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tries every way into a real server with every {@link Caller}, with {@code /} open and closed, and with and without
+ * {@code paddock.operators}. The list of ways comes from the code, so a new one needs a row in one of the classes {@code
+ * ...Ways}.
+ */
+final class WaysInTest {
+
+    private static final Path SOURCES = Path.of("..", "..", "server", "src", "main", "java");
+    private static final Pattern SERVES_PAGES = Pattern.compile("implements HttpService|public \\S*Page\\S* page\\(");
+    private static final Pattern LINK = Pattern.compile("href=\"/commands/(\\w+)\"");
+
+    private static final List<Way> WAYS = Stream.of(
+                    ClientPortWays.all(), ReservedPathWays.all(), HttpWays.all(), MonitoringWays.all())
+            .flatMap(List::stream)
+            .toList();
+
+    @TempDir
+    static Path folder;
+
+    private static Certificates certificates;
+
+    @BeforeAll
+    static void makeCertificates() throws IOException, InterruptedException {
+        certificates = new Certificates(folder);
+        certificates.make("server", "CN=server");
+        certificates.make("app", "CN=app");
+    }
+
+    @ParameterizedTest(name = "paddock.operators and admin.needClientAuth are set: {0}")
+    @ValueSource(booleans = {false, true})
+    void everyWayInGivesEachCallerOnlyWhatItMayHave(boolean isStrict) throws Exception {
+        try (GuardedServer server = new GuardedServer(isStrict, certificates, folder)) {
+            server.prepare();
+            assertThat(WAYS.stream()
+                            .map(way -> way.name().replaceFirst(",.*", ""))
+                            .distinct())
+                    .as("the rows of the table")
+                    .containsExactlyInAnyOrderElementsOf(waysInTheCode(server));
+
+            List<String> wrong = new ArrayList<>(tryAll(server));
+            server.closeRoot();
+            wrong.addAll(tryAll(server));
+
+            assertThat(wrong).isEmpty();
+            checkLog(server);
+            assertThat(filesForOtherUsers(server.process().dataFolder())).noneMatch(WaysInTest::mayHaveData);
+        }
+    }
+
+    private static Set<String> waysInTheCode(GuardedServer server) throws Exception {
+        Set<String> ways = new TreeSet<>(Set.of("jmx attributes"));
+        Arrays.stream(OpCode.values()).forEach(code -> ways.add("opcode " + code));
+        Arrays.stream(ReservedRequest.values()).forEach(request -> ways.add("path " + request));
+        Arrays.stream(FourLetterCommand.values())
+                .filter(command -> command != FourLetterCommand.TELNET_CLOSE)
+                .forEach(command -> ways.add("command " + command.text()));
+        MonitoringWays.changers(server.beans()).forEach(name -> ways.add("jmx " + name));
+        LINK.matcher(page(server, "/commands")).results().forEach(link -> ways.add("admin " + link.group(1)));
+        String document = page(server, "/v1/openapi.json");
+        JsonNode paths = new ObjectMapper()
+                .readTree(document.substring(document.indexOf("{\n")))
+                .get("paths");
+        paths.fieldNames()
+                .forEachRemaining(path -> paths.get(path)
+                        .fieldNames()
+                        .forEachRemaining(method -> ways.add("route " + method.toUpperCase(Locale.ROOT) + " " + path)));
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            files.filter(file -> file.toString().endsWith(".java")
+                            && !file.getParent().endsWith("http"))
+                    .filter(file -> SERVES_PAGES.matcher(read(file)).find())
+                    .forEach(file ->
+                            ways.add("pages " + file.getFileName().toString().replace(".java", "")));
+        }
+        return ways;
+    }
+
+    private static String page(GuardedServer server, String path) throws IOException, InterruptedException {
+        return HttpWays.send(Caller.SUPER_USER, server, "GET " + path, "").text();
+    }
+
+    private static List<String> tryAll(GuardedServer server) throws Exception {
+        List<String> wrong = new ArrayList<>();
+        for (Way way : WAYS) {
+            for (Caller caller : Caller.values()) {
+                String place = way.name() + " as " + caller + " with / " + (server.isRootOpen() ? "open" : "closed");
+                try {
+                    faults(way, caller, server).forEach(fault -> wrong.add(place + ": " + fault));
+                } catch (KeeperException | AssertionError failed) {
+                    wrong.add(place + ": " + failed);
+                }
+            }
+        }
+        return wrong;
+    }
+
+    private static List<String> faults(Way way, Caller caller, GuardedServer server) throws Exception {
+        Seen seen = way.attempt().by(caller, server);
+        List<String> faults = new ArrayList<>();
+        if (seen.isAllowed() != way.isOpenTo(caller, server)) {
+            faults.add(seen.isAllowed() ? "allowed" : "refused: " + seen.text());
+        }
+        boolean isSnapshot = way.name().equals("path SNAPSHOT") && way.isOpenTo(caller, server);
+        if (seen.text().contains(SECRET) && !isSnapshot && !Who.READERS.include(caller, server)) {
+            faults.add("shows the secret");
+        }
+        if (seen.text().contains(HASH) && !isSnapshot && !Who.OWNERS.include(caller, server)) {
+            faults.add("shows the hash of a password");
+        }
+        if (seen.text().contains("-password")) {
+            faults.add("shows a password");
+        }
+        if (way.showsSecret() && seen.isAllowed() && !seen.text().contains(SECRET)) {
+            faults.add("lacks the data");
+        }
+        return faults;
+    }
+
+    /** The log has every request of an operator, also the refused ones, and no secret. */
+    private static void checkLog(GuardedServer server) throws Exception {
+        server.root().setData("/solr", new byte[0], -1);
+        GuardedServer.soon()
+                .await("the last line", () -> read(server.process().log()).contains("operation=setData\tznode=/solr"));
+        String log = read(server.process().log());
+        assertThat(log).doesNotContain(SECRET, HASH, "-password");
+        for (ReservedRequest request : Arrays.stream(ReservedRequest.values())
+                .filter(ReservedRequest::isForOperators)
+                .toList()) {
+            List<String> lines = log.lines()
+                    .filter(line -> line.contains("\toperation=" + request.word() + "\t"))
+                    .toList();
+            for (Caller caller : Caller.values()) {
+                boolean isRefused = !Who.OPERATORS.include(caller, server);
+                assertThat(lines)
+                        .as(request + " as " + caller)
+                        .anyMatch(line -> line.matches(".*\tuser=[^\t]*" + caller.auditName() + ".*\tip=127.0.0.1\t.*")
+                                && line.endsWith("rights=none\terror=NO_AUTH\tresult=failure") == isRefused);
+            }
+        }
+    }
+
+    /** Returns the files that the permissions of their folders and their own leave open to a group or to everybody. */
+    private static List<Path> filesForOtherUsers(Path path) throws IOException {
+        try {
+            if (Collections.disjoint(
+                    Files.getPosixFilePermissions(path),
+                    Set.of(
+                            PosixFilePermission.GROUP_READ,
+                            PosixFilePermission.OTHERS_READ,
+                            PosixFilePermission.GROUP_EXECUTE,
+                            PosixFilePermission.OTHERS_EXECUTE))) {
+                return List.of();
+            }
+        } catch (NoSuchFileException replacedBackup) {
+            return List.of();
+        }
+        if (!Files.isDirectory(path)) {
+            return List.of(path);
+        }
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> children = Files.list(path)) {
+            for (Path child : children.toList()) {
+                found.addAll(filesForOtherUsers(child));
+            }
+        }
+        return found;
+    }
+
+    /** Tables and backups are compressed. */
+    private static boolean mayHaveData(Path file) {
+        return file.toString().matches(".*\\.(sst|snapshot.*)") || read(file).contains(SECRET);
+    }
+
+    static String read(Path file) {
+        try {
+            return Files.readString(file, ISO_8859_1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.paddock.cluster.access;
+
+import java.util.Set;
+
+/** The callers that may use a way in. */
+enum Who {
+    NOBODY,
+    SUPER_USER,
+    OPERATORS,
+    /** Those with all permissions on {@code /kafka}. */
+    OWNERS,
+    /** Those that may read {@code /kafka}. */
+    READERS,
+    /** Those with permissions on {@code /}. */
+    USERS_OF_ROOT,
+    EVERYBODY;
+
+    boolean include(Caller caller, GuardedServer server) {
+        boolean isAdministrator =
+                Set.of(Caller.SUPER_USER, Caller.ADMINISTRATOR).contains(caller);
+        return switch (this) {
+            case NOBODY -> false;
+            case SUPER_USER -> caller == Caller.SUPER_USER;
+            case OPERATORS ->
+                server.listsOperators()
+                        ? Set.of(Caller.SUPER_USER, Caller.LISTED_OPERATOR).contains(caller)
+                        : isAdministrator;
+            case OWNERS -> isAdministrator || caller == Caller.OWNER;
+            case READERS -> isAdministrator || caller == Caller.OWNER || caller == Caller.READER;
+            case USERS_OF_ROOT -> isAdministrator || server.isRootOpen();
+            case EVERYBODY -> true;
+        };
+    }
+}
