@@ -185,11 +185,14 @@ final class ClientPortWays {
     }
 
     private static List<String> events(ZooKeeper client, GuardedServer server, AddWatchMode mode) throws Exception {
-        String path = server.plant();
+        String open = server.mark(server.plant());
+        String secret = open + "/secret";
         List<String> events = new CopyOnWriteArrayList<>();
-        client.addWatch(path, event -> events.add(event.toString()), mode);
-        server.root().create(path + "/c", NO_DATA, aclOfKafka(), CreateMode.PERSISTENT);
-        server.root().setData(path, NO_DATA, -1);
+        // A recursive watch on an open znode must not report its protected descendants.
+        client.addWatch(mode == AddWatchMode.PERSISTENT ? secret : open, event -> events.add(event.toString()), mode);
+        server.root().create(secret, NO_DATA, aclOfKafka(), CreateMode.PERSISTENT);
+        server.root().setData(secret, NO_DATA, -1);
+        server.root().delete(secret, -1);
         sync(client);
         return refusedUnless(!events.isEmpty(), events);
     }
