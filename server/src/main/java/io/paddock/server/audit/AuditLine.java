@@ -95,8 +95,13 @@ public record AuditLine(String text) {
                 .collect(Collectors.joining());
     }
 
+    /** The server ignores the id of the scheme auth, and many users write their password there. */
     private static String idOf(AclEntry entry) {
-        return entry.scheme().equals(AclScheme.DIGEST) ? DigestIds.masked(entry.id()) : entry.id();
+        return switch (entry.scheme()) {
+            case AclScheme.DIGEST -> DigestIds.masked(entry.id());
+            case AclScheme.AUTH -> entry.id().isEmpty() ? "" : "x";
+            default -> entry.id();
+        };
     }
 
     private static String permissions(int permissions) {

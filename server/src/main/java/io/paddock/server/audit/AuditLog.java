@@ -107,10 +107,10 @@ public final class AuditLog {
     /**
      * Logs a request that only operators may send.
      *
-     * @param rights why the client is an operator, or that it is none
+     * @param rights why the client is an operator, or that it is none; empty if that was not checked
+     * @param error why the request failed; empty if it did not
      */
-    public void operatorAsked(
-            Call.Operate request, long session, List<Identity> client, String rights, ErrorCode error) {
+    public void operatorAsked(Call.Operate request, long session, List<Identity> client, String rights, String error) {
         if (executor.isEmpty()) {
             return;
         }
@@ -118,8 +118,8 @@ public final class AuditLog {
                 .with("operation", request.request().word())
                 .with("argument", AuditLine.excerpt(request.argument()))
                 .with("rights", rights)
-                .with("error", error == ErrorCode.OK ? "" : error.name())
-                .ended(error == ErrorCode.OK ? SUCCESS : FAILURE));
+                .with("error", error)
+                .ended(error.isEmpty() ? SUCCESS : FAILURE));
     }
 
     private static AuditLine lineOf(long session, List<Identity> client) {

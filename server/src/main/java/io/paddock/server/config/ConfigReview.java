@@ -1,5 +1,7 @@
 package io.paddock.server.config;
 
+import io.paddock.acl.AclEntry;
+import io.paddock.acl.AclScheme;
 import io.paddock.server.config.SettingSource.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,13 +159,46 @@ final class ConfigReview {
         boolean isOperatorTls = !config.admin().server().tls().isNone()
                 || !config.admin().metrics().tls().isNone();
         warnUnless(isClientTls, "ssl.keyStore.location", "no client port speaks TLS; set secureClientPort");
+        for (String check : List.of("crl", "ocsp")) {
+            warnUnless(
+                    isClientTls || isOff("ssl." + check),
+                    "ssl." + check,
+                    "no client port speaks TLS; set secureClientPort");
+            warnUnless(
+                    isOperatorTls || !config.peerTls().isNone() || isOff("ssl.quorum." + check),
+                    "ssl.quorum." + check,
+                    "the servers speak plain text with each other; set sslQuorum=true");
+        }
         warnUnless(
                 isOperatorTls || !config.peerTls().isNone(),
                 "ssl.quorum.keyStore.location",
                 "the servers speak plain text with each other; set sslQuorum=true");
     }
 
+    private boolean isOff(String name) {
+        return source.text(name, "false").equalsIgnoreCase("false");
+    }
+
+    private void warnOfOperators() {
+        for (AclEntry operator : config.operators().listed()) {
+            boolean canLogIn = switch (operator.scheme()) {
+                case AclScheme.SASL -> !config.auth().jaasFile().isEmpty();
+                case AclScheme.X509 ->
+                    hasCertificates() || config.admin().server().tls().needsCertificate();
+                case AclScheme.DIGEST -> config.auth().digestEnabled();
+                default -> true;
+            };
+            if (!canLogIn) {
+                source.warn(
+                        source.find(OperatorSettings.OPERATORS).orElseThrow(),
+                        "lists an identity of the scheme " + operator.scheme()
+                                + ", but no client can log in with that scheme");
+            }
+        }
+    }
+
     private void warnOfIdentities() {
+        warnOfOperators();
         AuthSettings auth = config.auth();
         warnUnless(
                 !auth.enforcedSchemes().isEmpty(),

@@ -54,6 +54,7 @@ final class RestrictionReview {
         checkTrust();
         checkLogins();
         checkSpelling();
+        checkPrefixes();
     }
 
     private void checkUnsupported() throws ConfigException {
@@ -159,6 +160,20 @@ final class RestrictionReview {
                 // Without the value, which may be a secret.
                 throw new ConfigException(unknown.origin() + ": " + unknown.key()
                         + " is not understood, so it would not restrict access; did you mean " + meant.get() + "?");
+            }
+        }
+    }
+
+    private void checkPrefixes() throws ConfigException {
+        for (Map.Entry<String, String> restriction : RESTRICTIONS.entrySet()) {
+            String name = restriction.getKey();
+            if (isMissing(name)
+                    && !systemProperties
+                            .getOrDefault(name, restriction.getValue())
+                            .equalsIgnoreCase(restriction.getValue())) {
+                throw new ConfigException(
+                        "-D" + name + " is not understood, so it would not restrict access; did you mean -Dzookeeper."
+                                + name + "?");
             }
         }
     }

@@ -27,6 +27,7 @@ import io.paddock.server.operations.OperatorRights;
 import io.paddock.server.operations.RestoreRequest;
 import io.paddock.server.operations.SnapshotReading;
 import io.paddock.server.operations.SubtreeDeletion;
+import io.paddock.server.operations.SystemZnodes;
 import io.paddock.server.operations.Upload;
 import io.paddock.server.overview.ClientAddresses;
 import io.paddock.server.overview.Figures;
@@ -37,6 +38,7 @@ import io.paddock.server.overview.SessionOverview;
 import io.paddock.server.peer.PeerChannel;
 import io.paddock.server.replica.Leadership;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
+import io.paddock.server.request.pipeline.OperatorActions.Write;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.wire.ReservedRequest;
@@ -120,7 +122,7 @@ public final class OperatorServices {
             EnsembleDuties ensemble,
             Optional<ChangeFeed> changes,
             SnapshotReading snapshots) {
-        Upload upload = new Upload(() -> published.znode(ZnodePath.UPLOAD));
+        Upload upload = new Upload(() -> published.znode(ZnodePath.UPLOAD), new SystemZnodes(published)::areOpenTo);
         RestoreRequest restore = new RestoreRequest(
                 published::machine,
                 replication.proposer(),
@@ -145,6 +147,7 @@ public final class OperatorServices {
             case UPLOAD -> upload;
             case RESTORE -> (wanted, sender) -> Answer.of(restore.begin(wanted.argument(), sender));
             case DESCRIBE_TREE -> (wanted, sender) -> restore.describe(wanted.argument());
+            case REMOVE_RESERVED -> (wanted, sender) -> new Write(wanted.write(), sender.identities());
             case LAST_RESTORE -> (wanted, sender) -> restore.describeLast();
             case RIGHTS -> Operations.describingRights(settings);
             case SERVERS -> (wanted, sender) -> servers.read();

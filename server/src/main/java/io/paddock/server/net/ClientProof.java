@@ -134,7 +134,7 @@ final class ClientProof {
 
     /** Returns the result for a client that has not authenticated sufficiently. */
     Conclusion refusal(PendingRequest request) {
-        pipeline.auditRefusal(request, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
+        pipeline.auditRefusal(request, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.name());
         return Conclusion.refused(
                 ReplyWriter.reply(request.xid(), NO_ZXID, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH),
                 "it has proven nothing by any of " + policy.enforcedSchemes());

@@ -6,6 +6,7 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.server.wire.Call;
 import io.paddock.server.wire.OperatorPaths;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
@@ -44,6 +45,9 @@ public record RequestRules(
     /** Returns the call, or its replacement. */
     Call applyTo(Call call) {
         Call replaced = replace(call);
+        if (onlyReads && replaced.kind() == Call.Kind.OPERATE) {
+            return new Call.Refused(ErrorCode.NOT_READ_ONLY, false, Optional.of(replaced));
+        }
         if (onlyReads && replaced.isWrite()) {
             boolean ends = call instanceof Call.Write write && write.command() instanceof Command.CloseSession;
             return new Call.Refused(ends ? ErrorCode.OK : ErrorCode.NOT_READ_ONLY, ends);

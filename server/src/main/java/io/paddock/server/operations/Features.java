@@ -24,7 +24,7 @@ public final class Features {
         features.put("changes", String.valueOf(hasChanges));
         features.put("children.page.bytes", String.valueOf(ChildPages.BYTES_MAX));
         if (state.machine().format() >= OperatorPaths.TREE_FORMAT) {
-            features.put("delete.tree.znodes", String.valueOf(OperatorPaths.TREE_LIMIT));
+            features.put(ServerFeatures.TREE_ZNODES, String.valueOf(OperatorPaths.TREE_LIMIT));
         }
         features.put("format", String.valueOf(state.machine().format()));
         features.put("format.supported", String.valueOf(EnsembleFormat.CURRENT));

@@ -84,7 +84,11 @@ public final class Operations implements OperatorActions {
         Next next = isAdmitted ? run(wanted, sender) : Answer.of(ErrorCode.NO_AUTH);
         ErrorCode error = next instanceof Answer answer ? answer.error() : ErrorCode.OK;
         audit.operatorAsked(
-                wanted, session, sender.identities(), sender.rights().word(), error);
+                wanted,
+                session,
+                sender.identities(),
+                sender.rights().word(),
+                error == ErrorCode.OK ? "" : error.name());
         if (isAdmitted && !wanted.request().isReading() && wanted.request() != ReservedRequest.UPLOAD) {
             LOG.info(
                     "operator {} asked for {} {}: {}",
@@ -103,6 +107,7 @@ public final class Operations implements OperatorActions {
             case FINALIZE_UPGRADE,
                     EXPIRE_SESSION,
                     MOVE_LEADER,
+                    REMOVE_RESERVED,
                     LAST_RESTORE,
                     RIGHTS,
                     SERVERS,

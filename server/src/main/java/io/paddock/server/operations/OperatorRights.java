@@ -42,7 +42,7 @@ public final class OperatorRights {
     private final Acl listed;
     private final PublishedState state;
     private final Executor scans;
-    /** The clients whose last scan has passed, the oldest first. */
+    /** The identities whose last scan has passed, the oldest first. A client with further ones passes too. */
     private final Map<List<Identity>, Grant> passed = new LinkedHashMap<>();
     /** The znode at which the last scan has failed. It refuses most strangers without a scan. */
     private Optional<String> lastRefusing = Optional.empty();
@@ -75,24 +75,41 @@ public final class OperatorRights {
 
     private Sender byAcls(List<Identity> identities) {
         passed.values().removeIf(grant -> !grant.isCurrent());
-        Optional<Grant> grant = Optional.ofNullable(passed.get(identities)).or(() -> scan(identities));
+        Optional<Grant> grant = passed.entrySet().stream()
+                .filter(earlier -> identities.containsAll(earlier.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .or(() -> scan(identities));
         return new Sender(identities, grant.isPresent() ? Rights.ACLS : Rights.NONE, grant);
     }
 
+    /** If the tree is open to everybody, the result holds for all clients, so that their number does not matter. */
     private Optional<Grant> scan(List<Identity> identities) {
-        Grant grant = state.grants().open(identities);
         try {
-            if (!isRefusedAgain(identities)
-                    && state.read(store -> permitsEverywhere(store, identities))
-                    && grant.isCurrent()) {
-                remember(identities, grant);
-                return Optional.of(grant);
+            if (isRefusedAgain(identities)) {
+                return Optional.empty();
             }
+            Optional<Grant> ofAll = isRefusedAgain(List.of()) ? Optional.empty() : scanFor(List.of());
+            return ofAll.isPresent() || isRefusedAgain(identities) ? ofAll : scanFor(identities);
         } catch (StoreException failed) {
             LOG.warn("cannot check the permissions of an operator, so its request is refused: {}", failed.getMessage());
+            return Optional.empty();
         }
-        grant.close();
-        return Optional.empty();
+    }
+
+    private Optional<Grant> scanFor(List<Identity> identities) {
+        Grant grant = state.grants().open(identities);
+        boolean hasPassed = false;
+        try {
+            hasPassed = state.read(store -> permitsEverywhere(store, identities)) && grant.isCurrent();
+        } finally {
+            if (hasPassed) {
+                remember(identities, grant);
+            } else {
+                grant.close();
+            }
+        }
+        return hasPassed ? Optional.of(grant) : Optional.empty();
     }
 
     private boolean isRefusedAgain(List<Identity> identities) {

@@ -1,16 +1,16 @@
 package io.paddock.server.operations;
 
 import io.paddock.command.Command;
-import io.paddock.path.ZnodePath;
 import io.paddock.server.request.pipeline.OperatorActions.Next;
 import io.paddock.server.request.pipeline.OperatorActions.Write;
 import io.paddock.server.wire.Call;
+import io.paddock.server.wire.OperatorPaths;
 import io.paddock.tree.Znode;
 import java.util.function.Function;
 
 /**
  * Decides what the deletion of {@code /zookeeper/paddock/tree/PATH} means. Data of an earlier release or of ZooKeeper may
- * contain a znode with that path. A client that deletes it does not mean the subtree {@code /PATH}.
+ * contain such znodes. Until an operator has removed them, a client means one of those, also when it repeats its request.
  *
  * @param znodes returns the znode at a path; may wait for the disk
  */
@@ -21,7 +21,7 @@ public record SubtreeDeletion(Function<String, Znode> znodes) implements Operati
     @Override
     public Next run(Call.Operate wanted, Sender sender) {
         String path = wanted.argument();
-        boolean isZnode = ZnodePath.isLegal(path) && znodes.apply(path).exists();
+        boolean isZnode = znodes.apply(OperatorPaths.TREE).exists();
         return new Write(isZnode ? new Command.Delete(path, ANY_VERSION) : wanted.write(), sender.identities());
     }
 }

@@ -15,6 +15,7 @@ import io.paddock.server.wire.Call;
 import io.paddock.tree.Znode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,12 +23,13 @@ import java.util.function.Supplier;
  *
  * <p>The server chooses the ACLs. Only the super user can read a part, because the file has all secrets of a tree. The
  * ACL of the parent records who began the upload: if the configuration names that operator, an operator that it does not
- * name cannot change or restore the upload. The writes pass all ACLs, so no client can block them by the ACL of {@code
- * /zookeeper}.
+ * name cannot change or restore the upload. The writes of the former pass all ACLs, so no client can block them by the
+ * ACL of {@code /zookeeper}. Those of the latter meet the ACLs in the log, so they cannot slip into a later upload.
  *
  * @param parent returns the znode with the parts; may wait for the disk
+ * @param controlsSystem whether a client has all permissions below {@code /zookeeper}, which a restore replaces too
  */
-public record Upload(Supplier<Znode> parent) implements Operations.Handler {
+public record Upload(Supplier<Znode> parent, Predicate<List<Identity>> controlsSystem) implements Operations.Handler {
 
     private static final Identity ALL_PERMISSIONS = new Identity(AclScheme.SUPER, "upload");
     private static final List<AclEntry> OF_NAMED = forAnyone(Permission.READ);
@@ -42,20 +44,33 @@ public record Upload(Supplier<Znode> parent) implements Operations.Handler {
 
     @Override
     public Next run(Call.Operate wanted, Sender sender) {
-        if (!isOpenTo(sender)) {
-            return Answer.of(ErrorCode.NO_AUTH);
+        Command write = withAcl(wanted.write(), sender);
+        if (sender.isNamed()) {
+            List<Identity> identities = new ArrayList<>(sender.identities());
+            identities.add(ALL_PERMISSIONS);
+            return new Write(write, List.copyOf(identities));
         }
-        List<Identity> identities = new ArrayList<>(sender.identities());
-        identities.add(ALL_PERMISSIONS);
-        return new Write(withAcl(wanted.write(), sender), List.copyOf(identities));
+        Znode znode = parent.get();
+        if (znode.exists()) {
+            return isOfUnnamed(znode, sender) ? new Write(write, sender.identities()) : Answer.of(ErrorCode.NO_AUTH);
+        }
+        // No ACL protects an empty upload from deletion, and a named operator may begin one before this write is
+        // applied.
+        if (!(write instanceof Command.Create || write instanceof Command.Refused)) {
+            return Answer.of(ErrorCode.NO_NODE);
+        }
+        return controlsSystem.test(sender.identities())
+                ? new Write(write, sender.identities())
+                : Answer.of(ErrorCode.NO_AUTH);
     }
 
-    /** Returns whether an operator may change and restore the current upload. */
+    /** Returns whether an operator may restore the current upload. */
     boolean isOpenTo(Sender sender) {
-        Znode znode = parent.get();
-        return sender.isNamed()
-                || !znode.exists()
-                || AccessCheck.allows(znode.acl(), Permission.DELETE, sender.identities());
+        return sender.isNamed() || (isOfUnnamed(parent.get(), sender) && controlsSystem.test(sender.identities()));
+    }
+
+    private static boolean isOfUnnamed(Znode upload, Sender sender) {
+        return !upload.exists() || AccessCheck.allows(upload.acl(), Permission.DELETE, sender.identities());
     }
 
     /** Returns whether the current upload has this number. */

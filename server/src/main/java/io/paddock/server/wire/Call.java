@@ -4,6 +4,7 @@ import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.tree.Bytes;
 import java.util.List;
+import java.util.Optional;
 
 /** A decoded request of a client, which has not been checked. */
 public sealed interface Call {
@@ -250,7 +251,12 @@ public sealed interface Call {
     }
 
     /** Gets an error as its reply, in its place in the order of requests. */
-    record Refused(ErrorCode error, boolean closes) implements Call {
+    record Refused(ErrorCode error, boolean closes, Optional<Call> original) implements Call {
+        /** Creates the refusal of a request that the audit log does not need. */
+        public Refused(ErrorCode error, boolean closes) {
+            this(error, closes, Optional.empty());
+        }
+
         @Override
         public Kind kind() {
             return Kind.REFUSED;

@@ -23,8 +23,8 @@ public final class OperatorPaths {
     /** The maximum number of znodes in that transaction. A transaction with this many deletions delays other clients by less than a tenth of a second. */
     public static final int TREE_LIMIT = 10_000;
     /**
-     * A deletion below {@link #TREE} with this version always means the subtree. With another one, it means the znode
-     * with that path if an earlier release or an import has created one.
+     * A deletion below {@link #TREE} with this version always means the subtree. With another one, it is an ordinary
+     * deletion as long as data of an earlier release or of ZooKeeper has a znode at {@link #TREE}.
      */
     public static final int ALWAYS_THE_TREE = Integer.MAX_VALUE;
 
@@ -41,8 +41,14 @@ public final class OperatorPaths {
      * @param format the format of the ensemble; operations that need a newer one are refused
      */
     public static Optional<Call> operationOf(Command command, int format) {
+        if (command.kind() != Command.Kind.MULTI && !pathOf(command).startsWith(ZnodePath.ZOOKEEPER)) {
+            return Optional.empty();
+        }
         if (isUpload(command)) {
             return Optional.of(upload(command));
+        }
+        if (isRemoval(command)) {
+            return Optional.of(new Call.Operate(ReservedRequest.REMOVE_RESERVED, TREE, command));
         }
         return switch (command.kind()) {
             case SET_DATA -> setting((Command.SetData) command);
@@ -74,7 +80,9 @@ public final class OperatorPaths {
         boolean isReserved = ZnodePath.isWithin(path, ROOT)
                 || path.equals(QUOTA_OF_ZOOKEEPER)
                 || ZnodePath.isWithin(path, QUOTAS_OF_UPLOAD);
-        return isUpload(write) || (isReserved && write.kind() == Command.Kind.CREATE) ? FORBIDDEN : write;
+        return isUpload(write) || isRemoval(write) || (isReserved && write.kind() == Command.Kind.CREATE)
+                ? FORBIDDEN
+                : write;
     }
 
     /** Returns whether a command changes the upload, and nothing else. */
@@ -83,6 +91,22 @@ public final class OperatorPaths {
             return !multi.parts().isEmpty() && multi.parts().stream().allMatch(OperatorPaths::isUpload);
         }
         return ZnodePath.isWithin(pathOf(command), ZnodePath.UPLOAD);
+    }
+
+    /**
+     * Returns whether a command deletes a real znode at {@link #TREE}. That changes the meaning of deletions below it, so
+     * only operators may.
+     */
+    private static boolean isRemoval(Command command) {
+        if (command instanceof Command.Multi multi) {
+            return multi.parts().stream().anyMatch(OperatorPaths::isRemoval)
+                    && multi.parts().stream().allMatch(Command.Delete.class::isInstance);
+        }
+        return switch (pathOf(command)) {
+            case TREE -> command.kind() == Command.Kind.DELETE || command.kind() == Command.Kind.DELETE_TREE;
+            case ROOT -> command.kind() == Command.Kind.DELETE_TREE;
+            default -> false;
+        };
     }
 
     private static Call upload(Command command) {
@@ -136,8 +160,8 @@ public final class OperatorPaths {
         Command tree = format < TREE_FORMAT
                 ? new Command.Refused(ErrorCode.UNIMPLEMENTED)
                 : new Command.DeleteTree(command.path().substring(TREE.length()), limit);
-        if (isUpload(tree)) {
-            return Optional.of(upload(tree));
+        if (isUpload(tree) || isRemoval(tree)) {
+            return operationOf(tree, format);
         }
         return Optional.of(
                 command.version() == ALWAYS_THE_TREE

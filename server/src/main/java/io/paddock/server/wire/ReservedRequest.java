@@ -13,6 +13,7 @@ public enum ReservedRequest {
     UPLOAD(Verb.OTHER, "upload", Senders.OPERATORS),
     RESTORE(Verb.SET, "restore", Senders.OPERATORS),
     DESCRIBE_TREE(Verb.GET, "restore", Senders.OPERATORS),
+    REMOVE_RESERVED(Verb.OTHER, "remove-reserved", Senders.OPERATORS),
     LAST_RESTORE(Verb.GET, "last-restore", Senders.ALL),
     RIGHTS(Verb.GET, "rights", Senders.ALL),
     SERVERS(Verb.GET, "servers", Senders.ALL),

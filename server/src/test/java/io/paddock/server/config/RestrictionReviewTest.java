@@ -75,6 +75,26 @@ class RestrictionReviewTest {
     }
 
     @Test
+    void aRestrictionInASystemPropertyWithoutThePrefixStopsTheStart() {
+        assertThatThrownBy(() -> new ConfigFixture()
+                        .property("admin.snapshot.enabled", "false")
+                        .parseMore(""))
+                .hasMessageContaining("did you mean -Dzookeeper.admin.snapshot.enabled?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ssl.crl=true",
+                "ssl.quorum.ocsp=true",
+                "paddock.operators=sasl:admin",
+                "paddock.operators=x509:CN=a"
+            })
+    void aSettingForALoginThatNobodyCanUseCausesAWarning(String line) throws ConfigException {
+        assertThat(parse(line).notices()).singleElement().asString().contains(line.substring(0, line.indexOf('=')));
+    }
+
+    @Test
     void theRefusalOfAMisspeltSettingDoesNotShowItsValue() {
         assertThatThrownBy(() -> parse("paddock.operator=digest:ann:HASH"))
                 .hasMessageContaining("did you mean paddock.operators?")

@@ -8,8 +8,10 @@ import io.paddock.command.Command;
 import io.paddock.command.Command.CreateForm;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.wire.Call;
+import io.paddock.server.wire.ReservedRequest;
 import io.paddock.tree.Bytes;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +83,14 @@ class RequestRulesTest {
                 .isEqualTo(new Call.Refused(ErrorCode.NOT_READ_ONLY, false));
         assertThat(readOnly.applyTo(new Call.Write(new Command.CloseSession())))
                 .isEqualTo(new Call.Refused(ErrorCode.OK, true));
+    }
+
+    @Test
+    void aServerThatOnlyReadsKeepsARefusedOperatorRequestForTheAuditLog() {
+        Call request = new Call.Operate(ReservedRequest.SNAPSHOT, "");
+
+        assertThat(RULES.withReadsOnly().applyTo(new Call.GetData("/zookeeper/paddock/snapshot", false)))
+                .isEqualTo(new Call.Refused(ErrorCode.NOT_READ_ONLY, false, Optional.of(request)));
     }
 
     private static Command.Create create(CreateForm form, List<AclEntry> acl) {

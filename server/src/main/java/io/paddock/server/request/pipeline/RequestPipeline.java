@@ -156,10 +156,13 @@ public final class RequestPipeline implements ConnectedClient {
         loop.execute(parts.batcher());
     }
 
-    /** Logs an operator request that was refused before it entered this pipeline. Only for the event loop. */
-    public void auditRefusal(PendingRequest request, ErrorCode error) {
-        if (request.call() instanceof Call.Operate operate && operate.request().isForOperators()) {
-            parts.audit().operatorAsked(operate, sessionId, request.identities(), "none", error);
+    /** Logs an operator request that was refused before its client's rights were checked. Ignores other requests. Thread-safe. */
+    public void auditRefusal(PendingRequest request, String error) {
+        Call call = request.call() instanceof Call.Refused refused
+                ? refused.original().orElse(refused)
+                : request.call();
+        if (call instanceof Call.Operate operate && operate.request().isForOperators()) {
+            parts.audit().operatorAsked(operate, sessionId, request.identities(), "", error);
         }
     }
 
@@ -257,6 +260,9 @@ public final class RequestPipeline implements ConnectedClient {
             return true;
         }
         if (!pending.call().isWrite()) {
+            if (pending.call() instanceof Call.Refused refused) {
+                auditRefusal(pending, refused.error().name());
+            }
             pending.waitFor(parts.marks().markFor(pending, this));
             return queue.add(pending);
         }
@@ -342,6 +348,7 @@ public final class RequestPipeline implements ConnectedClient {
 
     @Override
     public void completed(PendingRequest write, Outcome outcome) {
+        audit(write, outcome);
         if (isClosed) {
             return;
         }
@@ -372,14 +379,24 @@ public final class RequestPipeline implements ConnectedClient {
                             next -> loop().execute(() -> endOperation(operation, next)));
             return;
         }
-        if (write.call() instanceof Call.Write call) {
-            parts.audit().answered(write.opCode(), call.command(), outcome, sessionId, write.identities());
-        }
         answer(write, outcome.zxid(), WriteReplies.frame(write, outcome));
         if (write.opCode() == OpCode.CLOSE_SESSION) {
             link.closeAfterFlush("the client closed its session");
         } else if (write.opCode() == OpCode.RECONFIG) {
             loop().execute(link::opened);
+        }
+    }
+
+    /** A write takes effect even if its client has closed the connection. An operator request does not run then. */
+    private void audit(PendingRequest write, Outcome outcome) {
+        if (write.call() instanceof Call.Write call) {
+            parts.audit().answered(write.opCode(), call.command(), outcome, sessionId, write.identities());
+        } else if (isClosed || outcome.error() != ErrorCode.OK) {
+            auditRefusal(
+                    write,
+                    outcome.error() == ErrorCode.OK
+                            ? "CONNECTION_LOSS"
+                            : outcome.error().name());
         }
     }
 

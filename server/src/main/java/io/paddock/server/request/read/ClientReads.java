@@ -189,8 +189,9 @@ public final class ClientReads {
             return error(read, refusal);
         }
         boolean areFeatures = call.path().equals(ServerFeatures.PATH);
-        Optional<Bytes> data =
-                areFeatures ? Optional.of(features.data()) : found.get().data();
+        Optional<Bytes> data = areFeatures
+                ? Optional.of(features.data(found.get().znode()))
+                : found.get().data();
         if (data.isEmpty()) {
             return missing(ColdKey.Part.DATA, call.path());
         }

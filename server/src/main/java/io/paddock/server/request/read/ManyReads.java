@@ -69,7 +69,7 @@ final class ManyReads implements ReplyWriter.Body {
         if (refusal != ErrorCode.OK) {
             contents[part] = refusal;
         } else if (isData ? path.equals(ServerFeatures.PATH) : features.isAt(path, found)) {
-            contents[part] = isData ? features.data() : Texts.NONE;
+            contents[part] = isData ? features.data(found) : Texts.NONE;
         } else {
             bytes += isData ? znode.stat().dataLength() : (long) znode.stat().numChildren() * ClientReads.CHILD_BYTES;
         }

@@ -22,6 +22,9 @@ public final class ServerFeatures {
     /** The path of the description. */
     public static final String PATH = OperatorPaths.ROOT;
 
+    /** The feature with the limit for the deletion of a subtree. */
+    public static final String TREE_ZNODES = "delete.tree.znodes";
+
     private final Supplier<SortedMap<String, String>> features;
 
     /** @param features returns the features and their current values by name; must not block */
@@ -36,12 +39,12 @@ public final class ServerFeatures {
 
     /** Returns {@code found}, or the description if {@code found} does not exist and the path matches. */
     Znode orAt(String path, Znode found) {
-        return isAt(path, found) ? znode() : found;
+        return isAt(path, found) ? znode(found) : found;
     }
 
     /** Returns the description if the path matches, otherwise {@code found}. */
     Znode overAt(String path, Znode found) {
-        return path.equals(PATH) ? znode() : found;
+        return path.equals(PATH) ? znode(found) : found;
     }
 
     /** Returns whether a listing of the path is that of the description. */
@@ -49,16 +52,22 @@ public final class ServerFeatures {
         return !found.exists() && path.equals(PATH);
     }
 
-    /** Returns a line {@code name=value} for each feature, ordered by name. */
-    Bytes data() {
+    /**
+     * Returns a line {@code name=value} for each feature, ordered by name.
+     *
+     * @param found the znode of the tree at this path. If it exists, clients must not rely on deleting subtrees
+     */
+    Bytes data(Znode found) {
         StringBuilder text = new StringBuilder();
-        features.get()
-                .forEach((name, value) ->
-                        text.append(name).append('=').append(value).append('\n'));
+        features.get().forEach((name, value) -> {
+            if (!(found.exists() && name.equals(TREE_ZNODES))) {
+                text.append(name).append('=').append(value).append('\n');
+            }
+        });
         return Bytes.of(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private Znode znode() {
-        return new Znode(statOf(data()), Acl.READ_ONLY, 0);
+    private Znode znode(Znode found) {
+        return new Znode(statOf(data(found)), Acl.READ_ONLY, 0);
     }
 }

@@ -30,12 +30,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +56,7 @@ final class OpenTreeTest {
     private static final String SUPER = "super:password";
     private static final EnsembleSettings SETTINGS = EnsembleSettings.of(ServerKind.PADDOCK, 1)
             .withConfig("DigestAuthenticationProvider.superDigest", DigestIds.idOf(SUPER, DigestIds.DEFAULT_ALGORITHM))
+            .withConfig("audit.enable", "true")
             .withConfig("paddock.finalizeUpgrades", "true");
 
     private static LocalEnsemble shared;
@@ -146,6 +153,59 @@ final class OpenTreeTest {
     }
 
     @Test
+    void aStrangerCannotReplaceProtectedZnodesBelowZookeeper() throws Exception {
+        upload(stranger);
+        String number = Long.toString(stranger.exists(UPLOAD, false).getCzxid());
+
+        root.create("/zookeeper/quota/kafka", NO_DATA, Ids.READ_ACL_UNSAFE, CreateMode.EPHEMERAL);
+
+        assertRefused(() -> set(stranger, "restore", number));
+        stranger.delete(ROOT + "/tree" + UPLOAD, -1);
+        assertRefused(() -> upload(stranger));
+    }
+
+    @Test
+    void aStrangerCannotSlipIntoTheUploadOfTheSuperUser() throws Exception {
+        for (int round = 0; round < 20; round++) {
+            CompletableFuture<Integer> answered = new CompletableFuture<>();
+            for (int i = 0; i < 5; i++) {
+                stranger.delete(UPLOAD, -1, (code, path, context) -> {}, null);
+                stranger.create(
+                        PART,
+                        NO_DATA,
+                        Ids.OPEN_ACL_UNSAFE,
+                        CreateMode.PERSISTENT,
+                        (code, path, context, name) -> {},
+                        null);
+            }
+            stranger.sync("/", (code, path, context) -> answered.complete(code), null);
+
+            root.create(UPLOAD, NO_DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+
+            answered.get(1, TimeUnit.MINUTES);
+            assertThat(root.getChildren(UPLOAD, false)).isEmpty();
+            root.delete(UPLOAD, -1);
+        }
+    }
+
+    @Test
+    void theAuditLogHasTheWritesOfAClientThatHangsUpAndNoPasswords() throws Exception {
+        root.create("/audited", NO_DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        root.setACL("/audited", Collections.singletonList(new ACL(Perms.ALL, new Id("auth", SUPER))), -1);
+
+        try (RawClient client = RawClient.openSession(shared.server(1).address(), GuardedServer.TIMEOUT_MS)) {
+            client.send(Requests.delete(1, "/audited"));
+        }
+
+        soon().await(
+                        "the line of the deletion",
+                        () -> WaysInTest.read(shared.server(1).log()).contains("operation=delete\tznode=/audited"));
+        assertThat(WaysInTest.read(shared.server(1).log()))
+                .contains("acl=auth:x:cdrwa")
+                .doesNotContain(SUPER);
+    }
+
+    @Test
     void aStrangerCanNeitherReadNorDisturbTheUploadOfTheSuperUser() throws Exception {
         upload(root);
         String number = Long.toString(stranger.exists(UPLOAD, false).getCzxid());
@@ -185,7 +245,6 @@ final class OpenTreeTest {
             awaitFormat(fresh.server(1));
             try (OfficialClient earlier = connect(fresh)) {
                 upload(earlier.zookeeper());
-                earlier.zookeeper().setACL("/zookeeper", Ids.READ_ACL_UNSAFE, -1);
             }
             ShellProgram shell = new ShellProgram(fresh.connectString());
 
@@ -199,9 +258,8 @@ final class OpenTreeTest {
 
     @Test
     void aServerThatRequiresALoginAuditsTheOperatorRequestOfAClientWithoutOne() throws Exception {
-        EnsembleSettings settings = SETTINGS.withConfig("audit.enable", "true")
-                .withConfig("enforce.auth.enabled", "true")
-                .withConfig("enforce.auth.schemes", "digest");
+        EnsembleSettings settings =
+                SETTINGS.withConfig("enforce.auth.enabled", "true").withConfig("enforce.auth.schemes", "digest");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
                 RawClient client = RawClient.openSession(ensemble.server(1).address(), GuardedServer.TIMEOUT_MS)) {
             client.call(Requests.setData(1, ROOT + "/leader", "2\nforged"), soon());
@@ -209,7 +267,7 @@ final class OpenTreeTest {
             soon().await(
                             "the line of the refusal",
                             () -> WaysInTest.read(ensemble.server(1).log())
-                                    .contains("operation=leader\targument=2 forged\trights=none"));
+                                    .contains("operation=leader\targument=2 forged\terror="));
         }
     }
 
@@ -255,8 +313,11 @@ final class OpenTreeTest {
             try (OfficialClient client = connect(ensemble)) {
                 ZooKeeper zookeeper = client.zookeeper();
                 assertThat(new String(zookeeper.getData(ROOT, false, null), UTF_8))
-                        .contains("product=paddock");
+                        .contains("product=paddock")
+                        .doesNotContain("delete.tree");
                 zookeeper.delete(ROOT + "/tree/kafka", -1);
+                assertThatThrownBy(() -> zookeeper.delete(ROOT + "/tree/kafka", -1))
+                        .isInstanceOf(KeeperException.NoNodeException.class);
                 ShellProgram shell = new ShellProgram(ensemble.connectString());
                 shell.run("deleteall", "/old");
                 assertThat(zookeeper.getChildren(ROOT + "/tree", false)).containsExactly("old");

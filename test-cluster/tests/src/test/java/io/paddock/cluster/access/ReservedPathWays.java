@@ -51,6 +51,11 @@ final class ReservedPathWays {
                 way("path SNAPSHOT", Who.OPERATORS, (client, server) -> parts(client, freeze(client)))
                         .showingSecret(),
                 way("path DESCRIBE_TREE", Who.OPERATORS, (client, server) -> get(client, "restore")),
+                way(
+                        "path REMOVE_RESERVED",
+                        Who.OPERATORS,
+                        (client, server) -> delete(client, ROOT + "/tree"),
+                        Code.NONODE),
                 way("path RESTORE", Who.OPERATORS, (client, server) -> set(client, "restore", "1"), Code.NONODE));
     }
 
