@@ -12,7 +12,6 @@ import io.paddock.machine.Decision.Verdict;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.path.ZnodePath;
-import io.paddock.quota.QuotaPaths;
 import io.paddock.quota.QuotaTable;
 import io.paddock.session.SessionTable;
 import io.paddock.store.Position;
@@ -116,7 +115,7 @@ public final class CoordinationMachine {
         if (opened.index() < 0) {
             createFreshTree();
         } else {
-            restoreQuotas(ZnodePath.QUOTA);
+            store.forEachDescendant(ZnodePath.QUOTA, quotas::note);
         }
         decided = positionAt(opened.term(), opened.index());
         position = decided;
@@ -127,16 +126,6 @@ public final class CoordinationMachine {
         FreshTree.create(overlay);
         overlay.endStep().forEach(this::publish);
         overlay.clear();
-    }
-
-    private void restoreQuotas(String path) {
-        for (String name : store.children(path)) {
-            String child = ZnodePath.child(path, name);
-            if (QuotaPaths.isLimits(child) || QuotaPaths.isUsage(child)) {
-                quotas.note(child, store.data(child));
-            }
-            restoreQuotas(child);
-        }
     }
 
     /**
@@ -331,9 +320,7 @@ public final class CoordinationMachine {
                 if (ZnodeOwner.kindOf(znode.stat().owner()) == ZnodeOwner.Kind.EPHEMERAL) {
                     sessions.addEphemeral(znode.stat().owner(), path);
                 }
-                if (QuotaPaths.isBelowQuota(path)) {
-                    quotas.note(path, write.data());
-                }
+                quotas.note(path);
             }
             case PUT_STAT -> {
                 store.publish(path, znode);
@@ -345,9 +332,7 @@ public final class CoordinationMachine {
                 if (ZnodeOwner.kindOf(znode.stat().owner()) == ZnodeOwner.Kind.EPHEMERAL) {
                     sessions.removeEphemeral(znode.stat().owner(), path);
                 }
-                if (QuotaPaths.isBelowQuota(path)) {
-                    quotas.noteRemoval(path);
-                }
+                quotas.noteRemoval(path);
             }
         }
     }
@@ -449,7 +434,7 @@ public final class CoordinationMachine {
         return sessions;
     }
 
-    /** Returns the quotas and their usage, which the publish lock guards. */
+    /** Returns the subtrees with quotas, which the publish lock guards. */
     public QuotaTable quotas() {
         return quotas;
     }

@@ -13,13 +13,12 @@ import io.paddock.store.StateStore;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 
 /**
  * Counts the usage of quotas and checks their limits, as ZooKeeper 3.9.5 does: only the nearest quota above a znode
@@ -40,7 +39,7 @@ final class QuotaAccounting {
     private final Map<String, QuotaExcess> excesses = new LinkedHashMap<>();
 
     /** Subtrees whose limits the entry has set or removed, or tried to. */
-    private final Set<String> touched = new HashSet<>();
+    private final NavigableSet<String> touched = new TreeSet<>();
 
     QuotaAccounting(StateStore store, Overlay overlay, QuotaTable published) {
         this.store = store;
@@ -139,19 +138,39 @@ final class QuotaAccounting {
         overlay.replace(usage, stat.withData(data.length(), stat.version(), stat.mzxid(), stat.mtimeMs()), data);
     }
 
-    /** Returns the nearest subtree with limits that contains {@code path}, or {@link #NONE}. */
+    /**
+     * Returns the nearest subtree with limits that contains {@code path}, or {@link #NONE}. Trying each ancestor would
+     * take quadratic time in a deep tree. So it takes the last subtree before the path in the order of strings: each
+     * subtree that contains the path is a prefix of both.
+     */
     private String nearest(String path) {
         if (published.isEmpty() && touched.isEmpty()) {
             return NONE;
         }
         String at = path;
         while (at.length() > 1) {
-            if (hasLimits(at)) {
-                return at;
+            String before = floor(at);
+            boolean isAbove = !before.equals(NONE) && ZnodePath.isWithin(at, before);
+            if (isAbove && hasLimits(before)) {
+                return before;
             }
-            at = ZnodePath.parentOf(at);
+            at = at.substring(0, at.lastIndexOf('/', isAbove ? before.length() - 1 : commonLength(at, before)));
         }
         return NONE;
+    }
+
+    private String floor(String path) {
+        String ofPublished = published.floor(path);
+        String ofTouched = Objects.requireNonNullElse(touched.floor(path), NONE);
+        return ofTouched.compareTo(ofPublished) > 0 ? ofTouched : ofPublished;
+    }
+
+    private static int commonLength(String one, String other) {
+        int length = 0;
+        while (length < one.length() && length < other.length() && one.charAt(length) == other.charAt(length)) {
+            length++;
+        }
+        return length;
     }
 
     private boolean hasLimits(String root) {
@@ -161,15 +180,10 @@ final class QuotaAccounting {
     /** Counts a whole subtree again: the published znodes, and then the changes of the entry. */
     private void recount(String root, String usagePath) {
         Sum sum = new Sum();
-        Deque<String> left = new ArrayDeque<>();
-        left.push(root);
-        while (!left.isEmpty()) {
-            String path = left.pop();
-            Znode znode = store.znode(path);
-            sum.add(znode, 1);
-            if (znode.stat().numChildren() > 0) {
-                store.children(path).forEach(name -> left.push(ZnodePath.child(path, name)));
-            }
+        Znode top = store.znode(root);
+        sum.add(top, 1);
+        if (top.stat().numChildren() > 0) {
+            store.forEachDescendant(root, path -> sum.add(store.znode(path), 1));
         }
         overlay.forEach(pending -> {
             if (ZnodePath.isWithin(pending.path, root)) {

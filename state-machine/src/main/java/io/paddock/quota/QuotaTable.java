@@ -1,62 +1,59 @@
 package io.paddock.quota;
 
-import io.paddock.tree.Bytes;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 
 /**
- * The published quotas.
+ * The published subtrees that have limits. The limits themselves are read from their znodes.
  *
  * <p>Guarded by the publish lock: the apply thread holds it exclusively to change the table, and needs no lock to read
  * it. Other threads hold it shared to read.
  */
 public final class QuotaTable {
 
-    /** A subtree with limits and its usage, which is {@link QuotaText#UNSET} if nothing counts it. */
-    public record Quota(String root, QuotaText limits, QuotaText usage) {}
+    /** The memory for each subtree in addition to its path. */
+    private static final int ROOT_BYTES = 90;
 
-    private final SortedMap<String, QuotaText> limits = new TreeMap<>();
-    private final Map<String, QuotaText> usages = new HashMap<>();
+    private final NavigableSet<String> roots = new TreeSet<>();
+    private long heapBytes;
 
     /** Returns whether there are no quotas. */
     public boolean isEmpty() {
-        return limits.isEmpty();
+        return roots.isEmpty();
     }
 
     /** Returns whether {@code root} itself has limits. */
     public boolean hasLimits(String root) {
-        return limits.containsKey(root);
+        return roots.contains(root);
     }
 
-    /** Returns a copy of all quotas, ordered by path. */
-    public List<Quota> quotas() {
-        List<Quota> quotas = new ArrayList<>(limits.size());
-        limits.forEach((root, limit) -> quotas.add(new Quota(root, limit, usages.getOrDefault(root, QuotaText.UNSET))));
-        return quotas;
+    /** Returns the last subtree that does not follow {@code path} in the order of strings, or an empty text. */
+    public String floor(String path) {
+        return Objects.requireNonNullElse(roots.floor(path), "");
     }
 
-    /**
-     * Records the data of a znode below {@code /zookeeper/quota}. Only for the apply thread, or while the state is
-     * opened.
-     */
-    public void note(String path, Bytes data) {
-        if (QuotaPaths.isLimits(path)) {
-            limits.put(QuotaPaths.rootOf(path), QuotaText.parse(data));
-        } else if (QuotaPaths.isUsage(path)) {
-            usages.put(QuotaPaths.rootOf(path), QuotaText.parse(data));
+    /** Returns roughly how much memory the table takes. */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /** Returns roughly how much memory a znode at {@code path} adds to the table. */
+    public static long heapBytes(String path) {
+        return QuotaPaths.isLimits(path) ? ROOT_BYTES + (long) path.length() : 0;
+    }
+
+    /** Records that a znode exists. Only for the apply thread, or while the state is opened. */
+    public void note(String path) {
+        if (QuotaPaths.isLimits(path) && roots.add(QuotaPaths.rootOf(path))) {
+            heapBytes += heapBytes(path);
         }
     }
 
-    /** Records the removal of a znode below {@code /zookeeper/quota}. Only for the apply thread. */
+    /** Records the removal of a znode. Only for the apply thread. */
     public void noteRemoval(String path) {
-        if (QuotaPaths.isLimits(path)) {
-            limits.remove(QuotaPaths.rootOf(path));
-        } else if (QuotaPaths.isUsage(path)) {
-            usages.remove(QuotaPaths.rootOf(path));
+        if (QuotaPaths.isLimits(path) && roots.remove(QuotaPaths.rootOf(path))) {
+            heapBytes -= heapBytes(path);
         }
     }
 }

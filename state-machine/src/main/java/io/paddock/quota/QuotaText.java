@@ -48,11 +48,10 @@ public final class QuotaText {
         int from = 0;
         while (from < text.length()) {
             int to = endOfPair(text, from);
-            int equals = text.indexOf('=', from);
-            if (equals >= 0 && equals < to) {
+            int equals = nextEquals(text, from, to);
+            if (equals < to) {
                 String name = text.substring(from, equals);
-                int end = text.indexOf('=', equals + 1);
-                String value = text.substring(equals + 1, end < 0 || end > to ? to : end);
+                String value = text.substring(equals + 1, nextEquals(text, equals + 1, to));
                 if (isNumber(value)) {
                     long number = value.isEmpty() ? -1 : Long.parseLong(value);
                     switch (name) {
@@ -70,6 +69,15 @@ public final class QuotaText {
     private static int endOfPair(String text, int from) {
         int at = from;
         while (at < text.length() && text.charAt(at) != ',' && text.charAt(at) != ';') {
+            at++;
+        }
+        return at;
+    }
+
+    /** Returns {@code to} if there is none before it. Searching further would take quadratic time. */
+    private static int nextEquals(String text, int from, int to) {
+        int at = from;
+        while (at < to && text.charAt(at) != '=') {
             at++;
         }
         return at;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Stores the replicated state, in memory with a limit and on disk.
@@ -56,6 +57,15 @@ public interface StateStore extends AutoCloseable {
      * Returns the published names of the children, sorted. Only for the apply thread, without a lock; reads the disk.
      */
     List<String> children(String path);
+
+    /**
+     * Passes the published names of the children to {@code taker}, in any order, until that returns false. Holds few of
+     * them at a time. Only for the apply thread, without a lock; reads the disk.
+     */
+    void forEachChild(String path, Predicate<String> taker);
+
+    /** Passes the published paths of all descendants to {@code taker}, in any order. Otherwise like {@link #forEachChild}. */
+    void forEachDescendant(String path, Consumer<String> taker);
 
     /** Waits while too many published changes are not written. Only for the apply thread, without a lock. */
     void awaitRoom();

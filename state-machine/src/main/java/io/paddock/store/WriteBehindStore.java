@@ -1,7 +1,6 @@
 package io.paddock.store;
 
 import io.paddock.compact.Texts;
-import io.paddock.path.ZnodePath;
 import io.paddock.session.Session;
 import io.paddock.store.GenerationChain.Live;
 import io.paddock.store.GenerationChain.Since;
@@ -10,10 +9,7 @@ import io.paddock.tree.Znode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A {@link StateStore} that collects published changes in memory and writes them in the background.
@@ -145,6 +142,25 @@ public final class WriteBehindStore implements StateStore {
     }
 
     @Override
+    public void forEachChild(String path, Predicate<String> taker) {
+        Optional<Texts> cached = view().children(path);
+        if (cached.isEmpty()) {
+            new PublishedPaths(disk, chain).forEachChild(path, taker);
+            return;
+        }
+        for (String name : cached.get()) {
+            if (!taker.test(name)) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void forEachDescendant(String path, Consumer<String> taker) {
+        new PublishedPaths(disk, chain).forEachDescendant(path, taker);
+    }
+
+    @Override
     public void awaitRoom() {
         if (chain.unwrittenBytes() >= settings.unwrittenBytesMax()) {
             chain.awaitRoom(settings.unwrittenBytesMax());
@@ -233,7 +249,7 @@ public final class WriteBehindStore implements StateStore {
     @Override
     public long countDescendants(String path) {
         if (Thread.currentThread().getId() == applyThreadId) {
-            return countAsPublisher(path);
+            return new PublishedPaths(disk, chain).forEachDescendant(path, found -> {});
         }
         writeAll();
         return disk.countDescendants(path);
@@ -242,28 +258,6 @@ public final class WriteBehindStore implements StateStore {
     /** Waits until all finished entries are written. Not for a thread that is applying an entry. */
     void writeAll() {
         await(writer.submit(() -> {}), "write what was published");
-    }
-
-    /**
-     * The apply thread may be in the middle of an entry, whose end the writer would wait for. But it may read the
-     * generations.
-     */
-    private long countAsPublisher(String path) {
-        Live live = chain.live();
-        Map<String, Boolean> changed = new HashMap<>();
-        noteExistence(live.writing().znodes(), path, changed);
-        noteExistence(live.current().znodes(), path, changed);
-        long unchanged = disk.countDescendants(path, found -> !changed.containsKey(found));
-        return unchanged + changed.values().stream().filter(isThere -> isThere).count();
-    }
-
-    private static void noteExistence(Collection<PendingZnode> znodes, String path, Map<String, Boolean> existence) {
-        String prefix = ZnodePath.isRoot(path) ? path : path + '/';
-        for (PendingZnode pending : znodes) {
-            if (pending.path().startsWith(prefix) && !pending.path().equals(path)) {
-                existence.put(pending.path(), pending.exists());
-            }
-        }
     }
 
     @Override

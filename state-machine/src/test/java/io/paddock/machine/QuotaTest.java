@@ -10,13 +10,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
+import io.paddock.path.ZnodePath;
 import io.paddock.quota.QuotaExcess;
 import io.paddock.quota.QuotaExcess.Measure;
-import io.paddock.quota.QuotaTable.Quota;
+import io.paddock.quota.QuotaPaths;
 import io.paddock.quota.QuotaText;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeStat;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,7 +170,7 @@ class QuotaTest {
         fixture.submit(creating("/a/d"));
 
         assertThat(fixture.text(USAGE)).isEqualTo("count=2,bytes=8");
-        assertThat(fixture.machine.quotas().quotas()).isEmpty();
+        assertThat(fixture.machine.quotas().isEmpty()).isTrue();
     }
 
     @Test
@@ -181,13 +187,60 @@ class QuotaTest {
     @Test
     void quotasAreKnownAfterARestart() {
         setQuota("count=9,bytes=8=;countHardLimit=3");
-        fixture.store.write();
 
-        fixture = new MachineFixture(fixture.store.reopened());
+        fixture = fixture.restarted();
+        fixture.submit(creating("/a/c"));
 
-        QuotaText limits = QuotaText.parse(MachineFixture.bytes("count=9,bytes=8=;countHardLimit=3"));
-        assertThat(fixture.machine.quotas().quotas())
-                .isEqualTo(List.of(new Quota("/a", limits, QuotaText.usage(2, 8))));
+        assertThat(fixture.text(USAGE)).isEqualTo("count=3,bytes=8");
+    }
+
+    @Test
+    void aDeepTreeBelowTheQuotasDoesNotOverflowTheStackAtARestart() throws Exception {
+        String path = "/zookeeper/quota";
+        for (int level = 0; level < 3_000; level++) {
+            path += "/d";
+            fixture.submit(creating(path));
+        }
+        fixture.submit(creating(path + "/zookeeper_limits"));
+
+        FutureTask<MachineFixture> restart = new FutureTask<>(fixture::restarted);
+        new Thread(null, restart, "small stack", 160 << 10).start();
+
+        assertThat(restart.get().machine.quotas().hasLimits("/d".repeat(3_000))).isTrue();
+    }
+
+    @Test
+    void onlyTheNearestQuotaCountsAmongSubtreesWithSimilarNames() {
+        List<String> all = List.of("/a", "/a-", "/a/b", "/a/b-", "/a/b/c", "/a/bb", "/a/b/c/d", "/a/c", "/a0", "/b");
+        all.forEach(root -> fixture.apply(creating(root), creating("/zookeeper/quota" + root)));
+        Random random = new Random(46);
+        Set<String> limited = new HashSet<>();
+        all.forEach(root -> fixture.submit(creating(QuotaPaths.usageOf(root))));
+
+        for (int round = 0; round < 500; round++) {
+            String root = all.get(random.nextInt(all.size()));
+            boolean isSet = limited.add(root) || !limited.remove(root);
+            String parent = all.get(random.nextInt(all.size()));
+            List<String> before = usages(all);
+            String limits = QuotaPaths.limitsOf(root);
+            fixture.apply(isSet ? creating(limits) : deleting(limits), creating(parent + "/" + round));
+
+            List<String> after = usages(all);
+            assertThat(all.stream()
+                            .filter(each -> !before.get(all.indexOf(each)).equals(after.get(all.indexOf(each))))
+                            .toList())
+                    .isEqualTo(limited.stream()
+                            .filter(each -> ZnodePath.isWithin(parent, each))
+                            .max(Comparator.comparingInt(String::length))
+                            .stream()
+                            .toList());
+        }
+    }
+
+    private List<String> usages(List<String> roots) {
+        return roots.stream()
+                .map(root -> fixture.text(QuotaPaths.usageOf(root)))
+                .toList();
     }
 
     @ParameterizedTest

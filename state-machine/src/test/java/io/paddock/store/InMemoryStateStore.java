@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A state store as simple as can be: maps for what is published, and a copy of them for the disk, which {@link #write} makes and
@@ -112,6 +113,22 @@ public final class InMemoryStateStore implements StateStore {
             }
         }
         return names;
+    }
+
+    @Override
+    public void forEachChild(String path, Predicate<String> taker) {
+        for (String name : children(path)) {
+            if (!taker.test(name)) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void forEachDescendant(String path, Consumer<String> taker) {
+        znodes.keySet().stream()
+                .filter(other -> !other.equals(path) && ZnodePath.isWithin(other, path))
+                .forEach(taker);
     }
 
     @Override

@@ -80,9 +80,7 @@ final class RestoredTree implements SavedSnapshot.Taker {
         }
         Bytes data = node.data() == null ? Bytes.NULL : Bytes.of(node.data());
         state.add(path, node.statWith(data), Archives.acl(node.acl()), data);
-        if (QuotaPaths.isBelowQuota(path)) {
-            quotas.note(path, data);
-        }
+        quotas.note(path);
     }
 
     private void check(String path, StatPersisted stat) throws IOException {
