@@ -32,9 +32,14 @@ public record Acl(List<AclEntry> entries) {
         }
         long bytes = 0;
         for (AclEntry entry : entries) {
-            bytes += ENTRY_BYTES + entry.id().length();
+            bytes += heapBytes(entry.id());
         }
         return bytes;
+    }
+
+    /** Returns the estimated heap of an entry with this id. */
+    static long heapBytes(String id) {
+        return ENTRY_BYTES + (long) id.length();
     }
 
     /** Returns whether this is the instance {@link #OPEN}. An equal ACL may return false. */

@@ -24,7 +24,7 @@ public final class AclFixup {
         }
         List<AclEntry> entries = new ArrayList<>(given.size());
         for (AclEntry entry : new LinkedHashSet<>(given)) {
-            if (entry.scheme().equals(AclScheme.AUTH)) {
+            if (isAuth(entry)) {
                 if (!expand(entry.permissions(), identities, entries)) {
                     return Acl.NONE;
                 }
@@ -35,6 +35,34 @@ public final class AclFixup {
             }
         }
         return new Acl(entries);
+    }
+
+    /**
+     * Returns the {@link Acl#heapBytes} of the entries that replace {@code auth} in {@link #fixUp}, without making
+     * them.
+     */
+    public static long expansionBytes(List<AclEntry> given, List<Identity> identities) {
+        if (!hasAuth(given)) {
+            return 0;
+        }
+        long each = 0;
+        for (Identity identity : identities) {
+            each += AclScheme.provesIdentity(identity.scheme()) ? Acl.heapBytes(identity.id()) : 0;
+        }
+        return each * given.stream().filter(AclFixup::isAuth).distinct().count();
+    }
+
+    private static boolean hasAuth(List<AclEntry> given) {
+        for (int i = 0; i < given.size(); i++) {
+            if (isAuth(given.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isAuth(AclEntry entry) {
+        return entry.scheme().equals(AclScheme.AUTH);
     }
 
     private static boolean expand(int permissions, List<Identity> identities, List<AclEntry> entries) {

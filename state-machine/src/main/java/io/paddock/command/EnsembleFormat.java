@@ -10,6 +10,7 @@ import java.util.List;
  * <li>1: the first release.
  * <li>2: the command {@link Command.DeleteTree}, and {@link #batchRequiring}.
  * <li>3: the {@link RestoreBatch}.
+ * <li>4: limits for the cost of entries and requests. An entry can leave a batch, or the end of a session, to later ones.
  * </ul>
  *
  * <p>An empty batch with a special origin moves the ensemble to the next number. The first release applies such a batch
@@ -22,7 +23,7 @@ public final class EnsembleFormat {
     public static final int FIRST = 1;
 
     /** The newest format that this release reads and writes. */
-    public static final int CURRENT = 3;
+    public static final int CURRENT = 4;
 
     /** The origin of batches that change the format. No server has this id. */
     public static final int ORIGIN = Integer.MAX_VALUE;

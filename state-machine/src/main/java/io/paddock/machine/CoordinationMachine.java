@@ -58,7 +58,8 @@ public final class CoordinationMachine {
     private final SessionCommands sessionCommands;
     private final TreeDeletion trees;
     private final MultiCommand multis;
-    private final Transaction tx = new Transaction();
+    private final CostMeter meter = new CostMeter();
+    private final Transaction tx = new Transaction(meter);
 
     /** The last zxid that was decided. */
     private long zxid;
@@ -78,9 +79,9 @@ public final class CoordinationMachine {
 
     private CoordinationMachine(StateStore store) {
         this.store = store;
-        overlay = new Overlay(store);
+        overlay = new Overlay(store, meter);
         sessionOverlay = new SessionOverlay(sessions);
-        quotaAccounting = new QuotaAccounting(store, overlay, quotas);
+        quotaAccounting = new QuotaAccounting(store, overlay, quotas, meter);
         nodes = new NodeCommands(overlay, sessionOverlay, quotaAccounting);
         sessionCommands = new SessionCommands(overlay, sessionOverlay, nodes);
         trees = new TreeDeletion(overlay, nodes);
@@ -143,12 +144,13 @@ public final class CoordinationMachine {
         }
         isDeciding = true;
         timeMs = Math.max(timeMs, entry.timeMs());
+        meter.beginEntry(format);
         List<DecidedBatch> batches = new ArrayList<>(entry.batches().size());
         for (Batch batch : entry.batches()) {
             batches.add(decide(batch, term));
         }
         decided = positionAt(term, index);
-        return new Decision(batches, quotaAccounting.takeExcesses());
+        return new Decision(batches, quotaAccounting.takeExcesses(), meter.entry());
     }
 
     private DecidedBatch decide(Batch batch, long term) {
@@ -156,13 +158,24 @@ public final class CoordinationMachine {
         if (verdict != Verdict.APPLIED) {
             return new DecidedBatch(batch, verdict, List.of());
         }
-        overlay.addToDigest(origins.advance(batch.server(), batch.incarnation(), batch.sequence()));
         tx.beginBatch(timeMs, batch.enforcesQuotas());
         List<Request> requests = batch.requests();
+        int next = origins.progressOf(batch.server(), batch.incarnation(), batch.sequence());
         List<Step> steps = new ArrayList<>(requests.size());
-        for (int i = 0; i < requests.size(); i++) {
-            steps.add(decide(requests.get(i), term));
+        while (next < requests.size() && !meter.isEntryFull()) {
+            Step step = decide(requests.get(next), term);
+            steps.add(step);
+            if (step.effects().isUnfinished()) {
+                meter.addListed(Cost.ENTRY_MAX);
+            } else {
+                next++;
+            }
         }
+        if (next < requests.size()) {
+            overlay.addToDigest(origins.progress(batch.server(), batch.incarnation(), batch.sequence(), next));
+            return new DecidedBatch(batch, Verdict.POSTPONED, steps);
+        }
+        overlay.addToDigest(origins.advance(batch.server(), batch.incarnation(), batch.sequence()));
         return new DecidedBatch(batch, verdict, steps);
     }
 
@@ -174,7 +187,7 @@ public final class CoordinationMachine {
         tx.begin(zxid, request.sessionId(), request.identities());
         ErrorCode error = decide(request);
         StepEffects effects = effects();
-        Outcome outcome = new Outcome(zxid, error, tx.takeResult(), tx.changes(), tx.endedSession());
+        Outcome outcome = new Outcome(zxid, error, tx.takeResult(), tx.changes(), tx.closedSession());
         return new Step(request, outcome, effects);
     }
 
@@ -219,7 +232,7 @@ public final class CoordinationMachine {
                     REMOVE_UNUSED,
                     SET_ENSEMBLE,
                     DELETE_TREE -> {
-                ErrorCode error = sessionCommands.check(request.sessionId(), request.owner());
+                ErrorCode error = sessionCommands.check(request);
                 yield error == ErrorCode.OK ? decideOfSession(request, command) : refuse(command, error);
             }
         };
@@ -343,7 +356,9 @@ public final class CoordinationMachine {
      */
     public void finish(Decision decision) {
         for (DecidedBatch decidedBatch : decision.batches()) {
-            if (decidedBatch.verdict() == Verdict.APPLIED) {
+            if (decidedBatch.verdict() == Verdict.POSTPONED) {
+                origins.forProgress(decidedBatch.batch().server(), store::publishOrigin);
+            } else if (decidedBatch.verdict() == Verdict.APPLIED) {
                 Batch batch = decidedBatch.batch();
                 store.publishOrigin(batch.server(), batch.incarnation(), batch.sequence());
                 if (batch.server() == EnsembleFormat.ORIGIN) {
@@ -422,6 +437,11 @@ public final class CoordinationMachine {
      */
     public long lastBatchOf(int server, long incarnation) {
         return origins.lastOf(server, incarnation);
+    }
+
+    /** Returns how many requests of a postponed batch are finished. Only for the apply thread, between entries. */
+    public int progressOf(int server, long incarnation, long sequence) {
+        return origins.progressOf(server, incarnation, sequence);
     }
 
     /** Returns the newest incarnation of a server that has written anything, or -1. Only for the apply thread. */

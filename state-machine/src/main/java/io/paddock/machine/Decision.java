@@ -12,13 +12,19 @@ import java.util.List;
  *
  * @param batches one for each batch of the entry, in order
  * @param excesses the quota limits that were exceeded, once per limit
+ * @param cost the {@link Cost} of the entry
  */
-public record Decision(List<DecidedBatch> batches, List<QuotaExcess> excesses) {
+public record Decision(List<DecidedBatch> batches, List<QuotaExcess> excesses, long cost) {
 
     /** The outcome of a batch. */
     public enum Verdict {
         /** It is the next batch of its server and is applied. */
         APPLIED,
+        /**
+         * It is the next batch of its server, but the entry has reached {@link Cost#ENTRY_MAX} before its end. Its
+         * server must send it again, and the state machine continues where it stopped.
+         */
+        POSTPONED,
         /** It was applied before and is skipped. */
         DUPLICATE,
         /** A batch before it is missing, so it is skipped. Its server must send it again. */
@@ -27,7 +33,10 @@ public record Decision(List<DecidedBatch> batches, List<QuotaExcess> excesses) {
         OUTDATED
     }
 
-    /** A batch and its verdict. It has steps only if it is applied. */
+    /**
+     * A batch and its verdict. It has steps only if it is applied or postponed. They begin with the first request that
+     * no earlier entry has finished.
+     */
     public record DecidedBatch(Batch batch, Verdict verdict, List<Step> steps) {}
 
     /**
@@ -38,5 +47,11 @@ public record Decision(List<DecidedBatch> batches, List<QuotaExcess> excesses) {
     public record Step(Request request, Outcome outcome, Effects effects) {}
 
     /** The changes of a step. */
-    public interface Effects {}
+    public interface Effects {
+
+        /** Returns whether the request gets another step in a later entry. Only the last step of an entry can. */
+        default boolean isUnfinished() {
+            return false;
+        }
+    }
 }

@@ -24,7 +24,8 @@ final class MultiCommand {
         List<Command> commands = multi.parts();
         List<Result.Part> parts = new ArrayList<>(commands.size());
         for (int i = 0; i < commands.size(); i++) {
-            ErrorCode error = decide(tx, commands.get(i));
+            tx.meter().addListed(Cost.OPERATION);
+            ErrorCode error = tx.meter().isRequestOver() ? ErrorCode.BAD_ARGUMENTS : decide(tx, commands.get(i));
             if (error != ErrorCode.OK) {
                 overlay.rollBack();
                 tx.forget();

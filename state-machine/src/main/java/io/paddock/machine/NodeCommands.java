@@ -182,34 +182,48 @@ final class NodeCommands {
 
     /**
      * Removes the remaining ephemerals of a session that ends. There may be very many, so adjacent siblings in {@code
-     * paths} change their parent only once.
+     * paths} change their parent only once. Returns false if it stopped at the limit for the cost of a request.
      */
-    void removeEphemerals(Transaction tx, Iterable<String> paths, long sessionId) {
+    boolean removeEphemerals(Transaction tx, Iterable<String> paths, long sessionId) {
         Pending parent = overlay.find(ZnodePath.ROOT);
         int removed = 0;
+        boolean hasBegun = false;
         for (String path : paths) {
-            Pending node = overlay.find(path);
+            if (hasBegun && tx.meter().isRequestOver()) {
+                countRemoved(tx, parent, removed);
+                return false;
+            }
+            hasBegun = true;
+            Pending node = overlay.reach(path);
             if (!node.exists() || node.znode().stat().owner() != sessionId) {
                 continue;
             }
             if (!ZnodePath.isChild(path, parent.path)) {
                 countRemoved(tx, parent, removed);
                 removed = 0;
-                parent = overlay.find(ZnodePath.parentOf(path));
+                parent = overlay.reach(ZnodePath.parentOf(path));
             }
             removeFrom(tx, parent, node);
             removed++;
         }
         countRemoved(tx, parent, removed);
+        return true;
     }
 
-    /** Removes a znode and its descendants, which are listed parents first. Only the stat of its parent changes. */
-    void removeTree(Transaction tx, Pending parent, List<Pending> tree) {
+    /**
+     * Removes a znode and its descendants, which are listed parents first. Only the stat of its parent changes. Returns
+     * false if it stopped at the limit for the cost of a request; then the caller must roll back.
+     */
+    boolean removeTree(Transaction tx, Pending parent, List<Pending> tree) {
         for (int i = tree.size() - 1; i > 0; i--) {
+            if (tx.meter().isRequestOver()) {
+                return false;
+            }
             Pending node = tree.get(i);
             removeFrom(tx, overlay.find(ZnodePath.parentOf(node.path)), node);
         }
         remove(tx, parent, tree.get(0));
+        return true;
     }
 
     private void remove(Transaction tx, Pending parent, Pending node) {
@@ -310,6 +324,7 @@ final class NodeCommands {
             return ErrorCode.BAD_VERSION;
         }
         ZnodeStat stat = last.withAclVersion(last.aversion() + 1);
+        tx.meter().addListed(Cost.ofAcl(acl));
         overlay.replace(node, new Znode(stat, acl, node.znode().dataDigest()));
         tx.answer(new Result.Stated(stat));
         return ErrorCode.OK;

@@ -18,6 +18,15 @@ final class OriginTable {
 
     private static final Origin UNKNOWN = new Origin(-1, 0);
 
+    /**
+     * The progress of a postponed batch is kept as an origin of its own, so that stores, snapshots and digests contain
+     * it. Its id is this number plus that of the server. Its sequence number consists of that of the batch and, in the
+     * lowest {@link #PROGRESS_BITS}, the number of finished requests.
+     */
+    private static final int PROGRESS_ORIGINS = 1 << 30;
+
+    private static final int PROGRESS_BITS = 20;
+
     private final Map<Integer, Origin> origins = new HashMap<>();
 
     /** Returns what to do with a batch. */
@@ -37,6 +46,27 @@ final class OriginTable {
     long lastOf(int server, long incarnation) {
         Origin last = origins.getOrDefault(server, UNKNOWN);
         return last.incarnation == incarnation ? last.sequence : 0;
+    }
+
+    /** Returns how many requests of a batch earlier entries have finished. */
+    int progressOf(int server, long incarnation, long sequence) {
+        long last = lastOf(progressOrigin(server), incarnation);
+        return last >>> PROGRESS_BITS == sequence ? (int) (last - (sequence << PROGRESS_BITS)) : 0;
+    }
+
+    /** Sets how many requests of a batch are finished. Returns the change of the digest. */
+    long progress(int server, long incarnation, long sequence, int finished) {
+        return advance(progressOrigin(server), incarnation, sequence << PROGRESS_BITS | finished);
+    }
+
+    /** Passes the origin with the progress of a server to {@code taker}. */
+    void forProgress(int server, StateStore.OriginRestorer taker) {
+        Origin last = origins.get(progressOrigin(server));
+        taker.restore(progressOrigin(server), last.incarnation, last.sequence);
+    }
+
+    private static int progressOrigin(int server) {
+        return PROGRESS_ORIGINS + server;
     }
 
     /** Returns the last incarnation of a server, or -1. */

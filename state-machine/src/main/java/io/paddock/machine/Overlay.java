@@ -29,6 +29,7 @@ final class Overlay {
     private static final Comparator<Pending> PARENTS_FIRST = Comparator.comparingInt(pending -> pending.path.length());
 
     private final StateStore store;
+    private final CostMeter meter;
     private Map<String, Pending> pendings = new HashMap<>();
     private final List<Pending> touched = new ArrayList<>();
     private long step;
@@ -36,7 +37,8 @@ final class Overlay {
     private long znodes;
     private long dataBytes;
 
-    Overlay(StateStore store) {
+    Overlay(StateStore store, CostMeter meter) {
+        this.meter = meter;
         this.store = store;
     }
 
@@ -73,46 +75,95 @@ final class Overlay {
         }
     }
 
-    /** Returns the znode at {@code path}. The path may be invalid; then the znode does not exist. */
+    /**
+     * Returns a znode that the request names, or its parent. The path may be invalid; then the znode does not exist.
+     */
     Pending find(String path) {
         Pending pending = pendings.get(path);
         if (pending == null) {
-            pending = new Pending(path, ZnodePath.isLegal(path) ? store.znode(path) : Znode.ABSENT);
-            pendings.put(path, pending);
+            pending = load(path);
+            meter.addListed(Cost.ofZnode(path));
         }
+        if (pending.isFirstLookOf(step)) {
+            meter.addReached(Cost.ofAcl(pending.znode().acl()));
+        }
+        return pending;
+    }
+
+    /** Like {@link #find}, for a znode that the request reaches without naming it. */
+    Pending reach(String path) {
+        Pending pending = pendings.get(path);
+        if (pending == null) {
+            pending = load(path);
+        }
+        if (pending.isFirstLookOf(step)) {
+            meter.addReached(Cost.ofZnode(path) + Cost.ofAcl(pending.znode().acl()));
+        }
+        return pending;
+    }
+
+    private Pending load(String path) {
+        Pending pending = new Pending(path, ZnodePath.isLegal(path) ? store.znode(path) : Znode.ABSENT);
+        pendings.put(path, pending);
         return pending;
     }
 
     /** Returns the data of an existing znode. */
     Bytes dataOf(Pending pending) {
+        meter.addReached(pending.znode().stat().dataLength());
         return pending.hasDataInStore() ? store.data(pending.path) : pending.data();
     }
 
     /**
      * Returns the children of an existing znode, ordered by name. Searches the znodes of this entry only if the entry
-     * created or deleted children.
+     * created or deleted children. Returns only some of them if the request exceeds its cost.
      */
     List<Pending> children(Pending parent) {
         List<Pending> children = new ArrayList<>();
-        for (String name : store.children(parent.path)) {
-            Pending child = find(ZnodePath.child(parent.path, name));
+        for (String path : storedChildren(parent.path)) {
+            Pending child = reach(path);
+            if (meter.isRequestOver()) {
+                return children;
+            }
             if (child.exists()) {
                 children.add(child);
             }
         }
-        if (children.size() < parent.znode().stat().numChildren()) {
+        if (children.size() < parent.znode().stat().numChildren() && !meter.isRequestOver()) {
             children.clear();
-            for (Pending pending : pendings.values()) {
+            forEach(pending -> {
                 if (pending.exists() && ZnodePath.isChild(pending.path, parent.path)) {
-                    children.add(pending);
+                    children.add(reach(pending.path));
                 }
-            }
+            });
             children.sort(Comparator.comparing(pending -> pending.path));
         }
         return children;
     }
 
+    /**
+     * Returns the sorted paths, or none if they alone exceed the cost of the request. The store passes them in any
+     * order, so neither the result nor the cost may depend on which ones came first.
+     */
+    private List<String> storedChildren(String parent) {
+        List<String> paths = new ArrayList<>();
+        long[] left = {meter.requestLeft()};
+        store.forEachChild(parent, name -> {
+            String path = ZnodePath.child(parent, name);
+            paths.add(path);
+            left[0] -= Cost.ofZnode(path);
+            return left[0] >= 0;
+        });
+        if (left[0] < 0) {
+            meter.addReached(Cost.REQUEST_MAX + 1);
+            return List.of();
+        }
+        paths.sort(null);
+        return paths;
+    }
+
     void create(Pending place, ZnodeStat stat, Acl acl, Bytes data) {
+        meter.addListed(Cost.ofAcl(acl));
         become(place, new Znode(stat, acl, StateDigest.ofData(data)), data);
     }
 
@@ -207,6 +258,7 @@ final class Overlay {
 
     /** Passes every znode that the entry has looked at to {@code taker}. */
     void forEach(Consumer<Pending> taker) {
+        meter.addReached(pendings.size());
         pendings.values().forEach(taker);
     }
 }

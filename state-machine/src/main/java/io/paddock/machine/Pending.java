@@ -27,6 +27,9 @@ final class Pending {
     private int dataVersionBefore;
     private long touchedBy;
 
+    /** The last step that has paid for this znode. */
+    private long paidBy;
+
     /** The znode's part of the digest after the last finished step. */
     private long share;
 
@@ -64,6 +67,13 @@ final class Pending {
 
     boolean hasOtherData() {
         return dataVersion != dataVersionBefore;
+    }
+
+    /** Returns whether the step looks at this znode for the first time. */
+    boolean isFirstLookOf(long step) {
+        boolean isFirst = paidBy != step;
+        paidBy = step;
+        return isFirst;
     }
 
     /** Changes the znode. Returns whether this is the first change in the step. */

@@ -34,6 +34,7 @@ final class QuotaAccounting {
     private final StateStore store;
     private final Overlay overlay;
     private final QuotaTable published;
+    private final CostMeter meter;
 
     /** The limits that the entry has exceeded, with the last value of each. */
     private final Map<String, QuotaExcess> excesses = new LinkedHashMap<>();
@@ -41,7 +42,8 @@ final class QuotaAccounting {
     /** Subtrees whose limits the entry has set or removed, or tried to. */
     private final NavigableSet<String> touched = new TreeSet<>();
 
-    QuotaAccounting(StateStore store, Overlay overlay, QuotaTable published) {
+    QuotaAccounting(StateStore store, Overlay overlay, QuotaTable published, CostMeter meter) {
+        this.meter = meter;
         this.store = store;
         this.overlay = overlay;
         this.published = published;
@@ -73,11 +75,11 @@ final class QuotaAccounting {
         if (root.equals(NONE)) {
             return false;
         }
-        Pending usage = overlay.find(QuotaPaths.usageOf(root));
+        Pending usage = overlay.reach(QuotaPaths.usageOf(root));
         if (!usage.exists()) {
             return false;
         }
-        QuotaText limits = QuotaText.parse(overlay.dataOf(overlay.find(QuotaPaths.limitsOf(root))));
+        QuotaText limits = QuotaText.parse(overlay.dataOf(overlay.reach(QuotaPaths.limitsOf(root))));
         QuotaText used = QuotaText.parse(overlay.dataOf(usage));
         return (moreCount != 0
                         && isOver(root, COUNT, used.count() + moreCount, limits.countHardLimit(), limits.count()))
@@ -126,7 +128,7 @@ final class QuotaAccounting {
         if (root.equals(NONE)) {
             return;
         }
-        Pending usage = overlay.find(QuotaPaths.usageOf(root));
+        Pending usage = overlay.reach(QuotaPaths.usageOf(root));
         if (usage.exists()) {
             rewrite(usage, QuotaText.parse(overlay.dataOf(usage)).plus(moreCount, moreBytes));
         }
@@ -149,6 +151,7 @@ final class QuotaAccounting {
         }
         String at = path;
         while (at.length() > 1) {
+            meter.addReached(at.length() / Cost.READ_AGAIN_DIVISOR);
             String before = floor(at);
             boolean isAbove = !before.equals(NONE) && ZnodePath.isWithin(at, before);
             if (isAbove && hasLimits(before)) {
@@ -174,16 +177,23 @@ final class QuotaAccounting {
     }
 
     private boolean hasLimits(String root) {
-        return touched.contains(root) ? overlay.find(QuotaPaths.limitsOf(root)).exists() : published.hasLimits(root);
+        return touched.contains(root) ? overlay.reach(QuotaPaths.limitsOf(root)).exists() : published.hasLimits(root);
     }
 
     /** Counts a whole subtree again: the published znodes, and then the changes of the entry. */
     private void recount(String root, String usagePath) {
+        // Even for a small subtree, the store searches its unwritten changes.
+        meter.addReached(Cost.RECOUNT);
         Sum sum = new Sum();
         Znode top = store.znode(root);
         sum.add(top, 1);
         if (top.stat().numChildren() > 0) {
-            store.forEachDescendant(root, path -> sum.add(store.znode(path), 1));
+            store.forEachDescendant(root, path -> {
+                Znode znode = store.znode(path);
+                meter.addReached(
+                        Cost.COUNTED_ZNODE + (path.length() + Cost.ofAcl(znode.acl())) / Cost.READ_AGAIN_DIVISOR);
+                sum.add(znode, 1);
+            });
         }
         overlay.forEach(pending -> {
             if (ZnodePath.isWithin(pending.path, root)) {
@@ -191,7 +201,7 @@ final class QuotaAccounting {
                 sum.add(pending.znode(), 1);
             }
         });
-        rewrite(overlay.find(usagePath), QuotaText.usage(sum.count, sum.bytes));
+        rewrite(overlay.reach(usagePath), QuotaText.usage(sum.count, sum.bytes));
     }
 
     /** A number of znodes and of bytes. */

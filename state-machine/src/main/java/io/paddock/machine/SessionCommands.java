@@ -23,17 +23,24 @@ final class SessionCommands {
     }
 
     /**
-     * Checks that the session exists and belongs to {@code owner}. The server's own commands, with session 0, always
+     * Checks that the session exists and belongs to the request's owner. The server's own commands, with session 0, always
      * pass.
      */
-    ErrorCode check(long sessionId, Owner owner) {
-        return sessionId == 0 ? ErrorCode.OK : checkExisting(sessionId, owner);
+    ErrorCode check(Request request) {
+        if (request.sessionId() == 0) {
+            return ErrorCode.OK;
+        }
+        return checkExisting(request.sessionId(), request.owner(), request.command());
     }
 
-    private ErrorCode checkExisting(long sessionId, Owner owner) {
+    private ErrorCode checkExisting(long sessionId, Owner owner, Command command) {
         Session session = sessions.find(sessionId);
         if (!session.exists()) {
             return ErrorCode.SESSION_EXPIRED;
+        }
+        if (session.isEnding()) {
+            boolean ends = command instanceof Command.CloseSession || command instanceof Command.ExpireSession;
+            return ends ? ErrorCode.OK : ErrorCode.SESSION_EXPIRED;
         }
         Owner actual = session.owner();
         return actual.connection() == owner.connection() && actual.server() == owner.server()
@@ -55,6 +62,7 @@ final class SessionCommands {
     ErrorCode attach(Transaction tx, Request request, Command.AttachSession command) {
         Session session = sessions.find(request.sessionId());
         if (!session.exists()
+                || session.isEnding()
                 || !MessageDigest.isEqual(
                         session.password().array(), command.password().array())) {
             return ErrorCode.SESSION_EXPIRED;
@@ -64,10 +72,14 @@ final class SessionCommands {
     }
 
     private void set(Transaction tx, Session session) {
+        put(session);
+        tx.sets(session);
+    }
+
+    private void put(Session session) {
         long before = digestOf(sessions.find(session.id()));
         overlay.addToDigest(SessionTable.digestOf(session) - before);
         sessions.put(session);
-        tx.sets(session);
     }
 
     /**
@@ -75,12 +87,24 @@ final class SessionCommands {
      * it.
      */
     ErrorCode checkExpiry(Command.ExpireSession command) {
-        return checkExisting(command.sessionId(), command.lastOwner());
+        return checkExisting(command.sessionId(), command.lastOwner(), command);
     }
 
-    /** Ends a session and deletes its ephemerals, ordered by path. */
+    /**
+     * Ends a session and deletes its ephemerals, ordered by path. If they cost too much for one request, it deletes the
+     * first ones and leaves the request unfinished. The session is {@link Session#ending} then. So no client continues
+     * with a part of its ephemerals, and the session expires even if the request never comes again.
+     */
     void end(Transaction tx, long sessionId) {
-        nodes.removeEphemerals(tx, sessions.ephemeralPaths(sessionId), sessionId);
+        SessionOverlay.Ephemerals first =
+                sessions.ephemerals(sessionId, tx.meter().requestLeft());
+        boolean areRemoved = nodes.removeEphemerals(tx, first.paths(), sessionId);
+        if (!areRemoved || !first.isAll()) {
+            Session ending = sessions.find(sessionId).ending();
+            put(ending);
+            tx.beginsToEnd(ending);
+            return;
+        }
         overlay.addToDigest(-digestOf(sessions.find(sessionId)));
         sessions.end(sessionId);
         tx.ends(sessionId);

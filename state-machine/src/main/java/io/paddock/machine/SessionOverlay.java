@@ -48,15 +48,47 @@ final class SessionOverlay {
         created.getOrPut(id, ArrayList::new).add(path);
     }
 
-    /** Returns every path where the session may have an ephemeral, in order. Some may be deleted. */
-    Iterable<String> ephemeralPaths(long id) {
+    /**
+     * Paths where a session may have an ephemeral, in order. Some may be deleted.
+     *
+     * @param isAll false if more paths follow
+     */
+    record Ephemerals(Iterable<String> paths, boolean isAll) {}
+
+    /** Returns as many of the session's first paths as {@code costMax} pays for, and at least one. */
+    Ephemerals ephemerals(long id, long costMax) {
         List<String> fresh = created.get(id);
-        List<String> sorted = published.ephemerals(id);
-        if (fresh.isEmpty()) {
-            return sorted;
+        if (fresh.isEmpty()
+                && Cost.ofZnodes(published.ephemeralCount(id), published.ephemeralPathBytes(id)) <= costMax) {
+            return new Ephemerals(published.ephemerals(id), true);
         }
-        TreeSet<String> all = new TreeSet<>(sorted);
-        all.addAll(fresh);
-        return all;
+        FirstPaths first = new FirstPaths(costMax);
+        published.ephemeralPaths(id).forEach(first::add);
+        fresh.forEach(first::add);
+        return new Ephemerals(first.paths, first.leftOut.isEmpty());
+    }
+
+    /** Keeps the first of some paths. The result does not depend on the order in which they come. */
+    private static final class FirstPaths {
+
+        private final TreeSet<String> paths = new TreeSet<>();
+        private long costLeft;
+
+        /** The first path that does not fit, or an empty text. */
+        private String leftOut = "";
+
+        FirstPaths(long costMax) {
+            costLeft = costMax;
+        }
+
+        void add(String path) {
+            if ((leftOut.isEmpty() || path.compareTo(leftOut) < 0) && paths.add(path)) {
+                costLeft -= Cost.ofZnode(path);
+                while (costLeft < 0 && paths.size() > 1) {
+                    leftOut = paths.pollLast();
+                    costLeft += Cost.ofZnode(leftOut);
+                }
+            }
+        }
     }
 }

@@ -15,6 +15,11 @@ record StepEffects(List<Write> writes, Session session, long endedSession) imple
     /** Nothing changes. */
     static final StepEffects NONE = new StepEffects(List.of(), Session.ABSENT, 0);
 
+    @Override
+    public boolean isUnfinished() {
+        return session.isEnding();
+    }
+
     /** Returns whether nothing changes. */
     boolean isNone() {
         return writes.isEmpty() && !session.exists() && endedSession == 0;

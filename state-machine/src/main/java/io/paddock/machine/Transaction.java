@@ -14,6 +14,7 @@ import java.util.List;
  */
 final class Transaction {
 
+    private final CostMeter meter;
     private List<Identity> identities = List.of();
     private long sessionId;
     private long zxid;
@@ -24,6 +25,10 @@ final class Transaction {
     private Result result = Result.None.INSTANCE;
     private Session session = Session.ABSENT;
     private long endedSession;
+
+    Transaction(CostMeter meter) {
+        this.meter = meter;
+    }
 
     /** Begins a batch. */
     void beginBatch(long newTimeMs, boolean newEnforcesQuotas) {
@@ -38,6 +43,9 @@ final class Transaction {
         identities = newIdentities;
         session = Session.ABSENT;
         endedSession = 0;
+
+        meter.beginRequest();
+        meter.addListed(Cost.OPERATION);
         forget();
     }
 
@@ -67,7 +75,12 @@ final class Transaction {
         return identities;
     }
 
+    CostMeter meter() {
+        return meter;
+    }
+
     boolean may(int needed, Acl acl) {
+        meter.addReached(Cost.ofCheck(acl, identities));
         return AccessCheck.allows(acl, needed, identities);
     }
 
@@ -89,6 +102,16 @@ final class Transaction {
     void sets(Session newSession) {
         session = newSession;
         result = new Result.Attached(newSession);
+    }
+
+    /** Records that a later entry must continue with the end of this session. */
+    void beginsToEnd(Session ending) {
+        session = ending;
+    }
+
+    /** Returns the session that the request has ended or begun to end, or 0. */
+    long closedSession() {
+        return session.isEnding() ? session.id() : endedSession;
     }
 
     void ends(long endedSessionId) {

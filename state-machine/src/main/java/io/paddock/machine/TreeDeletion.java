@@ -40,15 +40,17 @@ final class TreeDeletion {
         List<Pending> tree = new ArrayList<>();
         tree.add(root);
         ErrorCode error = collect(tx, tree, command.limit());
-        if (error == ErrorCode.OK) {
-            nodes.removeTree(tx, parent, tree);
+        if (error == ErrorCode.OK && !nodes.removeTree(tx, parent, tree)) {
+            overlay.rollBack();
+            tx.forget();
+            return ErrorCode.NOT_EMPTY;
         }
         return error;
     }
 
     /**
      * Adds all descendants of the first element of {@code tree}, parents first. Stops before listing a znode with more
-     * children than the limit allows.
+     * children than the limit allows, and at the limit for the cost of a request.
      */
     private ErrorCode collect(Transaction tx, List<Pending> tree, int limit) {
         for (int next = 0; next < tree.size(); next++) {
@@ -62,6 +64,9 @@ final class TreeDeletion {
                     return ErrorCode.NO_AUTH;
                 }
                 tree.addAll(overlay.children(node));
+                if (tx.meter().isRequestOver()) {
+                    return ErrorCode.NOT_EMPTY;
+                }
             }
         }
         return tree.size() > limit ? ErrorCode.NOT_EMPTY : ErrorCode.OK;

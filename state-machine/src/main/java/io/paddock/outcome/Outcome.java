@@ -10,6 +10,6 @@ import java.util.List;
  *     parts
  * @param result the contents of the reply
  * @param changes the changes that may trigger watches, in order
- * @param closed the session that it closed or expired, or 0
+ * @param closed the session that it closed or expired, or began to, or 0
  */
 public record Outcome(long zxid, ErrorCode error, Result result, List<Change> changes, long closed) {}

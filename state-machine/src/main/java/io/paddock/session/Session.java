@@ -15,9 +15,24 @@ public record Session(long id, Bytes password, int timeoutMs, Owner owner) {
     /** Represents a session that does not exist. */
     public static final Session ABSENT = new Session(0, Bytes.NULL, 0, new Owner(0, 0));
 
+    private static final long NO_CONNECTION = Long.MIN_VALUE;
+
     /** Returns whether the session exists: false for {@link #ABSENT} only. */
     public boolean exists() {
         return id != 0;
+    }
+
+    /**
+     * Returns this session after some of its ephemerals were removed for its end. No connection owns it, and no client
+     * can resume it.
+     */
+    public Session ending() {
+        return new Session(id, password, timeoutMs, new Owner(owner.server(), NO_CONNECTION));
+    }
+
+    /** Returns whether this is a result of {@link #ending}. */
+    public boolean isEnding() {
+        return owner.connection() == NO_CONNECTION;
     }
 
     @Override

@@ -78,6 +78,11 @@ public final class SessionTable {
         return ephemerals.get(sessionId).size();
     }
 
+    /** Returns the total length of the paths of a session's ephemerals, in bytes. */
+    public long ephemeralPathBytes(long sessionId) {
+        return ephemerals.get(sessionId).utf8Bytes();
+    }
+
     /** Returns a sorted copy of the paths of a session's ephemerals. */
     public List<String> ephemerals(long sessionId) {
         TextSet paths = ephemerals.get(sessionId);

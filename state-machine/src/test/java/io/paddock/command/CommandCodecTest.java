@@ -202,6 +202,7 @@ class CommandCodecTest {
         byte[] batch = EnsembleFormat.batchRequiring(3);
 
         assertThat(HexFormat.of().formatHex(batch)).isEqualTo("03ffffffff0701020000");
+        assertThat(HexFormat.of().formatHex(EnsembleFormat.batchRequiring(4))).isEqualTo("04ffffffff0701030000");
         assertThat(CommandCodec.decodeBatch(batch)).isEqualTo(CommandCodec.decodeBatch(EnsembleFormat.batchTo(3)));
     }
 

@@ -29,7 +29,8 @@ final class ChangeRecorder {
      */
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeRecorder.class);
-    private static final long QUEUED_BYTES_MAX = 64 << 20;
+    private static final long QUEUED_BYTES_MAX =
+            Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 6);
     private static final int ENTRY_BYTES = 200;
     /** The pause after a write, so that busy servers write larger blocks. */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -38,7 +39,7 @@ final class ChangeRecorder {
 
     private static final long AWAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
-    private static final Decision NOTHING = new Decision(List.of(), List.of());
+    private static final Decision NOTHING = new Decision(List.of(), List.of(), 0);
 
     private final Path folder;
     private final ChangeFeed.Limits limits;
@@ -83,7 +84,7 @@ final class ChangeRecorder {
     void applied(Decision decision, Position position, int entryBytes) {
         Mark before = last;
         last = Mark.of(position);
-        add(new Applied(before, last, decision, position.timeMs(), ENTRY_BYTES + (long) entryBytes));
+        add(new Applied(before, last, decision, position.timeMs(), ENTRY_BYTES + decision.cost() + entryBytes));
     }
 
     /** Called when a state from a snapshot has replaced the current one. The apply thread. */

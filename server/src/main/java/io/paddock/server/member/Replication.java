@@ -90,7 +90,7 @@ public final class Replication {
                 BatchPlan.settings(config, membership.id(), membership.incarnation()),
                 this::submit,
                 membership.peers()::send,
-                published::ephemeralsEndedBy,
+                published::costOf,
                 time.log()::nowMs,
                 timer::later,
                 fault -> fatal.halt("writes cannot be sent any more", fault));

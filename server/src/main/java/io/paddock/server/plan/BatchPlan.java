@@ -1,14 +1,13 @@
 package io.paddock.server.plan;
 
+import io.paddock.machine.Cost;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.request.write.BatchSettings;
 
-/** The limits of batches and entries that follow from the configuration and the heap. */
+/** The limits of batches and entries that follow from the configuration. */
 public final class BatchPlan {
 
     private static final int REQUESTS_MAX = 1000;
-    /** Heap for each ephemeral that an entry may remove with its sessions: ten times what its removal takes. */
-    private static final long HEAP_BYTES_FOR_AN_EPHEMERAL = 10_000;
 
     /** The next entry is larger if it waits for this one, and carries its commit notification (decision 9). */
     private static final int ENTRIES_IN_FLIGHT_MAX = 1;
@@ -23,7 +22,7 @@ public final class BatchPlan {
                 config.znodes().enforcesQuota(),
                 REQUESTS_MAX,
                 config.requests().batchBytesMax(),
-                (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / HEAP_BYTES_FOR_AN_EPHEMERAL),
+                Cost.ENTRY_MAX,
                 config.requests().batchesInFlightMax(),
                 config.requests().batchBytesMax(),
                 ENTRIES_IN_FLIGHT_MAX);

@@ -79,23 +79,28 @@ public final class FormatAgreement {
 
     /** Asks for the newest format that this release knows. False when the request is not in the log yet: then ask again. Any thread. */
     public boolean finalizeUpgrade() {
+        return askFor(EnsembleFormat.CURRENT);
+    }
+
+    private boolean askFor(int format) {
         int asked = machine.get().formatAskedFor();
         // All at once, because only the first leader of a new ensemble asks without an operator.
-        for (int next = asked + 1; next <= EnsembleFormat.CURRENT; next++) {
+        for (int next = asked + 1; next <= format; next++) {
             if (!proposer.test(EnsembleFormat.batchAskingFor(next))) {
                 LOG.debug("no way to the leader for a request for format {}", next);
             }
         }
-        return asked >= EnsembleFormat.CURRENT;
+        return asked >= format;
     }
 
     /** As {@link #finalizeUpgrade}, until the ensemble wrote the request down; then whatever leads goes on with it. An operator's {@code format}. */
     public ErrorCode finalizeUpgrade(String format) throws InterruptedException {
-        if (!format.equals(String.valueOf(EnsembleFormat.CURRENT))) {
+        int wanted = format.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(format) : 0;
+        if (wanted <= EnsembleFormat.FIRST || wanted > EnsembleFormat.CURRENT) {
             return ErrorCode.BAD_ARGUMENTS;
         }
         long begin = System.nanoTime();
-        while (!finalizeUpgrade()) {
+        while (!askFor(wanted)) {
             if (System.nanoTime() - begin > PATIENCE_NANOS) {
                 return ErrorCode.OPERATION_TIMEOUT;
             }

@@ -100,7 +100,7 @@ class ChangeFeedTest {
                 new Decision.Effects() {});
         Batch batch = new Batch(1, 1, 1, false, List.of(step.request()));
         Decision decision = new Decision(
-                List.of(new Decision.DecidedBatch(batch, Decision.Verdict.APPLIED, List.of(step))), List.of());
+                List.of(new Decision.DecidedBatch(batch, Decision.Verdict.APPLIED, List.of(step))), List.of(), 0);
         DecidedChanges.of(decision, 0).forEach(history::add);
         feed.applied(decision, position, bytes);
     }

@@ -37,6 +37,7 @@ class FormatAgreementTest {
 
     private static final List<Integer> MEMBERS = List.of(1, 2, 3);
     private static final int ROUNDS = 5;
+    private static final String THIS_RELEASE = "release=test format=" + EnsembleFormat.CURRENT;
     private static final String FIRST_RELEASE = "RaftStatus[role=FOLLOWER]";
 
     @TempDir
@@ -100,7 +101,7 @@ class FormatAgreementTest {
     @Test
     void aNewEnsembleGetsTheNewestFormatThoughAClientWritesFirst() {
         applyTransaction();
-        statuses.putAll(Map.of(2, "release=test format=3", 3, "release=test format=3"));
+        statuses.putAll(Map.of(2, THIS_RELEASE, 3, THIS_RELEASE));
 
         runFor(agreement(false), true);
 
@@ -110,7 +111,7 @@ class FormatAgreementTest {
     @Test
     void anUpgradedEnsembleWaitsForItsOperator() {
         applyTransaction();
-        statuses.putAll(Map.of(2, "release=test format=3", 3, "release=test format=3"));
+        statuses.putAll(Map.of(2, THIS_RELEASE, 3, THIS_RELEASE));
         FormatAgreement agreement = agreement(false);
 
         runFor(agreement);
@@ -122,9 +123,22 @@ class FormatAgreementTest {
     }
 
     @Test
+    void anOperatorMayAskForAnEarlierFormatThanTheNewest() throws InterruptedException {
+        applyTransaction();
+        statuses.putAll(Map.of(2, THIS_RELEASE, 3, THIS_RELEASE));
+        FormatAgreement agreement = agreement(false);
+
+        assertThat(agreement.finalizeUpgrade("99")).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(agreement.finalizeUpgrade("3")).isEqualTo(ErrorCode.OK);
+        runFor(agreement);
+
+        assertThat(machine.format()).isEqualTo(3);
+    }
+
+    @Test
     void noFormatIsUsedThatAMemberDoesNotKnow() {
         applyTransaction();
-        statuses.putAll(Map.of(2, "release=test format=3", 3, FIRST_RELEASE));
+        statuses.putAll(Map.of(2, THIS_RELEASE, 3, FIRST_RELEASE));
 
         runFor(agreement(true));
 
@@ -155,7 +169,7 @@ class FormatAgreementTest {
     @Test
     void aMemberThatIsDownMayComeBackAsTheReleaseBefore() {
         applyTransaction();
-        statuses.put(2, "release=test format=3");
+        statuses.put(2, THIS_RELEASE);
 
         runFor(agreement(true));
 

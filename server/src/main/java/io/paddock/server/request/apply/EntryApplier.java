@@ -118,7 +118,7 @@ public final class EntryApplier {
      * holds the publish lock exclusively.
      */
     public void jumped() {
-        for (PendingRequest request : batcher.skipTo(batcher.lastOwnIn(state.machine()))) {
+        for (PendingRequest request : batcher.skipTo(state.machine())) {
             request.requester().skipped(request, state.zxid());
             request.memory().release();
         }
@@ -132,9 +132,9 @@ public final class EntryApplier {
 
     private void publish(DecidedBatch decided) {
         boolean isOwn = batcher.isOwn(decided.batch());
-        if (decided.verdict() != Verdict.APPLIED) {
+        if (decided.verdict() != Verdict.APPLIED && decided.verdict() != Verdict.POSTPONED) {
             if (isOwn && decided.verdict() == Verdict.GAP) {
-                batcher.sendAgain();
+                batcher.gap();
             } else if (isOwn && decided.verdict() == Verdict.OUTDATED) {
                 onOutdated.accept(state.machine().incarnationOf(decided.batch().server()));
             }
@@ -144,21 +144,33 @@ public final class EntryApplier {
             decided.steps().forEach(this::publish);
             return;
         }
-        List<PendingRequest> requests = batcher.applied(decided.batch().sequence());
+        long number = decided.batch().sequence();
+        List<Step> steps = decided.steps();
+        List<PendingRequest> requests = decided.verdict() == Verdict.APPLIED
+                ? batcher.applied(number)
+                : batcher.postponed(number, state.machine());
         for (int i = 0; i < requests.size(); i++) {
-            publishOwn(requests.get(i), decided.steps().get(i));
+            publishOwn(requests.get(i), steps.get(i));
+        }
+        if (steps.size() > requests.size()) {
+            answerReadsBefore(batcher.unfinished());
+            publish(steps.get(requests.size()));
         }
     }
 
     private void publishOwn(PendingRequest request, Step step) {
-        UnloadedRecords missing =
-                request.requester().answerReadsBefore(request, state.store().view(), OptionalLong.empty());
-        while (!missing.isNothing()) {
-            missing = answerCold(request, missing);
-        }
+        answerReadsBefore(request);
         publish(step);
         request.requester().completed(request, step.outcome());
         request.memory().release();
+    }
+
+    private void answerReadsBefore(PendingRequest write) {
+        UnloadedRecords missing =
+                write.requester().answerReadsBefore(write, state.store().view(), OptionalLong.empty());
+        while (!missing.isNothing()) {
+            missing = answerCold(write, missing);
+        }
     }
 
     /**

@@ -5,7 +5,9 @@ import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
 import io.paddock.command.Request;
 import io.paddock.machine.CoordinationMachine;
+import io.paddock.machine.Cost;
 import io.paddock.server.request.ConnectedClient;
+import io.paddock.session.SessionTable;
 import io.paddock.store.ColdKey;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
@@ -152,19 +154,24 @@ public final class PublishedState {
         return attached;
     }
 
-    /** Returns the number of ephemerals of the session that a request ends, or 0 if it ends none. Thread-safe. */
-    public int ephemeralsEndedBy(Request request) {
+    /** Estimates how much more a request costs than an ordinary write. Thread-safe. */
+    public long costOf(Request request) {
         Command command = request.command();
         if (command instanceof Command.ExpireSession expiry) {
-            return ephemeralsOf(expiry.sessionId());
+            return costOfEnding(expiry.sessionId());
         }
-        return command instanceof Command.CloseSession ? ephemeralsOf(request.sessionId()) : 0;
+        if (command instanceof Command.DeleteTree && machine().format() >= Cost.FORMAT) {
+            // Most subtrees are far below the estimate, and the state machine postpones the others.
+            return 0;
+        }
+        return command instanceof Command.CloseSession ? costOfEnding(request.sessionId()) : Cost.estimate(request);
     }
 
-    private int ephemeralsOf(long sessionId) {
+    private long costOfEnding(long sessionId) {
         lock.lockShared();
         try {
-            return machine().sessions().ephemeralCount(sessionId);
+            SessionTable sessions = machine().sessions();
+            return Cost.ofZnodes(sessions.ephemeralCount(sessionId), sessions.ephemeralPathBytes(sessionId));
         } finally {
             lock.unlockShared();
         }

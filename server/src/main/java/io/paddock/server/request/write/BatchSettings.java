@@ -8,9 +8,8 @@ package io.paddock.server.request.write;
  * @param enforcesQuotas whether hard quotas apply
  * @param batchRequestsMax the maximum number of requests in a batch
  * @param batchBytesMax the maximum size of a batch without its last request
- * @param batchEphemeralsMax the maximum number of ephemerals that the requests of a batch delete by ending sessions,
- *     without the last request. They take no bytes in the batch, but every server holds them in memory until the entry
- *     is applied
+ * @param costInFlightMax the maximum estimated cost of the batches that were sent and are not applied here, without
+ *     the last request. It bounds an entry also in formats in which the state machine does not
  * @param batchesInFlightMax the maximum number of batches that were sent and are not applied here
  * @param entryBytesMax the maximum size of an entry without its last batch
  * @param entriesInFlightMax the maximum number of entries in progress, unless the waiting writes fill another one or
@@ -22,7 +21,7 @@ public record BatchSettings(
         boolean enforcesQuotas,
         int batchRequestsMax,
         int batchBytesMax,
-        int batchEphemeralsMax,
+        long costInFlightMax,
         int batchesInFlightMax,
         int entryBytesMax,
         int entriesInFlightMax) {}

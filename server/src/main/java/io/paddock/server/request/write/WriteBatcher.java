@@ -1,6 +1,5 @@
 package io.paddock.server.request.write;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.command.Batch;
 import io.paddock.command.BatchHead;
 import io.paddock.command.Command;
@@ -8,12 +7,12 @@ import io.paddock.command.CommandCodec;
 import io.paddock.command.EntryCodec;
 import io.paddock.command.Request;
 import io.paddock.machine.CoordinationMachine;
+import io.paddock.machine.Cost;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.PendingRequest.Requester;
+import io.paddock.server.request.write.UnappliedBatches.Unapplied;
 import io.paddock.server.wire.Call;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import org.jctools.queues.MpscUnboundedArrayQueue;
 
 /**
@@ -35,7 +34,8 @@ import org.jctools.queues.MpscUnboundedArrayQueue;
  *
  * <p>A batch is kept until this server has applied it. It is sent again, in order, whenever it may have been lost:
  * after a change of the leader, a broken connection, a failed submission, a gap that the state machine reports, or a
- * long silence. The state machine skips duplicates.
+ * long silence. The state machine skips duplicates. If it postpones a batch because of its {@link Cost}, only that batch
+ * is sent again, until it is applied.
  *
  * <p>It has no thread of its own, because passing a write to another thread costs as much as the work itself. Every
  * thread that adds a write or completes an entry calls {@link #move} without holding a lock. If another thread is
@@ -44,7 +44,7 @@ import org.jctools.queues.MpscUnboundedArrayQueue;
 public final class WriteBatcher implements Runnable {
 
     private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private static final int QUEUE_CHUNK = 4096;
     /** The maximum number of entries in progress if all of them are full or take long. */
     private static final int IN_FLIGHT_MAX = 4;
@@ -55,7 +55,7 @@ public final class WriteBatcher implements Runnable {
     private final BatchSettings settings;
     private final EntryLog log;
     private final LeaderChannel leader;
-    private final ToIntFunction<Request> ephemeralsEnded;
+    private final ToLongFunction<Request> costs;
     private final LongSupplier clockMs;
     private final Later later;
     private final Consumer<Throwable> fatal;
@@ -82,8 +82,7 @@ public final class WriteBatcher implements Runnable {
     private volatile Route route = Route.NOWHERE;
     private volatile boolean isStopped;
 
-    @GuardedBy("unapplied")
-    private final Deque<Unapplied> unapplied = new ArrayDeque<>();
+    private final UnappliedBatches unapplied = new UnappliedBatches();
 
     /** Only for the thread in {@link #move}, like {@link #submittedMs}. */
     private long sequence;
@@ -110,25 +109,10 @@ public final class WriteBatcher implements Runnable {
         LEADER
     }
 
-    /** A batch that this server has not applied yet. */
-    private static final class Unapplied {
-        private final long sequence;
-        private final byte[] bytes;
-        private final List<PendingRequest> requests;
-        /** When it was sent, or became the oldest one. Guarded by {@link #unapplied}. */
-        private long sentNanos;
-
-        Unapplied(long sequence, byte[] bytes, List<PendingRequest> requests) {
-            this.sequence = sequence;
-            this.bytes = bytes;
-            this.requests = requests;
-        }
-    }
-
     /**
      * Creates a batcher without a leader.
      *
-     * @param ephemeralsEnded returns about how many ephemerals a request deletes by ending a session
+     * @param costs estimates how much more a request costs than an ordinary write
      * @param clockMs the time for log entries, in ms since 1970, which never goes back
      * @param fatal called after a failure that would block all writes
      */
@@ -136,14 +120,14 @@ public final class WriteBatcher implements Runnable {
             BatchSettings settings,
             EntryLog log,
             LeaderChannel leader,
-            ToIntFunction<Request> ephemeralsEnded,
+            ToLongFunction<Request> costs,
             LongSupplier clockMs,
             Later later,
             Consumer<Throwable> fatal) {
         this.settings = settings;
         this.log = log;
         this.leader = leader;
-        this.ephemeralsEnded = ephemeralsEnded;
+        this.costs = costs;
         this.clockMs = clockMs;
         this.later = later;
         this.fatal = fatal;
@@ -204,6 +188,13 @@ public final class WriteBatcher implements Runnable {
         mustSendAgain.set(true);
     }
 
+    /** Called when the state machine has skipped a batch of this server because one before it is missing. */
+    public void gap() {
+        if (!unapplied.isPostponed()) {
+            sendAgain();
+        }
+    }
+
     /** Returns whether this server is the leader, as far as it knows. */
     public boolean leads() {
         return route == Route.LOG;
@@ -232,25 +223,41 @@ public final class WriteBatcher implements Runnable {
     }
 
     /**
-     * Called when this server applies its own batch {@code number}. Returns the requests in order and forgets them.
+     * Called when this server applies its own batch {@code number}. Returns its requests in order, except those that
+     * {@link #postponed} has returned, and forgets them.
      *
      * @throws IllegalStateException if it is not the oldest batch
      */
     public List<PendingRequest> applied(long number) {
-        Unapplied oldest;
-        synchronized (unapplied) {
-            oldest = unapplied.poll();
-            // The next one has waited for this one, so its silence begins here.
-            if (!unapplied.isEmpty()) {
-                unapplied.peek().sentNanos = System.nanoTime();
-            }
+        boolean wasPostponed = unapplied.isPostponed();
+        List<PendingRequest> requests = unapplied.remove(number);
+        if (wasPostponed) {
+            // The state machine has skipped the later batches meanwhile.
+            sendAgain();
         }
-        if (oldest == null || oldest.sequence != number) {
-            throw new IllegalStateException("expected batch " + number + " to be applied next but it is "
-                    + (oldest == null ? "none" : oldest.sequence));
-        }
-        outstanding.addAndGet(-oldest.requests.size());
-        return oldest.requests;
+        return finished(requests);
+    }
+
+    /**
+     * Called when the state machine has postponed this server's batch {@code number}. Returns the requests that it has
+     * finished since the last call. The next {@link #move} sends the batch again.
+     */
+    public List<PendingRequest> postponed(long number, CoordinationMachine state) {
+        return finished(unapplied.postpone(number, progressIn(state, number)));
+    }
+
+    /** Returns the first request of the postponed batch that is not finished. */
+    public PendingRequest unfinished() {
+        return unapplied.unfinished();
+    }
+
+    private int progressIn(CoordinationMachine state, long number) {
+        return state.progressOf(settings.server(), settings.incarnation(), number);
+    }
+
+    private List<PendingRequest> finished(List<PendingRequest> requests) {
+        outstanding.addAndGet(-requests.size());
+        return requests;
     }
 
     /** Returns whether this server has made the batch since it started. */
@@ -258,24 +265,27 @@ public final class WriteBatcher implements Runnable {
         return batch.server() == settings.server() && batch.incarnation() == settings.incarnation();
     }
 
-    /** Returns the number of this server's last batch in {@code state}. */
-    public long lastOwnIn(CoordinationMachine state) {
-        return state.lastBatchOf(settings.server(), settings.incarnation());
+    /** Called when {@code state} came with a snapshot. Returns the requests that it includes, in order, and forgets them. */
+    public List<PendingRequest> skipTo(CoordinationMachine state) {
+        long last = state.lastBatchOf(settings.server(), settings.incarnation());
+        List<PendingRequest> skipped = new ArrayList<>(skipTo(last));
+        if (progressIn(state, last + 1) > 0) {
+            skipped.addAll(postponed(last + 1, state));
+        }
+        return skipped;
     }
 
     /**
      * Called when a snapshot includes this server's batch {@code number}. Returns the requests up to it in order and
      * forgets them.
      */
-    public List<PendingRequest> skipTo(long number) {
-        List<PendingRequest> skipped = new ArrayList<>();
-        synchronized (unapplied) {
-            while (!unapplied.isEmpty() && unapplied.peek().sequence <= number) {
-                skipped.addAll(unapplied.poll().requests);
-            }
+    List<PendingRequest> skipTo(long number) {
+        boolean wasPostponed = unapplied.isPostponed();
+        List<PendingRequest> requests = unapplied.removeUpTo(number);
+        if (wasPostponed) {
+            sendAgain();
         }
-        outstanding.addAndGet(-skipped.size());
-        return skipped;
+        return finished(requests);
     }
 
     /** Stops sending. */
@@ -361,13 +371,13 @@ public final class WriteBatcher implements Runnable {
     /** Adds this server's next batch, if any. Returns the number of its writes. */
     private int addOwn(List<byte[]> batches) {
         Optional<Unapplied> own = nextBatch();
-        own.ifPresent(batch -> batches.add(batch.bytes));
-        return own.map(batch -> batch.requests.size()).orElse(0);
+        own.ifPresent(batch -> batches.add(batch.bytes()));
+        return own.map(batch -> batch.requests().size()).orElse(0);
     }
 
     /** Returns whether the next entry must wait. If it already contains something, a timer limits the wait. */
     private boolean isCoalescing() {
-        if (!coalesces() || entriesInFlight.get() > 0) {
+        if (!coalesces() || entriesInFlight.get() > 0 || unapplied.isDue()) {
             return false;
         }
         int waiting = waitingWrites.get();
@@ -440,23 +450,20 @@ public final class WriteBatcher implements Runnable {
 
     private boolean forward() {
         Optional<Unapplied> own = nextBatch();
-        own.ifPresent(batch -> leader.send(batch.bytes));
+        own.ifPresent(batch -> leader.send(batch.bytes()));
         return own.isPresent();
     }
 
     private Optional<Unapplied> nextBatch() {
-        synchronized (unapplied) {
-            if (unapplied.size() >= settings.batchesInFlightMax()) {
-                return Optional.empty();
-            }
+        if (unapplied.isPostponed()) {
+            return unapplied.takeDue();
         }
+        long costLeft = unapplied.costLeft(settings);
         List<PendingRequest> requests = new ArrayList<>();
         List<Request> commands = new ArrayList<>();
         long bytes = 0;
-        long ephemerals = 0;
-        while (requests.size() < settings.batchRequestsMax()
-                && bytes < settings.batchBytesMax()
-                && ephemerals < settings.batchEphemeralsMax()) {
+        long cost = 0;
+        while (requests.size() < settings.batchRequestsMax() && bytes < settings.batchBytesMax() && cost < costLeft) {
             PendingRequest write = arrived.poll();
             if (write == null) {
                 break;
@@ -466,26 +473,24 @@ public final class WriteBatcher implements Runnable {
             requests.add(write);
             commands.add(request);
             bytes += CommandCodec.lengthMax(request);
-            ephemerals += ephemeralsEnded.applyAsInt(request);
+            cost += costs.applyAsLong(request);
         }
-        return requests.isEmpty() ? Optional.empty() : Optional.of(number(requests, commands));
+        return requests.isEmpty() ? Optional.empty() : Optional.of(number(requests, commands, cost));
     }
 
-    private Unapplied number(List<PendingRequest> requests, List<Request> commands) {
+    private Unapplied number(List<PendingRequest> requests, List<Request> commands, long cost) {
         sequence++;
         byte[] bytes = CommandCodec.encodeBatch(
                 new Batch(settings.server(), settings.incarnation(), sequence, settings.enforcesQuotas(), commands));
-        Unapplied batch = new Unapplied(sequence, bytes, requests);
-        batch.sentNanos = System.nanoTime();
-        synchronized (unapplied) {
-            unapplied.add(batch);
-        }
+        Unapplied batch = new Unapplied(sequence, bytes, requests, cost);
+        unapplied.add(batch);
         return batch;
     }
 
     private static Request request(PendingRequest write) {
         Requester requester = write.requester();
-        return new Request(requester.sessionId(), requester.owner(), write.identities(), command(write.call()));
+        return Cost.bounded(
+                new Request(requester.sessionId(), requester.owner(), write.identities(), command(write.call())));
     }
 
     private static Command command(Call call) {
@@ -497,35 +502,27 @@ public final class WriteBatcher implements Runnable {
         if (route == Route.LOG && entriesInFlight.get() > 0) {
             return false;
         }
-        synchronized (unapplied) {
-            Unapplied oldest = unapplied.peek();
-            return oldest != null && System.nanoTime() - oldest.sentNanos > PATIENCE_NANOS;
-        }
+        return unapplied.isOverdue();
     }
 
     private void resend() {
-        List<Unapplied> again;
-        synchronized (unapplied) {
-            again = List.copyOf(unapplied);
-            long now = System.nanoTime();
-            again.forEach(batch -> batch.sentNanos = now);
-        }
+
         List<byte[]> entry = new ArrayList<>();
         int bytes = 0;
         int writes = 0;
-        for (Unapplied batch : again) {
+        for (Unapplied batch : unapplied.takeAll()) {
             if (route == Route.LEADER) {
-                leader.send(batch.bytes);
+                leader.send(batch.bytes());
             } else if (route == Route.LOG) {
-                if (bytes + batch.bytes.length > settings.entryBytesMax() && !entry.isEmpty()) {
+                if (bytes + batch.bytes().length > settings.entryBytesMax() && !entry.isEmpty()) {
                     submit(entry, writes);
                     entry = new ArrayList<>();
                     bytes = 0;
                     writes = 0;
                 }
-                entry.add(batch.bytes);
-                bytes += batch.bytes.length;
-                writes += batch.requests.size();
+                entry.add(batch.bytes());
+                bytes += batch.bytes().length;
+                writes += batch.requests().size();
             }
         }
         if (!entry.isEmpty()) {

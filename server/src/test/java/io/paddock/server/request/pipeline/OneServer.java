@@ -8,8 +8,10 @@ import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
+import io.paddock.command.EnsembleFormat;
 import io.paddock.command.EntryCodec;
 import io.paddock.machine.CoordinationMachine;
+import io.paddock.machine.Cost;
 import io.paddock.machine.Decision;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.Wait;
@@ -59,7 +61,7 @@ public final class OneServer {
     private static final long INCARNATION = 1;
     /** What clients may make it hold. */
     static final long BUDGET_BYTES = 8 << 20;
-    /** Of the sessions that a batch ends. */
+    /** Of the sessions that the batches in flight end. */
     static final int EPHEMERALS_MAX = 100;
 
     private final Queue<byte[]> log = new LinkedBlockingQueue<>();
@@ -104,13 +106,14 @@ public final class OneServer {
         long incarnation = INCARNATION + index;
         published = new PublishedState(store, CoordinationMachine.open(store), budget);
         batcher = new WriteBatcher(
-                new BatchSettings(SERVER, incarnation, false, 1000, 1 << 20, EPHEMERALS_MAX, 100, 1 << 20, 100),
+                new BatchSettings(
+                        SERVER, incarnation, false, 1000, 1 << 20, Cost.ofZnodes(EPHEMERALS_MAX, 0), 100, 1 << 20, 100),
                 (entry, done) -> {
                     waiting.add(done);
                     log.add(entry);
                 },
                 batch -> {},
-                published::ephemeralsEndedBy,
+                published::costOf,
                 () -> 1000,
                 (delayMs, task) -> tasks.add(task),
                 fault -> {
@@ -320,6 +323,14 @@ public final class OneServer {
         byte[] password = new byte[16];
         password[0] = (byte) session;
         return Bytes.of(password);
+    }
+
+    /** Moves the ensemble to the newest format. */
+    void upgrade() {
+        for (int format = EnsembleFormat.FIRST + 1; format <= EnsembleFormat.CURRENT; format++) {
+            batcher.addForwarded(EnsembleFormat.batchTo(format));
+            applyNext();
+        }
     }
 
     /** Applies all that was sent and waits until nothing more comes of it. */

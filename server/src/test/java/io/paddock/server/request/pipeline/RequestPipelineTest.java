@@ -362,7 +362,11 @@ class RequestPipelineTest {
         server.expire(small);
         other.send(OneServer.create("/d"));
 
-        assertThat(server.proposed()).isEqualTo(3);
+        assertThat(server.proposed()).isEqualTo(1);
+        server.applyNext();
+        assertThat(server.proposed()).isEqualTo(1);
+        server.applyNext();
+        assertThat(server.batcher().outstanding()).isEqualTo(2);
         server.applyAll();
         other.send(new Call.Exists("/a99", false), new Call.Exists("/b99", false), new Call.Exists("/c9", false));
         assertThat(other.frames()).extracting(Frame::error).containsExactly(0, -101, -101, -101);

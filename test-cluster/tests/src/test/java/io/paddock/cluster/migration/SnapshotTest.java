@@ -133,7 +133,7 @@ final class SnapshotTest {
     /** Replaces the tree while one server is down. Kills another one before it can have written the new tree. */
     private void restoreInto(LocalEnsemble ensemble, Path file) throws Exception {
         for (ServerProcess server : ensemble.servers()) {
-            Deadline.in(PATIENCE).await("the new ensemble writes the newest format", () -> "3".equals(format(server)));
+            Deadline.in(PATIENCE).await("the new ensemble writes the newest format", () -> "4".equals(format(server)));
         }
         ensemble.server(3).stop();
         long zxid;

@@ -96,11 +96,11 @@ final class RollingUpgradeTest {
             assertThatThrownBy(() -> zookeeper.delete("/zookeeper/paddock/tree/tree", -1))
                     .isInstanceOf(KeeperException.UnimplementedException.class);
 
-            zookeeper.setData("/zookeeper/paddock/format", "3".getBytes(StandardCharsets.US_ASCII), -1);
+            zookeeper.setData("/zookeeper/paddock/format", "4".getBytes(StandardCharsets.US_ASCII), -1);
             soon().await(
-                            "every server writes format 3",
+                            "every server writes format 4",
                             () -> ensemble.servers().stream()
-                                    .allMatch(server -> format(server).equals("3")));
+                                    .allMatch(server -> format(server).equals("4")));
         }
     }
 
@@ -113,11 +113,11 @@ final class RollingUpgradeTest {
         follower.start();
 
         assertThat(follower.awaitExit(soon())).isNotZero();
-        assertThat(follower.log()).content().contains("version 3, this software knows 1");
+        assertThat(follower.log()).content().contains("version 4, this software knows 1");
         assertThat(ensemble.servers())
                 .anySatisfy(server -> assertThat(server.log())
                         .content()
-                        .contains("knows only format 1 and this ensemble writes format 3"));
+                        .contains("knows only format 1 and this ensemble writes format 4"));
 
         follower.install(next);
         follower.start();

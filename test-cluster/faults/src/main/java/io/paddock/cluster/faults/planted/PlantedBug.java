@@ -160,8 +160,8 @@ public enum PlantedBug {
             "pause",
             new Edit(
                     Paths.MACHINE + "machine/SessionCommands.java",
-                    "        nodes.removeEphemerals(tx, sessions.ephemeralPaths(sessionId), sessionId);\n",
-                    "")),
+                    "nodes.removeEphemerals(tx, first.paths(), sessionId);",
+                    "true;")),
     RESTORED_EPHEMERAL(
             "a restore brings back the ephemerals of the snapshot",
             "kill",

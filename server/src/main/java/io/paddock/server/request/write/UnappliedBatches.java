@@ -1,0 +1,131 @@
+package io.paddock.server.request.write;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.server.request.PendingRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The batches that this server has made and not applied yet, oldest first. Thread-safe. */
+final class UnappliedBatches {
+
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    @GuardedBy("this")
+    private final Deque<Unapplied> batches = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private long cost;
+
+    /** When the oldest batch was last sent or postponed, or became the oldest one. */
+    @GuardedBy("this")
+    private long silentSinceNanos;
+
+    /** The number of requests of the oldest batch that have their outcome. */
+    @GuardedBy("this")
+    private int finished;
+
+    /** Whether the state machine has postponed the oldest batch. It skips later ones until that is applied. */
+    private volatile boolean isPostponed;
+
+    /** Whether the postponed batch must be sent again. */
+    private volatile boolean isDue;
+
+    /**
+     * A batch.
+     *
+     * @param cost its estimated cost beyond that of ordinary writes
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Unapplied(long sequence, byte[] bytes, List<PendingRequest> requests, long cost) {}
+
+    synchronized void add(Unapplied batch) {
+        if (batches.isEmpty()) {
+            silentSinceNanos = System.nanoTime();
+        }
+        batches.add(batch);
+        cost += batch.cost();
+    }
+
+    /** Returns how much a further batch may cost. There is no room for one unless this is positive. */
+    synchronized long costLeft(BatchSettings settings) {
+        return isPostponed || batches.size() >= settings.batchesInFlightMax() ? 0 : settings.costInFlightMax() - cost;
+    }
+
+    /** Removes the oldest batch, and returns those of its requests that had no outcome before. */
+    synchronized List<PendingRequest> remove(long sequence) {
+        Unapplied oldest = oldest(sequence);
+        List<PendingRequest> rest =
+                oldest.requests().subList(finished, oldest.requests().size());
+        batches.remove();
+        cost -= oldest.cost();
+        finished = 0;
+        isPostponed = false;
+        isDue = false;
+        silentSinceNanos = System.nanoTime();
+        return rest;
+    }
+
+    /** Removes all batches up to this one, and returns those of their requests that had no outcome before. */
+    synchronized List<PendingRequest> removeUpTo(long sequence) {
+        List<PendingRequest> rest = new ArrayList<>();
+        while (!batches.isEmpty() && batches.element().sequence() <= sequence) {
+            rest.addAll(remove(batches.element().sequence()));
+        }
+        return rest;
+    }
+
+    /** Makes the oldest batch due. Returns those of its first {@code progress} requests that had no outcome before. */
+    synchronized List<PendingRequest> postpone(long sequence, int progress) {
+        List<PendingRequest> done = oldest(sequence).requests().subList(finished, progress);
+        finished = progress;
+        isPostponed = true;
+        isDue = true;
+        silentSinceNanos = System.nanoTime();
+        return done;
+    }
+
+    @GuardedBy("this")
+    private Unapplied oldest(long sequence) {
+        Unapplied oldest = batches.peek();
+        if (oldest == null || oldest.sequence() != sequence) {
+            throw new IllegalStateException("expected batch " + sequence + " to be applied next but it is "
+                    + (oldest == null ? "none" : oldest.sequence()));
+        }
+        return oldest;
+    }
+
+    synchronized PendingRequest unfinished() {
+        return batches.element().requests().get(finished);
+    }
+
+    boolean isPostponed() {
+        return isPostponed;
+    }
+
+    boolean isDue() {
+        return isDue;
+    }
+
+    /** Returns the postponed batch, once each time that it was postponed. */
+    synchronized Optional<Unapplied> takeDue() {
+        Optional<Unapplied> due = isDue ? Optional.of(batches.element()) : Optional.empty();
+        isDue = false;
+        return due;
+    }
+
+    /** Returns the batches to send again if all may be lost. */
+    synchronized List<Unapplied> takeAll() {
+        silentSinceNanos = System.nanoTime();
+        isDue = false;
+        return isPostponed ? List.of(batches.element()) : List.copyOf(batches);
+    }
+
+    /** Returns whether nothing was heard of the oldest batch for long. */
+    synchronized boolean isOverdue() {
+        return !batches.isEmpty() && System.nanoTime() - silentSinceNanos > PATIENCE_NANOS;
+    }
+}
