@@ -11,7 +11,7 @@ public final class HeldMemory {
     private long bytes;
 
     /**
-     * Represents {@code bytes} held by {@link MemoryBudget#hold}.
+     * Represents {@code bytes} held by {@link MemoryBudget#holdRequest}.
      *
      * @param onRelease runs after the release, in the same thread; must be quick
      */
@@ -26,7 +26,7 @@ public final class HeldMemory {
         if (bytes > 0) {
             long held = bytes;
             bytes = 0;
-            budget.release(held);
+            budget.releaseRequest(held);
             onRelease.run();
         }
     }

@@ -2,6 +2,7 @@ package io.paddock.budget;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -17,8 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * for their turn}. Connections that hold little count it through a {@link Share}, which updates the budget in steps.
  * </ul>
  *
- * <p>Waiting requests get their turn in the order of arrival. If no other request holds memory, the next one gets
- * whatever it needs, so the server always makes progress.
+ * <p>Requests and replies get their turn in the order of arrival. If nothing else holds passing memory, the next one gets
+ * whatever it needs. A request keeps its memory until it has its reply, so replies never wait for requests: those leave
+ * an eighth of the budget free, and a reply may overtake them. So the server always makes progress.
  */
 public final class MemoryBudget {
 
@@ -32,16 +34,22 @@ public final class MemoryBudget {
     private final AtomicLong lasting = new AtomicLong();
     private final AtomicLong passing = new AtomicLong();
 
-    /** Requests that wait for their turn. This queue is also the lock for itself and {@link #held}. */
+    /** Replies that wait for their turn. This queue is also the lock for the following fields. */
     private final Deque<Waiting> queue = new ArrayDeque<>();
+
+    private final Deque<Waiting> requests = new ArrayDeque<>();
+    private long arrivals;
 
     /** The part of {@link #passing} that {@link #hold} and {@link #holdNow} took. */
     private long held;
 
-    /** Whether a request waits. Written while holding the lock of {@link #queue}. */
+    /** The part of {@link #held} that {@link #holdRequest} took. */
+    private long heldByRequests;
+
+    /** Whether a request or a reply waits. Written while holding the lock of {@link #queue}. */
     private volatile boolean isAwaited;
 
-    private record Waiting(long bytes, Runnable turn) {}
+    private record Waiting(long bytes, Runnable turn, long arrival) {}
 
     /** Creates an unused budget. */
     public MemoryBudget(long bytesMax) {
@@ -83,7 +91,7 @@ public final class MemoryBudget {
     }
 
     /**
-     * Holds passing memory. If there is no room yet, queues the request and calls {@code turn} as soon as it holds the
+     * Holds passing memory for a reply. If there is no room yet, queues the reply and calls {@code turn} as soon as it holds the
      * memory. Either way, the caller must {@link #release} it.
      *
      * @param turn runs at most once, in any thread, which may hold locks; must be quick
@@ -91,10 +99,10 @@ public final class MemoryBudget {
      */
     public boolean hold(long bytes, Runnable turn) {
         synchronized (queue) {
-            if (queue.isEmpty() && takeTurn(bytes)) {
+            if (queue.isEmpty() && (requests.isEmpty() || heldByRequests > 0) && takeReplyTurn(bytes)) {
                 return true;
             }
-            queue.add(new Waiting(bytes, turn));
+            queue.add(new Waiting(bytes, turn, arrivals++));
             isAwaited = true;
         }
         // Memory released in the meantime woke nobody.
@@ -102,45 +110,91 @@ public final class MemoryBudget {
         return false;
     }
 
+    /** Like {@link #hold}, for a request that is about to be read. The caller must {@link #releaseRequest} it. */
+    public boolean holdRequest(long bytes, Runnable turn) {
+        synchronized (queue) {
+            if (!isAwaited && takeRequestTurn(bytes)) {
+                return true;
+            }
+            requests.add(new Waiting(bytes, turn, arrivals++));
+            isAwaited = true;
+        }
+        giveTurns();
+        return false;
+    }
+
+    /** Releases what {@link #holdRequest} took. */
+    public void releaseRequest(long bytes) {
+        synchronized (queue) {
+            heldByRequests -= bytes;
+            take(-bytes);
+        }
+        giveTurns();
+    }
+
     /** Holds passing memory that cannot wait. */
     public void holdNow(long bytes) {
         synchronized (queue) {
-            held += bytes;
-            passing.addAndGet(bytes);
+            take(bytes);
         }
     }
 
     /** Releases what {@link #hold} or {@link #holdNow} took, or a part of it. */
     public void release(long bytes) {
         synchronized (queue) {
-            held -= bytes;
-            passing.addAndGet(-bytes);
+            take(-bytes);
         }
         giveTurns();
     }
 
-    private boolean takeTurn(long bytes) {
-        if (held > 0 && bytes() + bytes > bytesMax) {
+    private boolean takeReplyTurn(long bytes) {
+        if (held > heldByRequests && bytes() + bytes > bytesMax) {
             return false;
         }
+        take(bytes);
+        return true;
+    }
+
+    private boolean takeRequestTurn(long bytes) {
+        if (held > 0 && bytes() + bytes > bytesMax - bytesMax / PARTS) {
+            return false;
+        }
+        heldByRequests += bytes;
+        take(bytes);
+        return true;
+    }
+
+    private void take(long bytes) {
         held += bytes;
         passing.addAndGet(bytes);
-        return true;
     }
 
     private void giveTurns() {
         while (isAwaited) {
-            Waiting next;
+            Optional<Waiting> next;
             synchronized (queue) {
-                next = queue.peek();
-                if (next == null || !takeTurn(next.bytes())) {
-                    return;
-                }
-                queue.remove();
-                isAwaited = !queue.isEmpty();
+                next = nextTurn();
+                isAwaited = !queue.isEmpty() || !requests.isEmpty();
             }
-            next.turn().run();
+            if (next.isEmpty()) {
+                return;
+            }
+            next.get().turn().run();
         }
+    }
+
+    private Optional<Waiting> nextTurn() {
+        Waiting request = requests.peek();
+        Waiting reply = queue.peek();
+        if (request != null && (reply == null || request.arrival() < reply.arrival())) {
+            if (takeRequestTurn(request.bytes())) {
+                return Optional.of(requests.remove());
+            }
+            if (heldByRequests == 0) {
+                return Optional.empty();
+            }
+        }
+        return reply != null && takeReplyTurn(reply.bytes()) ? Optional.of(queue.remove()) : Optional.empty();
     }
 
     private void addPassing(long bytes) {
@@ -156,6 +210,7 @@ public final class MemoryBudget {
         private final MemoryBudget budget;
         private final long step;
         private long reported;
+        private boolean isClosed;
 
         /** Creates an empty share that reports whenever it has changed by {@code step} bytes. */
         public Share(MemoryBudget budget, long step) {
@@ -163,9 +218,15 @@ public final class MemoryBudget {
             this.step = step;
         }
 
+        /** Releases everything, and ignores later calls of {@link #set}. */
+        public void close() {
+            set(0);
+            isClosed = true;
+        }
+
         /** Sets how much is held. */
         public void set(long bytes) {
-            long change = bytes - reported;
+            long change = isClosed ? 0 : bytes - reported;
             if (change >= step || -change >= step || (bytes == 0 && change != 0)) {
                 reported = bytes;
                 budget.addPassing(change);

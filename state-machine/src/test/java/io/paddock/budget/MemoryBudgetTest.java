@@ -58,6 +58,42 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void aReplyDoesNotWaitForTheRequestsThatWaitForIt() {
+        assertThat(budget.holdRequest(80, () -> {})).isTrue();
+        assertThat(budget.holdRequest(80, () -> turns.add("request"))).isFalse();
+
+        assertThat(budget.hold(50, () -> {})).isTrue();
+        assertThat(budget.hold(50, () -> turns.add("reply"))).isFalse();
+        budget.release(50);
+        budget.release(50);
+        budget.releaseRequest(80);
+
+        assertThat(turns).containsExactly("reply", "request");
+    }
+
+    @Test
+    void repliesDoNotStarveARequest() {
+        assertThat(budget.hold(50, () -> {})).isTrue();
+        assertThat(budget.holdRequest(80, () -> turns.add("request"))).isFalse();
+        assertThat(budget.hold(10, () -> turns.add("reply"))).isFalse();
+
+        budget.release(50);
+
+        assertThat(turns).containsExactly("request", "reply");
+    }
+
+    @Test
+    void aClosedShareCountsNothing() {
+        MemoryBudget.Share share = new MemoryBudget.Share(budget, 10);
+        share.set(50);
+
+        share.close();
+        share.set(40);
+
+        assertThat(budget.bytes()).isZero();
+    }
+
+    @Test
     void lastingMemoryIsRefusedBeforeAllIsUsedUp() {
         budget.addLasting(70);
 

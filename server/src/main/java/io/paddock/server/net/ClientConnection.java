@@ -575,7 +575,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         gate.leave(this);
         pipeline.close(traffic.throttler().outliving(arrived));
         arrived.clear();
-        share.set(0);
+        share.close();
         large.close();
     }
 

@@ -77,7 +77,7 @@ final class RequestMemory {
         if (isAwaited) {
             return false;
         }
-        if (budget.hold(bytes, () -> loop.execute(() -> come(length, bytes)))) {
+        if (budget.holdRequest(bytes, () -> loop.execute(() -> come(length, bytes)))) {
             hold(length, bytes);
             return true;
         }
@@ -110,7 +110,7 @@ final class RequestMemory {
     private void come(int length, long bytes) {
         isAwaited = false;
         if (isClosed) {
-            budget.release(bytes);
+            budget.releaseRequest(bytes);
         } else {
             hold(length, bytes);
             onHeld.accept(length);
