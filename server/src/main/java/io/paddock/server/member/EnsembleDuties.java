@@ -12,28 +12,19 @@ import io.paddock.server.replica.Leadership;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.upgrade.FormatAgreement;
 import java.util.concurrent.ExecutorService;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The leader's work for the whole ensemble in each tick: it keeps the members and the format up to date, and begins a new term before the zxids of
- * this one run out.
+ * The leader's work for the whole ensemble in each tick: it keeps the members and the format up to date.
  *
  * <p>Owned by the timer's thread.
  */
 public final class EnsembleDuties {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EnsembleDuties.class);
-    /** The counter of a zxid has 32 bits. This leaves about 270 million transactions for the change of terms. */
-    private static final long ZXID_COUNTER_MAX = 0xf000_0000L;
-
-    private static final long ZXID_COUNTER_MASK = 0xffff_ffffL;
-
     private final boolean isStandalone;
     private final Replication replication;
     private final Leadership leadership;
     private final RaftNode raft;
-    private final PublishedState published;
+
     private final MembersLeader members;
     private final EnsembleMirror mirror;
     private final ListedMembers listed;
@@ -54,7 +45,7 @@ public final class EnsembleDuties {
         this.replication = replication;
         this.leadership = replication.leadership();
         this.raft = replication.raft();
-        this.published = published;
+
         this.members =
                 new MembersLeader(self, settings.syncLimitMs(), raft, membership.peers(), config, membership.listed());
         this.mirror = new EnsembleMirror(config, membership.listed(), replication.batcher(), membership.owner());
@@ -83,18 +74,11 @@ public final class EnsembleDuties {
         if (leadership.standing() != Leadership.Standing.LEADING) {
             return;
         }
-        if ((published.zxid() & ZXID_COUNTER_MASK) > ZXID_COUNTER_MAX) {
-            beginTerm();
-        }
+
         formats.run(raft.members().stream().map(RaftMember::id).toList(), replication.leadsNewEnsemble());
         if (!isStandalone) {
             mirror.run(raft, members);
             listed.run(raft, members);
         }
-    }
-
-    private void beginTerm() {
-        LOG.info("zxid 0x{} is near the end of its term: beginning a new term", Long.toHexString(published.zxid()));
-        raft.stepDown().whenComplete((done, failure) -> LOG.info("began a new term: {}", done, failure));
     }
 }

@@ -7,12 +7,17 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.RawClient;
+import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.workload.OfficialClient;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
@@ -23,6 +28,10 @@ import org.junit.jupiter.api.Test;
 final class ImportTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int TIMEOUT_MS = 20_000;
+
+    /** An epoch far above the first term of Raft, with a counter near its end. */
+    private static final long LATE_ZXID = 0xc8_f000_0001L;
+
     private static final List<ACL> OPEN = ZooDefs.Ids.OPEN_ACL_UNSAFE;
 
     @Test
@@ -33,6 +42,7 @@ final class ImportTest {
                 LocalEnsemble next = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3)
                         .withJvmArgument("-Dzookeeper.extendedTypesEnabled=true"))) {
             ServerProcess zooKeeper = old.server(1);
+            moveToLateZxid(zooKeeper);
             try (OfficialClient client = OfficialClient.connect(zooKeeper.connectString(), TIMEOUT_MS)) {
                 SampleTree.fill(client.zookeeper(), "/first");
             }
@@ -74,14 +84,45 @@ final class ImportTest {
                 assertThat(after).isEqualTo(before);
                 Stat stat = new Stat();
                 client.zookeeper().create("/later", null, OPEN, CreateMode.PERSISTENT, stat);
-                assertThat(stat.getCzxid())
-                        .isGreaterThan(before.values().stream()
-                                .mapToLong(seen -> seen.stat().getMzxid())
-                                .max()
-                                .getAsLong());
+                assertThat(stat.getCzxid()).isGreaterThan(lastZxidIn(before)).isGreaterThan(LATE_ZXID);
                 assertThat(client.zookeeper().create("/first/many/n-", null, OPEN, CreateMode.PERSISTENT_SEQUENTIAL))
                         .isEqualTo("/first/many/n-0000000031");
             }
+            awaitAnExpiry(next);
+        }
+    }
+
+    private static long lastZxidIn(SortedMap<String, SampleTree.Seen> tree) {
+        return tree.values().stream()
+                .mapToLong(seen -> seen.stat().getMzxid())
+                .max()
+                .getAsLong();
+    }
+
+    /** ZooKeeper takes its last zxid from the name of its snapshot. */
+    private static void moveToLateZxid(ServerProcess zooKeeper) throws Exception {
+        zooKeeper.kill9();
+        Path first = zooKeeper.dataFolder().resolve("version-2").resolve("snapshot.0");
+        Files.move(first, first.resolveSibling("snapshot." + Long.toHexString(LATE_ZXID)));
+        zooKeeper.start();
+        zooKeeper.awaitServing(Deadline.in(PATIENCE));
+    }
+
+    /** A session expires only if one leader stays for its whole time-out. */
+    private static void awaitAnExpiry(LocalEnsemble ensemble) throws Exception {
+        try (RawClient silent = RawClient.openSession(ensemble.server(1).address(), 1)) {
+            assertThat(silent.call(Requests.create(1, "/silent", "", 1), Deadline.in(PATIENCE))
+                            .error())
+                    .isZero();
+        }
+        try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
+            CountDownLatch deleted = new CountDownLatch(1);
+            client.zookeeper().sync("/");
+            if (client.zookeeper().exists("/silent", event -> deleted.countDown()) != null) {
+                assertThat(deleted.await(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                        .isTrue();
+            }
+            assertThat(client.zookeeper().exists("/silent", false)).isNull();
         }
     }
 }
