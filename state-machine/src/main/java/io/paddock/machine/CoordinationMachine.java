@@ -459,6 +459,17 @@ public final class CoordinationMachine {
         return quotas;
     }
 
+    /** Returns roughly how much memory the tables of containers, TTL znodes and quotas take. Requires the publish lock. */
+    public long tableBytes() {
+        return unused.heapBytes() + quotas.heapBytes();
+    }
+
+    /** Returns roughly how much a create adds to {@link #tableBytes()}. */
+    public static long tableBytes(Command.Create create) {
+        boolean isWatched = create.form() == Command.CreateForm.CONTAINER || create.form() == Command.CreateForm.TTL;
+        return (isWatched ? UnusedTable.heapBytes(create.path()) : 0) + QuotaTable.heapBytes(create.path());
+    }
+
     /**
      * Returns at most {@code limit} containers and TTL znodes whose {@link Command.RemoveUnused removal} the leader
      * should propose: empty containers that once had children, and expired TTL znodes without children. Thread-safe,

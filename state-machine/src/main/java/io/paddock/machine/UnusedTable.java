@@ -17,18 +17,33 @@ import java.util.function.LongUnaryOperator;
  */
 final class UnusedTable {
 
-    private final Map<String, Znode> znodes = new ConcurrentSkipListMap<>();
+    /** The memory for each znode in addition to its path. */
+    private static final int ZNODE_BYTES = 160;
+
+    /** Only the stats, because an ACL may be very long. */
+    private final Map<String, ZnodeStat> znodes = new ConcurrentSkipListMap<>();
+
+    private long heapBytes;
 
     void note(String path, Znode znode) {
-        if (isWatched(znode)) {
-            znodes.put(path, znode);
+        if (isWatched(znode) && znodes.put(path, znode.stat()) == null) {
+            heapBytes += heapBytes(path);
         }
     }
 
     void noteRemoval(String path, Znode last) {
-        if (isWatched(last)) {
-            znodes.remove(path);
+        if (isWatched(last) && znodes.remove(path) != null) {
+            heapBytes -= heapBytes(path);
         }
+    }
+
+    /** Returns roughly how much memory the table takes. Requires the publish lock. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    static long heapBytes(String path) {
+        return ZNODE_BYTES + (long) path.length();
     }
 
     private static boolean isWatched(Znode znode) {
@@ -43,11 +58,11 @@ final class UnusedTable {
     /** See {@link CoordinationMachine#unused}. */
     List<String> unused(LongUnaryOperator ageMs, long neverUsedMsMax, int limit) {
         List<String> paths = new ArrayList<>();
-        for (Map.Entry<String, Znode> entry : znodes.entrySet()) {
+        for (Map.Entry<String, ZnodeStat> entry : znodes.entrySet()) {
             if (paths.size() == limit) {
                 break;
             }
-            if (isUnused(entry.getValue().stat(), ageMs, neverUsedMsMax)) {
+            if (isUnused(entry.getValue(), ageMs, neverUsedMsMax)) {
                 paths.add(entry.getKey());
             }
         }

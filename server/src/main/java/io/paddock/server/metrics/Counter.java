@@ -16,6 +16,8 @@ public enum Counter {
     CONNECTION_DROP_COUNT,
     /** Connections refused because there are too many. */
     CONNECTION_REJECTED,
+    /** Containers, TTL znodes and quotas refused because clients hold as much memory as they may. */
+    CONTAINERS_REJECTED,
     /** Handshakes begun. */
     CONNECTION_REQUEST_COUNT,
     /** Sessions that came back over a new connection. */

@@ -125,6 +125,9 @@ public final class ServerGate implements ClientGate {
                         () -> "refused %d new watches, because clients hold " + heldByClients(),
                         Counter.EPHEMERALS_REJECTED,
                         () -> "refused %d new ephemerals, because clients hold " + heldByClients(),
+                        Counter.CONTAINERS_REJECTED,
+                        () -> "refused %d new containers, TTL znodes or quotas, because clients hold "
+                                + heldByClients(),
                         Counter.LONG_REQUESTS_DELAYED,
                         () -> "delayed %d long requests, because clients hold " + heldByClients()),
                 LOG::warn);

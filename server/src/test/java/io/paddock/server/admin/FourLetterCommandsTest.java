@@ -202,6 +202,7 @@ class FourLetterCommandsTest {
 
         assertThat(own)
                 .containsExactly(
+                        "zk_containers_rejected",
                         "zk_ephemerals_rejected",
                         "zk_long_replies_rejected",
                         "zk_long_requests_delayed",

@@ -94,7 +94,7 @@ public final class EntryApplier {
             }
             state.grants().check(decision);
             state.machine().finish(decision);
-            state.countEphemerals();
+            state.countTables();
             state.digests().add(state.machine().position());
         } finally {
             state.lock().unlockExclusive();

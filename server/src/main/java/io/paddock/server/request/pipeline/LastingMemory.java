@@ -1,6 +1,7 @@
 package io.paddock.server.request.pipeline;
 
 import io.paddock.command.Command;
+import io.paddock.machine.CoordinationMachine;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.request.ConnectedClient;
@@ -9,6 +10,7 @@ import io.paddock.server.wire.Call;
 import io.paddock.session.SessionTable;
 import io.paddock.tree.CreateMode;
 import io.paddock.watch.WatchTable;
+import java.util.function.ToLongFunction;
 
 /**
  * The memory that one client makes this server hold until it gives it up: watches, ephemerals and identities. When the
@@ -20,6 +22,8 @@ final class LastingMemory {
 
     /** A user name and a hash fit into this. The server always accepts that much. */
     private static final int SHORT_IDENTITY_BYTES = 300;
+
+    private static final int SMALL_TABLES_DIVISOR = 16;
 
     private final SharedParts parts;
     private final ConnectedClient client;
@@ -39,26 +43,40 @@ final class LastingMemory {
         return false;
     }
 
-    /** Returns the write, or a refusal in its place if it creates an ephemeral for which there is no memory. */
+    /** Returns the write, or a refusal in its place if it creates a znode that stays in memory and there is none for it. */
     PendingRequest afforded(PendingRequest write) {
-        if (!(write.call() instanceof Call.Write call) || !refuses(ephemeralBytes(call.command()))) {
+        if (!(write.call() instanceof Call.Write call)) {
             return write;
         }
-        parts.statistics().count(Counter.EPHEMERALS_REJECTED);
+        if (refuses(sum(call.command(), LastingMemory::ephemeralBytes))) {
+            parts.statistics().count(Counter.EPHEMERALS_REJECTED);
+        } else if (refusesTables(sum(call.command(), CoordinationMachine::tableBytes))) {
+            parts.statistics().count(Counter.CONTAINERS_REJECTED);
+        } else {
+            return write;
+        }
         return write.withCall(new Call.Write(new Command.Refused(ErrorCode.THROTTLED_OP)));
     }
 
-    /** Returns the memory for the ephemerals that a command creates, 0 if it creates none. */
-    private static long ephemeralBytes(Command command) {
+    /** Adds up the memory for the creates in a command. */
+    private static long sum(Command command, ToLongFunction<Command.Create> bytes) {
         if (command instanceof Command.Multi multi) {
-            return multi.parts().stream()
-                    .mapToLong(LastingMemory::ephemeralBytes)
-                    .sum();
+            return multi.parts().stream().mapToLong(part -> sum(part, bytes)).sum();
         }
-        boolean isEphemeral = command instanceof Command.Create create
-                && CreateMode.isKnown(create.flags())
+        return command instanceof Command.Create create ? bytes.applyAsLong(create) : 0;
+    }
+
+    private static long ephemeralBytes(Command.Create create) {
+        boolean isEphemeral = CreateMode.isKnown(create.flags())
                 && CreateMode.ofFlags(create.flags()).isEphemeral();
-        return isEphemeral ? SessionTable.ephemeralBytes(((Command.Create) command).path()) : 0;
+        return isEphemeral ? SessionTable.ephemeralBytes(create.path()) : 0;
+    }
+
+    /** The tables belong to no client. While they are small, the watches of one client must not block them for all. */
+    private boolean refusesTables(long bytes) {
+        return bytes > 0
+                && parts.budget().refuses(bytes)
+                && parts.state().machine().tableBytes() + bytes > parts.budget().bytesMax() / SMALL_TABLES_DIVISOR;
     }
 
     private boolean refuses(long bytes) {

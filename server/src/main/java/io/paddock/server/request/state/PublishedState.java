@@ -40,21 +40,21 @@ public final class PublishedState {
     @GuardedBy("lock")
     private CoordinationMachine machine;
 
-    /** The memory for ephemerals that the budget includes. */
+    /** The memory for the tables of the state machine that the budget includes. */
     @GuardedBy("lock")
-    private long ephemeralBytes;
+    private long tableBytes;
 
     /** Written while the lock is held exclusively. A thread without the lock may read the previous value. */
     private volatile long zxid;
 
-    /** @param budget counts the memory of watches and ephemerals */
+    /** @param budget counts the memory of watches and of the state machine's tables */
     public PublishedState(StateStore store, CoordinationMachine machine, MemoryBudget budget) {
         this.budget = budget;
         this.watches = new WatchTable<>(budget);
         this.store = store;
         this.machine = machine;
         this.zxid = machine.position().zxid();
-        countEphemerals();
+        countTables();
     }
 
     /** Returns the lock that guards everything else. */
@@ -189,16 +189,17 @@ public final class PublishedState {
         zxid = newMachine.position().zxid();
         digests.clear();
         grants.revokeAll();
-        countEphemerals();
+
+        countTables();
     }
 
-    /** Updates the budget after ephemerals were added or removed. The caller holds the lock exclusively. */
+    /** Updates the budget after ephemerals, containers, TTL znodes or quotas were added or removed. The caller holds the lock exclusively. */
     @SuppressWarnings("GuardedBy") // as above
-    public void countEphemerals() {
-        long bytes = machine.sessions().ephemeralBytes();
-        if (bytes != ephemeralBytes) {
-            budget.addLasting(bytes - ephemeralBytes);
-            ephemeralBytes = bytes;
+    public void countTables() {
+        long bytes = machine.sessions().ephemeralBytes() + machine.tableBytes();
+        if (bytes != tableBytes) {
+            budget.addLasting(bytes - tableBytes);
+            tableBytes = bytes;
         }
     }
 
