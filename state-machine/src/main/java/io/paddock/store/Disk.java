@@ -16,6 +16,9 @@ import java.util.function.Consumer;
  */
 interface Disk extends AutoCloseable {
 
+    /** How many znodes to read with one call. Each may have a name or an ACL as long as a whole request. */
+    int ZNODES_AT_ONCE = 8;
+
     /** Receives the path of a znode, and returns whether to count it. */
     @FunctionalInterface
     interface PathFilter {
@@ -25,7 +28,7 @@ interface Disk extends AutoCloseable {
     /** Returns a znode, with its data if that is short, or {@link CachedZnode#ABSENT}. */
     CachedZnode znode(String path);
 
-    /** Returns the znodes with these paths, in this order. */
+    /** Returns the znodes with these paths, in this order. Each is decoded when it is taken from the list. */
     List<CachedZnode> znodes(List<String> paths);
 
     /** Returns the data of a znode, or {@link Bytes#NULL} if the znode does not exist. */

@@ -38,10 +38,17 @@ final class LoadedNames implements StateStore.LoadedPage {
     static LoadedNames read(Disk disk, GenerationChain chain, String parent, String after, int limit) {
         // Read this first: the disk may then have more than these generations, but never less.
         long asOf = chain.retiredNumber();
-        List<Child> children = disk.children(parent, after, limit);
-        Optional<String> end = children.size() < limit
-                ? Optional.empty()
-                : Optional.of(children.get(children.size() - 1).name());
+        List<Child> children = new ArrayList<>();
+        Optional<String> end = Optional.of(after);
+        for (long chars = 0; end.isPresent() && children.size() < limit && chars < NamePage.CHARS_ENOUGH; ) {
+            int wanted = Math.min(Disk.ZNODES_AT_ONCE, limit - children.size());
+            List<Child> some = disk.children(parent, end.get(), wanted);
+            children.addAll(some);
+            chars += NamePage.charsOf(some);
+            end = some.size() < wanted
+                    ? Optional.empty()
+                    : Optional.of(some.get(wanted - 1).name());
+        }
         return new LoadedNames(chain, parent, after, children, end, asOf);
     }
 

@@ -19,17 +19,24 @@ import java.util.Set;
  */
 final class Loader {
 
-    private static final int KEYS_AT_ONCE = 64;
     private static final int NAMES_AT_ONCE = 4096;
     /** Longer data is not read ahead. */
     private static final int AHEAD_BYTES_MAX = 4096;
+
+    /** Reading ahead stops after ACLs of this size. */
+    private static final int AHEAD_ACL_BYTES_MAX = 64 << 10;
 
     private final Disk disk;
     private final ZnodeCache cache;
     private final GenerationChain chain;
     private final LoadedRecords loaded;
+    private final long bytesMax;
 
-    private Loader(Disk disk, Memory memory, long pin) {
+    /** The size of the ACLs and names that were read. Those beyond the limit are only counted. */
+    private long bytes;
+
+    private Loader(Disk disk, Memory memory, long pin, long bytesMax) {
+        this.bytesMax = bytesMax;
         this.disk = disk;
         this.cache = memory.cache();
         this.chain = memory.chain();
@@ -40,18 +47,23 @@ final class Loader {
      * Loads everything that {@code keys} name, with the znodes. Adds znodes and data to the cache, and reads {@code
      * ahead} too.
      */
-    static LoadedRecords load(Disk disk, Memory memory, Set<ColdKey> keys, List<ColdKey> ahead) {
-        Loader loader = new Loader(disk, memory, memory.chain().pin());
+    static StateStore.Loaded load(Disk disk, Memory memory, Set<ColdKey> keys, List<ColdKey> ahead, long bytesMax) {
+        Loader loader = new Loader(disk, memory, memory.chain().pin(), bytesMax);
         try {
-            loader.loadZnodes(keys, Integer.MAX_VALUE);
+            loader.loadZnodes(keys, Integer.MAX_VALUE, Long.MAX_VALUE);
             loader.loadChildren(keys);
-            loader.loadZnodes(loader.unknown(ahead), AHEAD_BYTES_MAX);
+            if (loader.bytes > bytesMax) {
+                return new TooLong(loader.bytes);
+            }
+            loader.loadZnodes(loader.unknown(ahead), AHEAD_BYTES_MAX, loader.bytes + AHEAD_ACL_BYTES_MAX);
             loader.fillCache();
         } finally {
             loader.chain.unpin(loader.loaded.asOf());
         }
         return loader.loaded;
     }
+
+    private record TooLong(long bytesNeeded) implements StateStore.Loaded {}
 
     private List<ColdKey> unknown(List<ColdKey> ahead) {
         List<ColdKey> unknown = new ArrayList<>();
@@ -68,7 +80,7 @@ final class Loader {
         return unknown;
     }
 
-    private void loadZnodes(Collection<ColdKey> keys, int dataBytesMax) {
+    private void loadZnodes(Collection<ColdKey> keys, int dataBytesMax, long stopBytes) {
         Set<String> paths = new LinkedHashSet<>();
         Set<String> withData = new HashSet<>();
         for (ColdKey key : keys) {
@@ -78,8 +90,8 @@ final class Loader {
             }
         }
         List<String> all = new ArrayList<>(paths);
-        for (int from = 0; from < all.size(); from += KEYS_AT_ONCE) {
-            loadZnodes(all.subList(from, Math.min(all.size(), from + KEYS_AT_ONCE)), withData, dataBytesMax);
+        for (int from = 0; from < all.size() && bytes <= stopBytes; from += Disk.ZNODES_AT_ONCE) {
+            loadZnodes(all.subList(from, Math.min(all.size(), from + Disk.ZNODES_AT_ONCE)), withData, dataBytesMax);
             catchUp();
         }
     }
@@ -89,6 +101,10 @@ final class Loader {
         for (int i = 0; i < paths.size(); i++) {
             String path = paths.get(i);
             CachedZnode found = znodes.get(i);
+            bytes += found.znode().acl().heapBytes();
+            if (bytes > bytesMax) {
+                continue;
+            }
             boolean isWanted = withData.contains(path) && found.znode().stat().dataLength() <= dataBytesMax;
             Bytes data = isWanted && !found.hasData() ? disk.data(path) : found.data();
             loaded.putZnode(path, found.znode(), data);
@@ -111,8 +127,8 @@ final class Loader {
         TextSet names = new TextSet();
         Map<String, Boolean> changes = new LinkedHashMap<>();
         disk.scanChildren(parent, name -> {
-            names.add(name);
-            if (names.size() % NAMES_AT_ONCE == 0) {
+            bytes += name.length();
+            if (bytes <= bytesMax && names.add(name) && names.size() % NAMES_AT_ONCE == 0) {
                 noteChanges(parent, catchUp(), changes);
             }
         });

@@ -17,9 +17,6 @@ import java.util.function.Predicate;
  */
 record PublishedPaths(Disk disk, GenerationChain chain) {
 
-    /** Each name may have the length of a whole request. */
-    private static final int NAMES_AT_ONCE = 8;
-
     /** See {@link StateStore#forEachChild}. */
     void forEachChild(String parent, Predicate<String> taker) {
         Live live = chain.live();
@@ -35,14 +32,14 @@ record PublishedPaths(Disk disk, GenerationChain chain) {
         String after = "";
         List<Child> page;
         do {
-            page = disk.children(parent, after, NAMES_AT_ONCE);
+            page = disk.children(parent, after, Disk.ZNODES_AT_ONCE);
             for (Child child : page) {
                 after = child.name();
                 if (!changed.containsKey(ZnodePath.child(parent, after)) && !taker.test(after)) {
                     return;
                 }
             }
-        } while (page.size() == NAMES_AT_ONCE);
+        } while (page.size() == Disk.ZNODES_AT_ONCE);
     }
 
     /** See {@link StateStore#forEachDescendant}. Returns their number. */

@@ -6,6 +6,7 @@ import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -165,11 +167,18 @@ final class RocksStateStore implements Disk {
         for (String path : paths) {
             keys.add(KeyLayout.ofPath(KeyLayout.ZNODE, path));
         }
-        List<CachedZnode> znodes = new ArrayList<>(paths.size());
-        for (byte[] value : use("read znodes", () -> database.multiGetAsList(keys))) {
-            znodes.add(decode(value));
-        }
-        return znodes;
+        List<byte[]> values = use("read znodes", () -> database.multiGetAsList(keys));
+        return new AbstractList<>() {
+            @Override
+            public CachedZnode get(int index) {
+                return decode(values.get(index));
+            }
+
+            @Override
+            public int size() {
+                return values.size();
+            }
+        };
     }
 
     @Override
@@ -311,34 +320,32 @@ final class RocksStateStore implements Disk {
      * owner.
      */
     private void resolvePriors(Generation generation) {
-        List<PendingZnode> unknown = new ArrayList<>();
-        List<String> paths = new ArrayList<>();
-        for (PendingZnode pending : generation.znodes()) {
-            if (pending.prior() == Prior.UNKNOWN) {
-                unknown.add(pending);
-                paths.add(pending.path());
-            }
-        }
-        List<CachedZnode> before = paths.isEmpty() ? List.of() : znodes(paths);
-        for (int i = 0; i < unknown.size(); i++) {
-            unknown.get(i).resolvePrior(before.get(i).znode());
-        }
+        readBefore(
+                generation,
+                pending -> pending.prior() == Prior.UNKNOWN,
+                (pending, found) -> pending.resolvePrior(found.znode()));
     }
 
     /** Reads unchanged data that is not in memory but is part of a record that changes. */
     private void resolveData(Generation generation) {
-        List<PendingZnode> lacking = new ArrayList<>();
-        List<String> paths = new ArrayList<>();
-        for (PendingZnode pending : generation.znodes()) {
-            if (pending.lacksData()) {
-                lacking.add(pending);
-                paths.add(pending.path());
+        readBefore(
+                generation,
+                PendingZnode::lacksData,
+                (pending, found) -> pending.keepData(found.hasData() ? found.data() : data(pending.path())));
+    }
+
+    /** Reads the stored records of some znodes of a generation, a few at a time. */
+    private void readBefore(
+            Generation generation, Predicate<PendingZnode> isWanted, BiConsumer<PendingZnode, CachedZnode> taker) {
+        List<PendingZnode> wanted =
+                generation.znodes().stream().filter(isWanted).toList();
+        for (int from = 0; from < wanted.size(); from += ZNODES_AT_ONCE) {
+            List<PendingZnode> some = wanted.subList(from, Math.min(wanted.size(), from + ZNODES_AT_ONCE));
+            List<CachedZnode> before =
+                    znodes(some.stream().map(PendingZnode::path).toList());
+            for (int i = 0; i < some.size(); i++) {
+                taker.accept(some.get(i), before.get(i));
             }
-        }
-        List<CachedZnode> before = paths.isEmpty() ? List.of() : znodes(paths);
-        for (int i = 0; i < lacking.size(); i++) {
-            CachedZnode found = before.get(i);
-            lacking.get(i).keepData(found.hasData() ? found.data() : data(paths.get(i)));
         }
     }
 

@@ -31,7 +31,13 @@ import java.util.function.Predicate;
 public interface StateStore extends AutoCloseable {
 
     /** The result of {@link #load}, which is valid until a part of it changes. */
-    interface Loaded {}
+    interface Loaded {
+
+        /** Returns 0 if the records were loaded. Otherwise they exceed the limit of the load, and need at least this much. */
+        default long bytesNeeded() {
+            return 0;
+        }
+    }
 
     /** The result of {@link #loadNames}. */
     interface LoadedPage {
@@ -126,7 +132,16 @@ public interface StateStore extends AutoCloseable {
      *
      * @param ahead znodes and data that will be needed next; the small ones are loaded into the cache
      */
-    Loaded load(Set<ColdKey> keys, List<ColdKey> ahead);
+    default Loaded load(Set<ColdKey> keys, List<ColdKey> ahead) {
+        return load(keys, ahead, Long.MAX_VALUE);
+    }
+
+    /**
+     * Like {@link #load(Set, List)}, see {@link Loaded#bytesNeeded}.
+     *
+     * @param bytesMax the limit for ACLs and names of children, whose length the caller cannot know before
+     */
+    Loaded load(Set<ColdKey> keys, List<ColdKey> ahead, long bytesMax);
 
     /**
      * Loads some children of {@code parent}. The time does not depend on the number of its children. Without

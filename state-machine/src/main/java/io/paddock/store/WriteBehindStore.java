@@ -237,8 +237,8 @@ public final class WriteBehindStore implements StateStore {
     }
 
     @Override
-    public Loaded load(Set<ColdKey> keys, List<ColdKey> ahead) {
-        return Loader.load(disk, memory, keys, ahead);
+    public Loaded load(Set<ColdKey> keys, List<ColdKey> ahead, long bytesMax) {
+        return Loader.load(disk, memory, keys, ahead, bytesMax);
     }
 
     @Override

@@ -208,7 +208,7 @@ public final class InMemoryStateStore implements StateStore {
     }
 
     @Override
-    public Loaded load(Set<ColdKey> keys, List<ColdKey> ahead) {
+    public Loaded load(Set<ColdKey> keys, List<ColdKey> ahead, long bytesMax) {
         return new Loaded() {};
     }
 

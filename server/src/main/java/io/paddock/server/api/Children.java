@@ -46,7 +46,7 @@ final class Children {
                 : detailed(exchange, path, page, details.equals("data"), children);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("children", children);
-        fields.put("next", taken < names.size() ? names.get(taken - 1) : null);
+        fields.put("next", taken < names.size() || found.hasMore() ? names.get(taken - 1) : null);
         return fields;
     }
 

@@ -3,7 +3,9 @@ package io.paddock.server.api;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.http.HttpReply;
+import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.wire.Call;
+import io.paddock.store.NamePage;
 import io.paddock.store.NamePage.Child;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -79,7 +81,11 @@ final class Search {
             begin(root, after);
         }
         String last = after;
-        while (!above.isEmpty() && found.size() < limit && (visited == 0 || System.nanoTime() < endNanos)) {
+        long chars = 0;
+        while (!above.isEmpty()
+                && found.size() < limit
+                && chars < NamePage.CHARS_ENOUGH
+                && (visited == 0 || System.nanoTime() < endNanos)) {
             Siblings siblings = above.element();
             Optional<Child> next = next(siblings);
             if (next.isEmpty()) {
@@ -91,6 +97,7 @@ final class Search {
             visited++;
             if (name.toLowerCase(Locale.ROOT).contains(wanted)) {
                 found.add(last);
+                chars += last.length();
             }
             if (next.get().isParent()) {
                 above.push(new Siblings(last, ""));
@@ -119,10 +126,9 @@ final class Search {
     /** Returns the next child, if there is one. A znode that was deleted, or that the caller may not read, has none. */
     private Optional<Child> next(Siblings siblings) throws Failure {
         if (!siblings.page.hasNext() && siblings.hasMore) {
-            List<Child> page =
-                    exchange.children(siblings.parent, siblings.last, PAGE).children();
-            siblings.page = page.iterator();
-            siblings.hasMore = page.size() == PAGE;
+            ChildNames.Found page = exchange.children(siblings.parent, siblings.last, PAGE);
+            siblings.page = page.children().iterator();
+            siblings.hasMore = page.hasMore();
         }
         if (!siblings.page.hasNext()) {
             return Optional.empty();

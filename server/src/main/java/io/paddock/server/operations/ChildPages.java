@@ -52,8 +52,8 @@ public final class ChildPages {
                 return new Answer(found.error(), Bytes.NULL);
             }
             List<String> names = found.names();
-            hasRoom = add(names, bytesMax, page) && names.size() == NAMES_AT_ONCE;
-            last = hasRoom ? names.get(NAMES_AT_ONCE - 1) : last;
+            hasRoom = add(names, bytesMax, page) && found.hasMore();
+            last = hasRoom ? names.get(names.size() - 1) : last;
         }
         return new Answer(ErrorCode.OK, Bytes.of(page.toByteArray()));
     }

@@ -40,6 +40,9 @@ final class RequestQueue {
 
     private static final int AHEAD_MAX = 32;
 
+    /** A load may bring this much of ACLs and names without reserved memory. */
+    private static final int UNRESERVED_BYTES_MAX = 2 << 20;
+
     private final SharedParts parts;
     private final ClientReads reads;
     private final ClientLink link;
@@ -164,7 +167,9 @@ final class RequestQueue {
             return;
         }
         isLoading = true;
-        parts.loader().load(missing, ahead(), parts.state(), link.loop(), found -> goOn(read, missing, found));
+        long bytesMax = Math.max(room, UNRESERVED_BYTES_MAX);
+        parts.loader()
+                .load(missing, ahead(), bytesMax, parts.state(), link.loop(), found -> goOn(read, missing, found));
     }
 
     /**
@@ -208,6 +213,13 @@ final class RequestQueue {
     }
 
     private UnloadedRecords answerWith(PendingRequest read, UnloadedRecords missing, RecordLoader.Found found) {
+        if (found.loaded().bytesNeeded() > 0) {
+            return switch (roomFor(found.loaded().bytesNeeded())) {
+                case NOW -> missing;
+                case LATER -> UnloadedRecords.AWAITING_ROOM;
+                case NEVER -> reads.refuseTooLong(read);
+            };
+        }
         Optional<ReadView> view = parts.state().store().view(found.loaded());
         if (view.isEmpty()) {
             return missing;

@@ -37,8 +37,9 @@ public final class ChildNames {
      * Some children.
      *
      * @param error why there are none, or {@link ErrorCode#OK}
+     * @param hasMore whether others may follow
      */
-    public record Found(ErrorCode error, List<Child> children) {
+    public record Found(ErrorCode error, List<Child> children, boolean hasMore) {
         /** Copies the children. */
         public Found {
             children = List.copyOf(children);
@@ -57,23 +58,28 @@ public final class ChildNames {
      * Returns the children whose names follow {@code after}, which need not exist.
      *
      * @param after empty for the first names
-     * @param limit the number of children; there are fewer only if no others follow
+     * @param limit the number of children; there are fewer only if no others follow, or if the names are very long
      * @param identities decide whether the client may read them
      */
     public Found after(String path, String after, int limit, List<Identity> identities) {
         List<Child> found = new ArrayList<>();
         Optional<String> begin = Optional.of(after);
-        while (begin.isPresent() && found.size() < limit) {
+        long chars = 0;
+        while (begin.isPresent() && found.size() < limit && chars < NamePage.CHARS_ENOUGH) {
             String last = begin.get();
             int missing = limit - found.size();
             Part part = state.read(store -> read(store, path, identities, () -> store.loadNames(path, last, missing)));
             if (part.error() != ErrorCode.OK) {
-                return new Found(part.error(), List.of());
+                return new Found(part.error(), List.of(), false);
             }
             found.addAll(part.page().children());
+            chars += NamePage.charsOf(part.page().children());
             begin = part.page().end();
         }
-        return new Found(ErrorCode.OK, found.subList(0, Math.min(limit, found.size())));
+        return new Found(
+                ErrorCode.OK,
+                found.subList(0, Math.min(limit, found.size())),
+                begin.isPresent() || found.size() > limit);
     }
 
     private Part read(

@@ -97,6 +97,20 @@ public final class ClientReads {
         };
     }
 
+    /** Refuses a read whose records need more than all the memory for clients. */
+    public UnloadedRecords refuseTooLong(PendingRequest read) {
+        if (read.call().kind() == Call.Kind.SET_WATCHES) {
+            return closeForWatches();
+        }
+        return error(read, ErrorCode.THROTTLED_OP);
+    }
+
+    /** The client would not notice a refusal, and wait for events that never arrive. */
+    private UnloadedRecords closeForWatches() {
+        client.close("there is no memory for its watches");
+        return UnloadedRecords.NOTHING;
+    }
+
     /**
      * Returns whether a read has a short reply that needs only memory. Then the apply thread may answer it before a
      * later write.
@@ -340,9 +354,7 @@ public final class ClientReads {
                 .orElseGet(() -> new WatchCatchUp(read, state.watches(), client));
         if (!current.isDone()) {
             if (!client.mayWatch("")) {
-                // The client would not notice the refusal, and wait for events that never arrive.
-                client.close("there is no memory for its watches");
-                return UnloadedRecords.NOTHING;
+                return closeForWatches();
             }
             catchUp = Optional.of(current);
             Set<ColdKey> cold = current.proceed(view);

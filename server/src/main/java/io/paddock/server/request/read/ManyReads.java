@@ -11,6 +11,7 @@ import io.paddock.store.ColdKey;
 import io.paddock.store.ReadView;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
+import io.paddock.tree.ZnodeStat;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,15 +23,19 @@ import java.util.function.Function;
  */
 final class ManyReads implements ReplyWriter.Body {
 
+    /** Checking ACLs of this size in all parts takes a few tenths of a second, in which no entry is published. */
+    private static final long ACL_BYTES_MAX = 64 << 20;
+
     private final List<Call> parts;
     private final ReadView view;
     private final ServerFeatures features;
     private final Function<Znode, ErrorCode> refusals;
-    private final Znode[] znodes;
+    private final ZnodeStat[] stats;
     /** {@link Bytes}, {@link Texts}, or an {@link ErrorCode} for a part that is refused. */
     private final Object[] contents;
 
     private long bytes;
+    private long aclBytes;
 
     /** @param refusals returns why a znode may not be read, or OK */
     ManyReads(List<Call> parts, ReadView view, ServerFeatures features, Function<Znode, ErrorCode> refusals) {
@@ -38,7 +43,7 @@ final class ManyReads implements ReplyWriter.Body {
         this.view = view;
         this.features = features;
         this.refusals = refusals;
-        this.znodes = new Znode[parts.size()];
+        this.stats = new ZnodeStat[parts.size()];
         this.contents = new Object[parts.size()];
     }
 
@@ -49,13 +54,17 @@ final class ManyReads implements ReplyWriter.Body {
     /** Looks up the znodes. Returns those that are not in memory. */
     UnloadedRecords findZnodes() {
         Set<ColdKey> cold = new HashSet<>();
-        for (int i = 0; i < znodes.length; i++) {
+        for (int i = 0; i < stats.length; i++) {
             String path = path(parts.get(i));
             Optional<Znode> found = ReadPaths.znode(view, path);
             if (found.isEmpty()) {
                 cold.add(new ColdKey(ColdKey.Part.ZNODE, path));
             } else {
                 take(i, path, found.get());
+            }
+            if (aclBytes > ACL_BYTES_MAX) {
+                bytes = Long.MAX_VALUE;
+                return UnloadedRecords.NOTHING;
             }
         }
         return cold.isEmpty() ? UnloadedRecords.NOTHING : UnloadedRecords.of(cold);
@@ -64,7 +73,8 @@ final class ManyReads implements ReplyWriter.Body {
     private void take(int part, String path, Znode found) {
         boolean isData = parts.get(part) instanceof Call.GetData;
         Znode znode = isData ? features.overAt(path, found) : features.orAt(path, found);
-        znodes[part] = znode;
+        stats[part] = znode.stat();
+        aclBytes += znode.acl().heapBytes();
         ErrorCode refusal = refusals.apply(znode);
         if (refusal != ErrorCode.OK) {
             contents[part] = refusal;
@@ -75,7 +85,7 @@ final class ManyReads implements ReplyWriter.Body {
         }
     }
 
-    /** Returns the approximate memory for the reply. */
+    /** Returns the approximate memory for the reply, or more than any budget if the ACLs are too long. */
     long bytes() {
         return bytes;
     }
@@ -83,7 +93,7 @@ final class ManyReads implements ReplyWriter.Body {
     /** Looks up data and children. Returns those that are not in memory. */
     UnloadedRecords findContents() {
         Set<ColdKey> cold = new HashSet<>();
-        for (int i = 0; i < znodes.length; i++) {
+        for (int i = 0; i < stats.length; i++) {
             if (contents[i] == null) {
                 String path = path(parts.get(i));
                 boolean isData = parts.get(i) instanceof Call.GetData;
@@ -101,13 +111,13 @@ final class ManyReads implements ReplyWriter.Body {
 
     @Override
     public void writeTo(BodyWriter out) {
-        for (int i = 0; i < znodes.length; i++) {
+        for (int i = 0; i < stats.length; i++) {
             if (contents[i] instanceof ErrorCode refusal) {
                 out.failedPart(refusal);
             } else if (contents[i] instanceof Bytes data) {
                 out.part(OpCode.GET_DATA.number(), ErrorCode.OK);
                 out.data(data);
-                out.stat(znodes[i].stat());
+                out.stat(stats[i]);
             } else {
                 out.part(OpCode.GET_CHILDREN.number(), ErrorCode.OK);
                 out.texts((Texts) contents[i]);

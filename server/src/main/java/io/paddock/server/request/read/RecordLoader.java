@@ -33,25 +33,31 @@ public final class RecordLoader {
      * Loads records and passes the result to {@code loop}.
      *
      * @param ahead what later reads need, which is loaded with the rest
+     * @param bytesMax the limit for ACLs and names, see {@link StateStore.Loaded#bytesNeeded}
      */
     public void load(
-            UnloadedRecords missing, List<ColdKey> ahead, PublishedState state, Executor loop, Consumer<Found> then) {
+            UnloadedRecords missing,
+            List<ColdKey> ahead,
+            long bytesMax,
+            PublishedState state,
+            Executor loop,
+            Consumer<Found> then) {
         ExecutorService chosen = missing.countBelow().isPresent() ? countingThreads : threads;
         chosen.execute(() -> {
-            Found found = state.read(store -> find(missing, ahead, store));
+            Found found = state.read(store -> find(missing, ahead, bytesMax, store));
             loop.execute(() -> then.accept(found));
         });
     }
 
     /** Loads records in the current thread, which must not hold a lock. */
     public static Found find(UnloadedRecords missing, StateStore store) {
-        return find(missing, List.of(), store);
+        return find(missing, List.of(), Long.MAX_VALUE, store);
     }
 
-    private static Found find(UnloadedRecords missing, List<ColdKey> ahead, StateStore store) {
+    private static Found find(UnloadedRecords missing, List<ColdKey> ahead, long bytesMax, StateStore store) {
         OptionalLong count = missing.countBelow().isPresent()
                 ? OptionalLong.of(store.countDescendants(missing.countBelow().get()))
                 : OptionalLong.empty();
-        return new Found(store.load(missing.keys(), ahead), count);
+        return new Found(store.load(missing.keys(), ahead, bytesMax), count);
     }
 }

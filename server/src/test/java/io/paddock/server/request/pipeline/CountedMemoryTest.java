@@ -11,6 +11,7 @@ import io.paddock.server.request.pipeline.OneServer.Client;
 import io.paddock.server.wire.Call;
 import io.paddock.tree.Bytes;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +50,51 @@ final class CountedMemoryTest {
 
     private static Command creating(CreateForm form, String path, List<AclEntry> acl) {
         return new Command.Create(form, path, Bytes.EMPTY, acl, 0, 0);
+    }
+
+    /** Opens the server again, so that nothing is in its memory. */
+    private void reopen() throws InterruptedException {
+        close();
+        server = new OneServer(folder.resolve("store"), 1 << 20);
+        server.makeSession();
+        client = server.client();
+    }
+
+    private int read(Call call) {
+        int before = client.frames().size();
+        client.send(call);
+        server.runUntil(client, before + 1);
+        return client.frames().get(before).error();
+    }
+
+    @Test
+    void aListingOfLongNamesGetsMemoryBeforeTheyAreLoadedOrIsRefused() throws InterruptedException {
+        write(creating(CreateForm.CREATE, "/some", Acl.OPEN.entries()));
+        write(creating(CreateForm.CREATE, "/many", Acl.OPEN.entries()));
+        for (int i = 0; i < 140; i++) {
+            write(creating(CreateForm.CREATE, (i < 40 ? "/some/" : "/many/") + i + LONG, Acl.OPEN.entries()));
+        }
+        reopen();
+
+        assertThat(read(new Call.GetChildren("/some", false, false))).isZero();
+        assertThat(read(new Call.GetChildren("/many", false, false))).isEqualTo(THROTTLED);
+        assertThat(server.budget().bytes()).isZero();
+    }
+
+    @Test
+    void aMultiReadOfTooLongAclsIsRefused() throws InterruptedException {
+        List<AclEntry> acl = List.of(Acl.OPEN.entries().get(0), new AclEntry(1, "sasl", LONG));
+        IntStream.range(0, 100).forEach(i -> write(creating(CreateForm.CREATE, "/" + i, acl)));
+        reopen();
+        List<Call> all = IntStream.range(0, 100)
+                .<Call>mapToObj(i -> new Call.GetData("/" + i, false))
+                .toList();
+
+        assertThat(read(new Call.MultiRead(all.subList(0, 40), false))).isZero();
+        assertThat(read(new Call.MultiRead(all, false))).isEqualTo(THROTTLED);
+        assertThat(read(new Call.MultiRead(Collections.nCopies(50_000, all.get(0)), false)))
+                .isEqualTo(THROTTLED);
+        assertThat(server.budget().bytes()).isZero();
     }
 
     @Test
