@@ -148,7 +148,8 @@ public final class PaddockServer implements AutoCloseable {
     }
 
     private Replication replication(
-            DataDirectory data, StateOpener opener, ConnectionTable connections, FatalHandler fatal) {
+            DataDirectory data, StateOpener opener, ConnectionTable connections, FatalHandler fatal)
+            throws IOException {
         return new Replication(
                 config,
                 membership,

@@ -1,6 +1,9 @@
 package io.paddock.server.config;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The folders for data, and the limits of caches and of the log.
@@ -11,6 +14,7 @@ import java.nio.file.Path;
  *     the heap if not set
  * @param snapshotLogBytes {@code paddock.snapshotLogBytes}: log written between two snapshots
  * @param logEntriesKept {@code paddock.logEntriesKept}: entries kept behind a snapshot for followers that lag
+ * @param skippedEntries {@code paddock.skipEntries}: log entries to apply without effects, each as index and checksum
  * @param allowsWipedServer {@code paddock.allowWipedServer}: a server that lost its data may vote again under its id
  */
 public record StorageSettings(
@@ -19,6 +23,7 @@ public record StorageSettings(
         long cacheBytesMax,
         long snapshotLogBytes,
         int logEntriesKept,
+        List<String> skippedEntries,
         boolean allowsWipedServer) {
     private static final int HEAP_PARTS = 4;
     private static final long CACHE_BYTES_MIN = 1L << 20;
@@ -31,6 +36,22 @@ public record StorageSettings(
                 source.bytes("paddock.cacheBytesMax", heapBytesMax / HEAP_PARTS, CACHE_BYTES_MIN, Long.MAX_VALUE),
                 source.bytes("paddock.snapshotLogBytes", SNAPSHOT_LOG_BYTES, 1L << 20, Long.MAX_VALUE),
                 source.number("paddock.logEntriesKept", 20_000, 0, Integer.MAX_VALUE),
+                skippedEntries(source),
                 source.flag("paddock.allowWipedServer", false));
+    }
+
+    private static List<String> skippedEntries(SettingSource source) throws ConfigException {
+        Optional<SettingSource.Setting> setting = source.find("paddock.skipEntries");
+        List<String> names = Stream.of(
+                        setting.map(SettingSource.Setting::value).orElse("").split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
+        if (!names.stream().allMatch(name -> name.matches("(0|[1-9][0-9]{0,17}):[0-9a-f]{8}"))) {
+            throw SettingSource.wrong(
+                    setting.orElseThrow(),
+                    "entries as the log names them, such as 4711:0badc0de, with commas in between");
+        }
+        return names;
     }
 }

@@ -15,6 +15,7 @@ import io.paddock.server.net.ConnectionTable;
 import io.paddock.server.overview.Elections;
 import io.paddock.server.plan.BatchPlan;
 import io.paddock.server.replica.BatchProposer;
+import io.paddock.server.replica.FatalEntries;
 import io.paddock.server.replica.Leadership;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaEvents;
@@ -67,6 +68,7 @@ public final class Replication {
      * @param connections the clients of this server
      * @param changes records what is applied, if the HTTP API is on
      * @param onStanding runs after each change of {@link Leadership#standing}
+     * @throws IOException if the files about fatal entries cannot be used
      */
     public Replication(
             ServerConfig config,
@@ -80,7 +82,8 @@ public final class Replication {
             AuditLog audit,
             Optional<ChangeFeed> changes,
             Runnable onStanding,
-            FatalHandler fatal) {
+            FatalHandler fatal)
+            throws IOException {
         this.membership = membership;
         this.published = published;
         this.statistics = statistics;
@@ -100,6 +103,11 @@ public final class Replication {
                 published, batcher, membership.owner(), membership.peers()::report, statistics, tickMs);
         unused = new UnusedZnodes(published, batcher, membership.owner(), config.znodes(), time.log());
         restorer = new StateRestorer(data.unfinishedStore(), opener::openToFill);
+        FatalEntries fatalEntries = FatalEntries.open(
+                data.root(),
+                config.storage().skippedEntries(),
+                published.machine().position().index(),
+                published::costOf);
         replica = new Replica(
                 data,
                 opener::open,
@@ -116,7 +124,8 @@ public final class Replication {
                 leadership,
                 new ReplicaEvents(this::startLeading, membership.peers(), connections, statistics, elections),
                 changes,
-                membership.formats());
+                membership.formats(),
+                fatalEntries);
         raft = new RaftNode(
                 membership.raft(), replica, membership.snapshots(), membership.peers(), membership.peers(), fatal);
     }

@@ -43,6 +43,7 @@ public final class Replica implements ReplicatedState {
     private final Listener listener;
     private final Optional<ChangeFeed> changes;
     private final FormatCheck formats;
+    private final FatalEntries fatalEntries;
     /** Held during a checkpoint, and while the store is replaced. */
     private final Object storeInUse = new Object();
     /** Owned by the apply thread. */
@@ -84,7 +85,8 @@ public final class Replica implements ReplicatedState {
             Leadership leadership,
             Listener listener,
             Optional<ChangeFeed> changes,
-            FormatCheck formats) {
+            FormatCheck formats,
+            FatalEntries fatalEntries) {
         this.data = data;
         this.opener = opener;
         this.restorer = restorer;
@@ -94,6 +96,7 @@ public final class Replica implements ReplicatedState {
         this.listener = listener;
         this.changes = changes;
         this.formats = formats;
+        this.fatalEntries = fatalEntries;
     }
 
     @Override
@@ -108,13 +111,19 @@ public final class Replica implements ReplicatedState {
     @Override
     public void apply(byte[] bytes, long term, long index) {
         Entry entry = EntryCodec.decodeEntry(ByteBuffer.wrap(bytes));
+        boolean isSkipped = fatalEntries.begin(entry, bytes, index);
         for (Batch batch : entry.batches()) {
-            if (batch.server() == RestoreBatch.ORIGIN && published.machine().isNext(batch)) {
+            if (!isSkipped
+                    && batch.server() == RestoreBatch.ORIGIN
+                    && published.machine().isNext(batch)) {
                 restore(batch.incarnation());
             }
         }
-        Decision decision = applier.apply(entry, term, index);
+        Decision decision = applier.apply(isSkipped ? FatalEntries.withoutEffects(entry) : entry, term, index);
         changes.ifPresent(feed -> feed.applied(decision, published.machine().position(), bytes.length));
+        // Still within this entry, because writing its changes may be what uses up the heap.
+        published.store().awaitRoom();
+        fatalEntries.end();
         formats.require(published.machine().format());
     }
 

@@ -82,9 +82,10 @@ public final class EntryApplier {
         this.events = new WatchEvents(state.watches(), wakeups, statistics);
     }
 
-    /** Applies the next entry, which is at {@code index}. Returns what was decided and published. */
+    /** Applies the next entry, which is at {@code index}. Returns what was decided and published. Between two entries, the
+     * caller waits until the store has room. */
     public Decision apply(Entry entry, long term, long index) {
-        state.store().awaitRoom();
+
         Decision decision = state.machine().decide(entry, term, index);
         batcher.answering();
         state.lock().lockExclusive();
