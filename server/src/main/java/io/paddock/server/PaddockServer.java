@@ -120,7 +120,7 @@ public final class PaddockServer implements AutoCloseable {
         membership = Membership.join(config, data, keys, peerRequests, threads.loops(), fatal, startupPorts);
         membership.formats().require(published.machine().format());
         changes = ChangeFeedPlan.open(config, data, published, this::servesNowOrSoon, fatal);
-        ConnectionTable connections = new ConnectionTable(ConnectionPlan.limits(config));
+        ConnectionTable connections = new ConnectionTable(ConnectionPlan.limits(config), operators.sockets());
         replication = replication(data, opener, connections, fatal);
         ConfigNode configNode = new ConfigNode(published);
         EnsembleDuties ensemble = new EnsembleDuties(

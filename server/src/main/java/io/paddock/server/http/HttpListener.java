@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.paddock.server.io.EventLoops;
+import io.paddock.server.limits.SocketBudget;
 import io.paddock.server.net.ClientPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -47,9 +48,11 @@ public final class HttpListener implements AutoCloseable {
      * @param idleMs how long a client may take to send a request, and may pause while reading the reply; 0 or less for
      *     no limit
      * @param service answers the requests
+     * @param sockets limits the connections, as does the service
      * @throws IOException if the port is not available
      */
-    public static HttpListener open(ClientPort port, EventLoops loops, int idleMs, HttpService service)
+    public static HttpListener open(
+            ClientPort port, EventLoops loops, int idleMs, HttpService service, SocketBudget sockets)
             throws IOException {
         ChannelGroup connections = new DefaultChannelGroup(loops.first(), true);
         AtomicLong unsentBytes = new AtomicLong();
@@ -63,10 +66,11 @@ public final class HttpListener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel accepted) {
-                        if (connections.size() >= service.limits().connectionsMax()) {
+                        if (connections.size() >= service.limits().connectionsMax() || !sockets.takeForHttp()) {
                             ChannelFuture unused = accepted.close();
                             return;
                         }
+                        accepted.closeFuture().addListener(closed -> sockets.releaseOfHttp());
                         connections.add(accepted);
                         port.handlers(accepted.alloc()).forEach(accepted.pipeline()::addLast);
                         prepare(accepted.pipeline(), idleMs, service, new BodyMemory(bodyBytes), unsentBytes);

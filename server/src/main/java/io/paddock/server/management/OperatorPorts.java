@@ -28,6 +28,8 @@ import io.paddock.server.http.SiteService;
 import io.paddock.server.io.EventLoops;
 import io.paddock.server.io.NamedThreads;
 import io.paddock.server.io.PassingThreads;
+import io.paddock.server.limits.ProcessLimits;
+import io.paddock.server.limits.SocketBudget;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.net.ClientGate;
 import io.paddock.server.net.ClientPort;
@@ -69,6 +71,8 @@ public final class OperatorPorts implements AutoCloseable {
     /** Connect the pages with the server once it has started. */
     private final List<BiConsumer<ServerStatus, ServerStatistics>> pages = new ArrayList<>();
 
+    private final SocketBudget sockets =
+            new SocketBudget(ProcessLimits.ofThisProcess().connectionsMax());
     private final HealthPages health = new HealthPages();
     private final Optional<HttpApi> api;
     private final ExecutorService apiThreads;
@@ -153,7 +157,7 @@ public final class OperatorPorts implements AutoCloseable {
     private void open(ClientPort port, String what, HttpService service) {
         try {
             HttpListener listener =
-                    HttpListener.open(port, loops, settings.server().idleTimeoutMs(), service);
+                    HttpListener.open(port, loops, settings.server().idleTimeoutMs(), service, sockets);
             listeners.add(listener);
             LOG.info("{} over HTTP on {}", what, HostPort.of(listener.address()));
         } catch (IOException taken) {
@@ -187,6 +191,11 @@ public final class OperatorPorts implements AutoCloseable {
                 return Console.isAt(path) ? console.orElse(pages) : pages;
             }
         };
+    }
+
+    /** Returns the file descriptors that these ports share with the connections of clients. */
+    public SocketBudget sockets() {
+        return sockets;
     }
 
     /** The HTTP API serves programs from here on. */

@@ -1,5 +1,6 @@
 package io.paddock.server.net;
 
+import io.paddock.server.limits.SocketBudget;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -12,12 +13,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class ConnectionTable {
 
     private final ConnectionLimits limits;
+    private final SocketBudget sockets;
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private final Map<String, Integer> byAddress = new ConcurrentHashMap<>();
 
-    /** An empty table that admits as many connections as {@code limits} allow. */
-    public ConnectionTable(ConnectionLimits limits) {
+    /** An empty table that admits as many connections as {@code limits} and {@code sockets} allow. */
+    public ConnectionTable(ConnectionLimits limits, SocketBudget sockets) {
+        this.sockets = sockets;
         this.limits = limits;
     }
 
@@ -30,7 +33,7 @@ public final class ConnectionTable {
     public Optional<Refusal> add(ClientConnection connection) {
         int max = limits.connectionsMax();
         int perAddressMax = limits.connectionsPerAddressMax();
-        if (count.incrementAndGet() > max && max > 0) {
+        if ((count.incrementAndGet() > max && max > 0) || !sockets.takeForClient()) {
             count.decrementAndGet();
             return Optional.of(Refusal.CONNECTIONS);
         }
@@ -45,6 +48,7 @@ public final class ConnectionTable {
             return known;
         });
         if (!isAdmitted[0]) {
+            sockets.releaseOfClient();
             count.decrementAndGet();
             return Optional.of(Refusal.CONNECTIONS_OF_ADDRESS);
         }
@@ -54,6 +58,7 @@ public final class ConnectionTable {
     /** Removes a connection, if it was added. */
     public void remove(ClientConnection connection) {
         if (connections.remove(connection)) {
+            sockets.releaseOfClient();
             count.decrementAndGet();
             byAddress.computeIfPresent(connection.address(), (address, known) -> known == 1 ? null : known - 1);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.admin.Page;
 import io.paddock.server.io.EventLoops;
+import io.paddock.server.limits.SocketBudget;
 import io.paddock.server.net.ClientPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,8 +41,10 @@ class HttpListenerTest {
         listener = open(PATIENCE_MS);
     }
 
+    private SocketBudget sockets = new SocketBudget(1_000);
+
     private HttpListener open(int idleMs) throws IOException {
-        return HttpListener.open(port(0), loops, idleMs, new SiteService(answering, this::page));
+        return HttpListener.open(port(0), loops, idleMs, new SiteService(answering, this::page), sockets);
     }
 
     private static ClientPort port(int number) {
@@ -133,6 +136,19 @@ class HttpListenerTest {
     }
 
     @Test
+    void aConnectionIsRefusedWhenNoFileDescriptorIsLeftForIt() throws IOException {
+        sockets = new SocketBudget(1);
+        while (sockets.takeForHttp()) {
+            // Other ports use them all.
+        }
+
+        try (HttpListener starved = open(0);
+                Socket refused = connect(starved)) {
+            assertThat(refused.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
     void whoComesWhenThereAreTooManyIsSentAway() throws IOException {
         List<Socket> others = new ArrayList<>();
         try {
@@ -156,7 +172,8 @@ class HttpListenerTest {
     void aPortThatIsTakenIsNamed() {
         int taken = listener.address().getPort();
 
-        assertThatThrownBy(() -> HttpListener.open(port(taken), loops, 1, new SiteService(answering, this::page)))
+        assertThatThrownBy(
+                        () -> HttpListener.open(port(taken), loops, 1, new SiteService(answering, this::page), sockets))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("cannot listen on")
                 .hasMessageContaining(Integer.toString(taken));

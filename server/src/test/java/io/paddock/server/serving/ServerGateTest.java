@@ -10,6 +10,7 @@ import io.paddock.command.Command;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.limits.SocketBudget;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.net.ClientConnection;
 import io.paddock.server.net.ConnectionTable;
@@ -63,7 +64,7 @@ class ServerGateTest {
         leadership = new Leadership(ID, server.batcher(), statistics, () -> {});
         gate = new ServerGate(
                 config,
-                new ConnectionTable(ConnectionPlan.limits(config)),
+                new ConnectionTable(ConnectionPlan.limits(config), new SocketBudget(1_000)),
                 server.path(),
                 leadership,
                 ID,
