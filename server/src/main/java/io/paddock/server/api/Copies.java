@@ -6,15 +6,19 @@ import io.paddock.command.Command.CreateForm;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.http.HttpReply;
+import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.wire.Call;
 import io.paddock.server.wire.ClientStat;
 import io.paddock.server.wire.Reply;
+import io.paddock.store.NamePage;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.CreateMode;
 import io.paddock.tree.ZnodeOwner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +42,9 @@ final class Copies {
     private long bytes;
     private int ephemerals;
 
+    /** The length of the paths below {@link #from} that were found, also of those that are not read yet. */
+    private long namedChars;
+
     private Copies(Exchange exchange, String from, String to, boolean isRecursive) {
         this.exchange = exchange;
         this.from = from;
@@ -57,9 +64,12 @@ final class Copies {
     }
 
     private HttpReply run() throws Failure, IOException {
-        List<String> level = List.of(from);
-        while (!level.isEmpty()) {
-            level = read(level);
+        Deque<String> left = new ArrayDeque<>(List.of(from));
+        while (!left.isEmpty()) {
+            left.addAll(add(left.remove()));
+            if (steps.size() + left.size() > ZNODES_MAX) {
+                throw tooLong();
+            }
         }
         if (steps.isEmpty()) {
             throw Failure.badRequest("an ephemeral znode cannot be copied");
@@ -83,38 +93,18 @@ final class Copies {
         }
     }
 
-    /** Adds the steps for some znodes. Returns their children. */
-    private List<String> read(List<String> paths) throws Failure, IOException {
-        List<Call> calls = new ArrayList<>();
-        for (String path : paths) {
-            calls.addAll(List.of(
-                    new Call.GetData(path, false), new Call.GetAcl(path), new Call.GetChildren(path, false, true)));
-        }
-        List<Reply> replies = exchange.callAll(calls);
-        List<String> children = new ArrayList<>();
-        for (int i = 0; i < paths.size(); i++) {
-            for (Reply reply : replies.subList(3 * i, 3 * i + 3)) {
-                if (reply.error() != ErrorCode.OK) {
-                    throw Failure.of(reply.error());
-                }
-            }
-            children.addAll(add(paths.get(i), replies.subList(3 * i, 3 * i + 3)));
-        }
-        if (steps.size() + children.size() > ZNODES_MAX) {
-            throw tooLong();
-        }
-        return children;
-    }
-
-    /** Adds the step for a znode. Returns its children if they shall be copied. */
-    private List<String> add(String path, List<Reply> replies) throws Failure, IOException {
-        Bytes data = replies.get(0).data();
-        ClientStat stat = replies.get(0).stat();
+    /**
+     * Adds the step for a znode. Returns its children if they shall be copied. Reads one znode at a time, because each
+     * may use up the limit.
+     */
+    private List<String> add(String path) throws Failure, IOException {
+        ClientStat stat = exchange.call(new Call.Exists(path, false)).stat();
         if (ZnodeOwner.kindOf(stat.ephemeralOwner()) == ZnodeOwner.Kind.EPHEMERAL) {
             ephemerals++;
             return List.of();
         }
-        List<AclEntry> acl = replies.get(1).acl();
+        Bytes data = exchange.call(new Call.GetData(path, false)).data();
+        List<AclEntry> acl = exchange.call(new Call.GetAcl(path)).acl();
         if (acl.stream()
                 .anyMatch(entry -> entry.scheme().equals("digest") && entry.id().endsWith(":x"))) {
             throw new Failure(
@@ -131,12 +121,20 @@ final class Copies {
         if (bytes > exchange.frameBytesMax()) {
             throw tooLong();
         }
-        return isRecursive
-                ? replies.get(2).texts().stream()
-                        .sorted()
-                        .map(name -> ZnodePath.child(path, name))
-                        .toList()
-                : List.of();
+        return isRecursive && stat.numChildren() > 0 ? children(path) : List.of();
+    }
+
+    private List<String> children(String path) throws Failure {
+        ChildNames.Found found = exchange.children(path, "", ZNODES_MAX);
+        if (found.error() != ErrorCode.OK) {
+            throw Failure.of(found.error());
+        }
+        namedChars +=
+                NamePage.charsOf(found.children()) + (long) found.children().size() * (path.length() - from.length());
+        if (found.hasMore() || namedChars > exchange.frameBytesMax()) {
+            throw tooLong();
+        }
+        return found.names().stream().map(name -> ZnodePath.child(path, name)).toList();
     }
 
     private static Failure tooLong() {

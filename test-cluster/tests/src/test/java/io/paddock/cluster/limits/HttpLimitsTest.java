@@ -1,0 +1,60 @@
+package io.paddock.cluster.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.FreePorts;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.RawClient;
+import io.paddock.cluster.wire.Request;
+import io.paddock.cluster.wire.Requests;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import org.junit.jupiter.api.Test;
+
+/** Requests of the HTTP API that reach more than the heap holds. */
+final class HttpLimitsTest {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @Test
+    void aCopyOfTooMuchDataIsRefusedBeforeItIsRead() throws Exception {
+        int port = FreePorts.next();
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .withConfig("paddock.httpApi", "true")
+                .withConfig("admin.enableServer", "true")
+                .withConfig("admin.serverAddress", "127.0.0.1")
+                .withConfig("admin.serverPort", Integer.toString(port))
+                .withJvmArgument("-Xmx96m")
+                .withJvmArgument("-XX:+ExitOnOutOfMemoryError");
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
+                RawClient client = RawClient.openSession(ensemble.server(1).address(), 40_000)) {
+            String data = "v".repeat(900_000);
+            for (int i = 0; i <= 120; i++) {
+                Request create =
+                        i == 0 ? Requests.create(1, "/long", "", 0) : Requests.create(1 + i, "/long/" + i, data, 0);
+                assertThat(client.call(create, Deadline.in(PATIENCE)).error()).isZero();
+            }
+            HttpRequest copy = HttpRequest.newBuilder(
+                            URI.create("http://127.0.0.1:" + port + "/v1/copies/copy?from=/long&recursive=true"))
+                    .POST(HttpRequest.BodyPublishers.noBody())
+                    .header(
+                            "Authorization",
+                            "Basic " + Base64.getEncoder().encodeToString("me:x".getBytes(StandardCharsets.UTF_8)))
+                    .timeout(PATIENCE)
+                    .build();
+
+            HttpResponse<String> reply = HttpClient.newHttpClient().send(copy, HttpResponse.BodyHandlers.ofString());
+
+            assertThat(reply.statusCode()).as(reply.body()).isEqualTo(413);
+            assertThat(ensemble.server(1).isAlive()).isTrue();
+        }
+    }
+}
