@@ -1,0 +1,216 @@
+package io.paddock.cluster.extreme;
+
+import static io.paddock.cluster.extreme.Dimension.ACL;
+import static io.paddock.cluster.extreme.Dimension.CONTAINERS;
+import static io.paddock.cluster.extreme.Dimension.DEPTH;
+import static io.paddock.cluster.extreme.Dimension.EPHEMERALS;
+import static io.paddock.cluster.extreme.Dimension.IDENTITIES;
+import static io.paddock.cluster.extreme.Dimension.IN_FLIGHT;
+import static io.paddock.cluster.extreme.Dimension.NAME;
+import static io.paddock.cluster.extreme.Dimension.PARTS;
+import static io.paddock.cluster.extreme.Dimension.QUOTAS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.checker.ReplicaChecker;
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.Bytes;
+import io.paddock.cluster.wire.OpCode;
+import io.paddock.cluster.wire.RawClient;
+import io.paddock.cluster.wire.Received;
+import io.paddock.cluster.wire.Request;
+import io.paddock.cluster.wire.Requests;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Takes each {@link Dimension} to its limit, against three servers with a heap of 128 MB. With {@code
+ * -Dextreme.minutes=N} it goes through all dimensions and pairs in a random order instead of a few; {@code
+ * -Dextreme.seed} repeats that.
+ */
+final class ExtremeRequestsTest {
+
+    private static final EnsembleSettings SETTINGS = EnsembleSettings.of(ServerKind.PADDOCK, 3)
+            .withConfig("maxSessionTimeout", Integer.toString(Sender.SESSION_TIMEOUT_MS))
+            .withJvmArgument("-Dzookeeper.extendedTypesEnabled=true")
+            .withJvmArgument("-Xmx128m")
+            .withJvmArgument("-XX:+ExitOnOutOfMemoryError");
+
+    private static final long MB = 1 << 20;
+
+    /** More than the heap. */
+    private static final long LONG_RUN_BYTES = Long.getLong("extreme.megabytes", 160) * MB;
+
+    private static LocalEnsemble ensemble;
+
+    private int rounds;
+
+    @BeforeAll
+    static void start() throws Exception {
+        ensemble = LocalEnsemble.start(SETTINGS);
+        soon().await(
+                        "the new ensemble writes the newest format",
+                        () -> ensemble.servers().stream()
+                                .allMatch(server ->
+                                        figure(server, "zk_format") == figure(server, "zk_format_supported")));
+    }
+
+    @AfterAll
+    static void stop() {
+        ensemble.close();
+    }
+
+    @Test
+    void allServersSurviveExtremeRequestsAndRestartWithAnEmptyBudget() throws Exception {
+        try {
+            long minutes = Long.getLong("extreme.minutes", 0);
+            if (minutes > 0) {
+                search(Deadline.in(Duration.ofMinutes(minutes)), Long.getLong("extreme.seed", System.nanoTime()));
+            } else {
+                runTheCostliestPairs();
+            }
+            awaitEmptyBudgets();
+            restart();
+            awaitEmptyBudgets();
+        } catch (Exception | AssertionError failed) {
+            ensemble.keepFiles();
+            throw failed;
+        }
+    }
+
+    /** These store little compared with what they expand to. */
+    private void runTheCostliestPairs() throws Exception {
+        Random random = new Random(1);
+        run(Shape.of(EnumSet.of(IDENTITIES, ACL), 3 * MB, random), () -> null);
+        run(Shape.of(EnumSet.of(ACL, EPHEMERALS), 40 * MB, random), () -> null);
+        run(Shape.of(EnumSet.of(PARTS, IN_FLIGHT), 12 * MB, random), () -> null);
+        run(Shape.of(EnumSet.of(DEPTH, QUOTAS), 4 * MB, random), () -> null);
+        run(Shape.of(EnumSet.of(NAME, CONTAINERS), 4 * MB, random), () -> null);
+    }
+
+    private void search(Deadline end, long seed) throws Exception {
+        System.out.println("repeat with -Dextreme.seed=" + seed);
+        Random random = new Random(seed);
+        List<Set<Dimension>> all = Dimension.aloneAndInPairs();
+        Collections.shuffle(all, random);
+        for (int next = Integer.getInteger("extreme.skip", 0); !end.hasPassed(); next++) {
+            Random ofRound = new Random(seed + next);
+            Shape shape = Shape.of(all.get(next % all.size()), LONG_RUN_BYTES, ofRound);
+            boolean restarts = ofRound.nextInt(4) == 0 || shape.has(DEPTH);
+            rounds = next;
+            run(shape, () -> restarts ? restart() : null);
+            awaitEmptyBudgets();
+        }
+    }
+
+    private void run(Shape shape, Callable<?> inBetween) throws Exception {
+        long begin = System.nanoTime();
+        System.out.println("round " + rounds + ": " + shape);
+        Map<Integer, Long> errors = new ExtremeRound(ensemble, "/" + rounds++, shape).run(inBetween);
+        System.out.println("  replies by error " + errors + " in "
+                + Duration.ofNanos(System.nanoTime() - begin).toMillis() + " ms");
+    }
+
+    /** Kills all servers, so that they apply the last entries again. */
+    private static LocalEnsemble restart() throws Exception {
+        for (ServerProcess server : ensemble.servers()) {
+            server.kill9();
+        }
+        for (ServerProcess server : ensemble.servers()) {
+            server.start();
+        }
+        ensemble.awaitServing();
+        ReplicaChecker.awaitEqual(
+                ensemble.servers().stream().map(ServerProcess::words).toList(), soon());
+        return ensemble;
+    }
+
+    @Test
+    void longMultiReadsThatFillTheBudgetAllGetTheirLongReplies() throws Exception {
+        ServerProcess server = ensemble.server(1);
+        Stream<Operation> reads = Stream.concat(
+                        Stream.of("/long"),
+                        Stream.generate(() -> "/" + "x".repeat(1_000)).limit(390))
+                .map(path -> Operation.read(OpCode.GET_DATA, path));
+        Bytes frame = new Request(
+                        1,
+                        OpCode.MULTI_READ,
+                        Operation.packed(OpCode.MULTI_READ, reads)
+                                .findFirst()
+                                .orElseThrow()
+                                .body())
+                .frame();
+        byte[] bytes = frame.toArray();
+        List<RawClient> clients = new ArrayList<>();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (int i = 0; i < 80; i++) {
+                clients.add(RawClient.openSession(server.address(), Sender.SESSION_TIMEOUT_MS));
+            }
+            assertThat(clients.get(0)
+                            .call(Requests.create(2, "/long", "v".repeat(1_000_000), 0), soon())
+                            .error())
+                    .isZero();
+            for (RawClient client : clients) {
+                client.sendBytes(Bytes.copyOf(Arrays.copyOf(bytes, 1_000)));
+            }
+            soon().await("requests wait for memory", () -> figure(server, "zk_long_requests_delayed") > 0);
+
+            List<Future<Received.Reply>> replies = clients.stream()
+                    .map(client -> threads.submit(() -> {
+                        client.sendBytes(Bytes.copyOf(Arrays.copyOfRange(bytes, 1_000, bytes.length)));
+                        return client.takeReply(1, soon());
+                    }))
+                    .toList();
+
+            for (Future<Received.Reply> reply : replies) {
+                assertThat(reply.get(3, TimeUnit.MINUTES).body().length()).isGreaterThan(1_000_000);
+            }
+        } finally {
+            for (RawClient client : clients) {
+                client.close();
+            }
+            threads.shutdownNow();
+        }
+        awaitEmptyBudgets();
+    }
+
+    private static void awaitEmptyBudgets() throws InterruptedException {
+        for (ServerProcess server : ensemble.servers()) {
+            soon().await(server + " reports an empty budget", () -> figure(server, "zk_client_memory_bytes") == 0);
+        }
+    }
+
+    /** Returns a number of {@code mntr}, or NaN while the server does not report it. */
+    private static double figure(ServerProcess server, String key) {
+        try {
+            return Double.parseDouble(server.words().monitor().getOrDefault(key, "NaN"));
+        } catch (IOException busy) {
+            return Double.NaN;
+        }
+    }
+
+    private static Deadline soon() {
+        return Deadline.in(Duration.ofMinutes(2));
+    }
+}
