@@ -296,7 +296,7 @@ public final class PaddockServer implements AutoCloseable {
         clientListener.close();
         changes.ifPresent(ChangeFeed::endStreams);
         operators.close();
-        services.backups().close();
+        services.close();
         boolean isStoreUnused = replication.stop();
         membership.peers().close();
         threads.close();

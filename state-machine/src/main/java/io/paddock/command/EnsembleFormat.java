@@ -11,6 +11,7 @@ import java.util.List;
  * <li>2: the command {@link Command.DeleteTree}, and {@link #batchRequiring}.
  * <li>3: the {@link RestoreBatch}.
  * <li>4: limits for the cost of entries and requests. An entry can leave a batch, or the end of a session, to later ones.
+ *     {@link RestoreBatch#ofVerified}.
  * </ul>
  *
  * <p>An empty batch with a special origin moves the ensemble to the next number. The first release applies such a batch

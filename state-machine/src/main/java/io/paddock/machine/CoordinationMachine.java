@@ -74,6 +74,7 @@ public final class CoordinationMachine {
     private volatile int format = EnsembleFormat.FIRST;
     private volatile int formatAskedFor = EnsembleFormat.FIRST;
     private volatile RestoreBatch.Outcome lastRestore = new RestoreBatch.Outcome(-1, false);
+    private volatile long lastRestoreOfFormat3 = -1;
 
     private final AtomicLong lastZxid = new AtomicLong();
 
@@ -112,7 +113,7 @@ public final class CoordinationMachine {
         store.restoreOrigins(origins::advance);
         format = formatOf(EnsembleFormat.ORIGIN);
         formatAskedFor = formatOf(EnsembleFormat.REQUEST_ORIGIN);
-        lastRestore = findLastRestore();
+        findLastRestore();
         if (opened.index() < 0) {
             createFreshTree();
         } else {
@@ -365,8 +366,8 @@ public final class CoordinationMachine {
                     format = formatOf(EnsembleFormat.ORIGIN);
                 } else if (batch.server() == EnsembleFormat.REQUEST_ORIGIN) {
                     formatAskedFor = formatOf(EnsembleFormat.REQUEST_ORIGIN);
-                } else if (batch.server() == RestoreBatch.ORIGIN) {
-                    lastRestore = findLastRestore();
+                } else if (RestoreBatch.isOrigin(batch.server())) {
+                    findLastRestore();
                 }
             }
         }
@@ -408,10 +409,19 @@ public final class CoordinationMachine {
         return formatAskedFor;
     }
 
-    private RestoreBatch.Outcome findLastRestore() {
-        long upload = origins.incarnationOf(RestoreBatch.ORIGIN);
-        long sequence = origins.lastOf(RestoreBatch.ORIGIN, upload);
-        return new RestoreBatch.Outcome(upload, sequence == RestoreBatch.RESTORED);
+    private void findLastRestore() {
+        lastRestore = restoreOf(RestoreBatch.OUTCOME_ORIGIN).or(restoreOf(RestoreBatch.ORIGIN));
+        lastRestoreOfFormat3 = origins.incarnationOf(RestoreBatch.ORIGIN);
+    }
+
+    private RestoreBatch.Outcome restoreOf(int origin) {
+        long upload = origins.incarnationOf(origin);
+        return new RestoreBatch.Outcome(upload, origins.lastOf(origin, upload) == RestoreBatch.RESTORED);
+    }
+
+    /** Returns the number that {@link RestoreBatch#of} must exceed to have an effect. Thread-safe, without a lock. */
+    public long lastRestoreOfFormat3() {
+        return lastRestoreOfFormat3;
     }
 
     /** Returns the outcome of the last {@link RestoreBatch}. Thread-safe, without a lock. */
@@ -462,6 +472,13 @@ public final class CoordinationMachine {
     /** Returns roughly how much memory the tables of containers, TTL znodes and quotas take. Requires the publish lock. */
     public long tableBytes() {
         return unused.heapBytes() + quotas.heapBytes();
+    }
+
+    /** Returns roughly how much a znode with this {@link ZnodeOwner} adds to {@link #tableBytes()}. */
+    public static long tableBytes(String path, long owner) {
+        ZnodeOwner.Kind kind = ZnodeOwner.kindOf(owner);
+        boolean isWatched = kind == ZnodeOwner.Kind.CONTAINER || kind == ZnodeOwner.Kind.TTL;
+        return (isWatched ? UnusedTable.heapBytes(path) : 0) + QuotaTable.heapBytes(path);
     }
 
     /** Returns roughly how much a create adds to {@link #tableBytes()}. */

@@ -39,8 +39,8 @@ public final class StateBuilder {
     }
 
     /**
-     * Adds a znode. Its parent must come first. Its stat must count all children, unless it is {@link #replace replaced}
-     * later. May wait for the disk.
+     * Adds a znode. Its parent must come first, and must count at least one child by then: the store concludes from a count
+     * of 0 that no child exists. The exact count may be {@link #replace replaced} later. May wait for the disk.
      */
     public void add(String path, ZnodeStat stat, Acl acl, Bytes data) {
         Znode znode = new Znode(stat, acl, StateDigest.ofData(data));
@@ -48,7 +48,7 @@ public final class StateBuilder {
         digest += StateDigest.ofZnode(path, znode);
         znodes++;
         dataBytes += path.length() + (long) stat.dataLength();
-        published(data.length());
+        published(path, znode, data.length());
     }
 
     /** Returns a znode that was added, or {@link Znode#ABSENT}. May read the disk. */
@@ -67,7 +67,7 @@ public final class StateBuilder {
         Znode znode = before.withStat(stat);
         store.publish(path, znode);
         digest += StateDigest.ofZnode(path, znode) - StateDigest.ofZnode(path, before);
-        published(0);
+        published(path, znode, 0);
     }
 
     /** Replaces the stat and the data of a znode that was added. */
@@ -77,7 +77,7 @@ public final class StateBuilder {
         store.publish(path, znode, data);
         digest += StateDigest.ofZnode(path, znode) - StateDigest.ofZnode(path, before);
         dataBytes += (long) stat.dataLength() - before.stat().dataLength();
-        published(data.length());
+        published(path, znode, data.length());
     }
 
     /** Adds the last applied batch of a server. */
@@ -87,9 +87,9 @@ public final class StateBuilder {
     }
 
     /** The store writes finished entries only. */
-    private void published(int bytes) {
+    private void published(String path, Znode znode, int bytes) {
         unfinishedZnodes++;
-        unfinishedBytes += bytes;
+        unfinishedBytes += path.length() + znode.acl().heapBytes() + bytes;
         if (unfinishedZnodes == ZNODES_AT_ONCE || unfinishedBytes >= BYTES_AT_ONCE) {
             finish(0, 0);
             store.awaitRoom();

@@ -26,6 +26,8 @@ class RestoreBatchTest {
     @Test
     void itsBytesNeverChange() {
         assertThat(HexFormat.of().formatHex(RestoreBatch.of(300))).isEqualTo("01fdffffff07ac02010000");
+        assertThat(HexFormat.of().formatHex(RestoreBatch.ofVerified(300))).isEqualTo("01f7ffffff07ac02010000");
+        assertThat(HexFormat.of().formatHex(RestoreBatch.refusing(300))).isEqualTo("01f6ffffff07ac02010000");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.paddock.server.backup;
 
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.server.config.BackupSettings;
 import io.paddock.server.files.PrivateFiles;
 import io.paddock.server.migration.TreePart;
@@ -40,6 +41,7 @@ public final class Backups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final long RETRY_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int PAUSE_FACTOR = 3;
+    private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int STOP_SECONDS = 10;
 
     /**
@@ -188,7 +190,7 @@ public final class Backups implements AutoCloseable {
             }
             lastFailure = "";
             deleteOldest(saved);
-        } catch (InterruptedException | InterruptedIOException stopped) {
+        } catch (InterruptedIOException stopped) {
             LOG.info("gave up a backup, because this server stops");
         } catch (IOException | UncheckedIOException | StoreException failed) {
             lastFailure = SystemErrors.explain(failed);
@@ -214,7 +216,7 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    private Path save(Series series) throws IOException, InterruptedException {
+    private Path save(Series series) throws IOException {
         PrivateFiles.createFolders(folder.path());
         folder.deleteUnfinished();
         Instant now = host.time().instant();
@@ -226,7 +228,7 @@ public final class Backups implements AutoCloseable {
                 if (!host.serves().getAsBoolean()) {
                     throw new IOException("this server has stopped serving clients, so its data may be wrong");
                 }
-                file.finish();
+                file.finish(new Pauses()::afterZnode);
             }
             LOG.info(
                     "saved a backup of {} znodes as of zxid 0x{} in {} s: {}",
@@ -238,19 +240,16 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    private void copy(FrozenTree tree, BackupFile file) throws IOException, InterruptedException {
+    private void copy(FrozenTree tree, BackupFile file) throws IOException {
         long reservedBytes = host.freeBytes().applyAsLong(folder.path()) / 2;
-        long partNanos = System.nanoTime();
+        Pauses pauses = new Pauses();
         TreePart part = TreePart.read(tree, "");
         while (part.records().length() > 0) {
             file.add(part.records().array());
             if (host.freeBytes().applyAsLong(folder.path()) < reservedBytes) {
                 throw new IOException("it would take more than half of the free disk space");
             }
-            if (stopping.await(PAUSE_FACTOR * (System.nanoTime() - partNanos), TimeUnit.NANOSECONDS)) {
-                throw new InterruptedException("the server stops");
-            }
-            partNanos = System.nanoTime();
+            pauses.pause();
             part = TreePart.read(tree, part.last());
         }
     }
@@ -278,6 +277,29 @@ public final class Backups implements AutoCloseable {
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Pauses in proportion to the work since the last pause. */
+    private final class Pauses {
+        private long resumedNanos = System.nanoTime();
+
+        void afterZnode(SavedZnode unused) throws InterruptedIOException {
+            if (System.nanoTime() - resumedNanos > WORK_NANOS) {
+                pause();
+            }
+        }
+
+        void pause() throws InterruptedIOException {
+            try {
+                if (stopping.await(PAUSE_FACTOR * (System.nanoTime() - resumedNanos), TimeUnit.NANOSECONDS)) {
+                    throw new InterruptedIOException("the server stops");
+                }
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the server stops");
+            }
+            resumedNanos = System.nanoTime();
         }
     }
 }

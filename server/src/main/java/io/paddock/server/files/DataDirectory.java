@@ -46,6 +46,11 @@ public record DataDirectory(Path root, Path logRoot) {
         return root.resolve("restore.unfinished");
     }
 
+    /** A state that is built only to verify a backup. */
+    public Path trialStore() {
+        return root.resolve("restore.trial");
+    }
+
     /** Recent changes for readers of the HTTP API. */
     public Path changes() {
         return root.resolve("changes");
@@ -94,6 +99,7 @@ public record DataDirectory(Path root, Path logRoot) {
         String place = logRoot.equals(root) ? "." : logRoot.toAbsolutePath().toString();
         DurableFiles.replace(root.resolve(LOG_PLACE), (place + "\n").getBytes(StandardCharsets.UTF_8));
         delete(unfinishedStore());
+        delete(trialStore());
         int newest = newestStore();
         for (Path old : stores()) {
             if (!old.equals(store(newest))) {

@@ -24,6 +24,7 @@ import io.paddock.server.operations.LeadershipMove;
 import io.paddock.server.operations.Operations;
 import io.paddock.server.operations.Operations.Handler;
 import io.paddock.server.operations.OperatorRights;
+import io.paddock.server.operations.RestoreCoordinator;
 import io.paddock.server.operations.RestoreRequest;
 import io.paddock.server.operations.SnapshotReading;
 import io.paddock.server.operations.SubtreeDeletion;
@@ -37,6 +38,7 @@ import io.paddock.server.overview.Overview;
 import io.paddock.server.overview.SessionOverview;
 import io.paddock.server.peer.PeerChannel;
 import io.paddock.server.replica.Leadership;
+import io.paddock.server.replica.PublishedTree;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
 import io.paddock.server.request.pipeline.OperatorActions.Write;
 import io.paddock.server.request.read.ChildNames;
@@ -44,14 +46,19 @@ import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.wire.ReservedRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Creates what operators use in a running server: backups, their own requests, and the overview of the ensemble. Any thread. */
-public final class OperatorServices {
+public final class OperatorServices implements AutoCloseable {
 
     private static final long IDLE_SNAPSHOTS_MS = 30_000;
+    private static final long STOP_SECONDS = 10;
 
     private final int id;
     private final PeerChannel peers;
@@ -61,6 +68,10 @@ public final class OperatorServices {
     private final Backups backups;
     /** The members of the ensemble, once this server can ask them. */
     private volatile Optional<Members> members = Optional.empty();
+
+    private volatile Optional<Inquiries> inquiries = Optional.empty();
+    /** Has threads only during a restore: for the trial of this server, and to coordinate. */
+    private final ThreadPoolExecutor restores;
 
     /**
      * The threads for requests on reserved paths.
@@ -83,6 +94,15 @@ public final class OperatorServices {
         this.replication = replication;
         this.published = published;
         this.connections = connections;
+        // Discards the requests that arrive while this server stops.
+        this.restores = new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                1,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                new NamedThreads("restore", fatal),
+                new ThreadPoolExecutor.DiscardPolicy());
         this.backups = Backups.schedule(
                 settings,
                 id,
@@ -123,11 +143,14 @@ public final class OperatorServices {
             Optional<ChangeFeed> changes,
             SnapshotReading snapshots) {
         Upload upload = new Upload(() -> published.znode(ZnodePath.UPLOAD), new SystemZnodes(published)::areOpenTo);
-        RestoreRequest restore = new RestoreRequest(
+        RestoreCoordinator coordinator = new RestoreCoordinator(
+                new PublishedTree(published),
                 published::machine,
+                version -> inquiries.map(all -> all.verdictsOn(version)).orElseGet(TreeMap::new),
                 replication.proposer(),
-                () -> replication.restorer().refusal(),
-                upload);
+                restores);
+        RestoreRequest restore =
+                new RestoreRequest(published::machine, coordinator, replication.restorer()::refusal, upload);
         LeadershipMove leadership = new LeadershipMove(id, replication.raft());
         ChildPages children = new ChildPages(new ChildNames(published));
         ClientAddresses servers =
@@ -168,9 +191,28 @@ public final class OperatorServices {
                 sessions,
                 replication.elections(),
                 backups,
-                new Inquiries(id, status, sessions, backups, peers::ask));
+                new Inquiries(
+                        id,
+                        status,
+                        sessions,
+                        backups,
+                        version -> replication.trial().verdictOn(version, restores),
+                        peers::ask));
+        inquiries = Optional.of(overview.inquiries());
         members = Optional.of(overview.members());
         return overview;
+    }
+
+    /** Gives up an unfinished backup and the verification of a restore, and waits until their files are deleted. */
+    @Override
+    public void close() {
+        restores.shutdownNow();
+        backups.close();
+        try {
+            boolean unused = restores.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private String addressOf(long session) {

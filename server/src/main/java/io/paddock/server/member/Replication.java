@@ -6,6 +6,7 @@ import io.paddock.raft.SubmitOutcome;
 import io.paddock.server.audit.AuditLog;
 import io.paddock.server.changes.ChangeFeed;
 import io.paddock.server.cleanup.UnusedZnodes;
+import io.paddock.server.config.LimitSettings;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.EnsembleTime;
 import io.paddock.server.files.DataDirectory;
@@ -17,8 +18,10 @@ import io.paddock.server.plan.BatchPlan;
 import io.paddock.server.replica.BatchProposer;
 import io.paddock.server.replica.FatalEntries;
 import io.paddock.server.replica.Leadership;
+import io.paddock.server.replica.PublishedTree;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaEvents;
+import io.paddock.server.replica.RestoreTrial;
 import io.paddock.server.replica.StateOpener;
 import io.paddock.server.replica.StateRestorer;
 import io.paddock.server.request.apply.EntryApplier;
@@ -57,6 +60,7 @@ public final class Replication {
     private final SessionDuties sessions;
     private final UnusedZnodes unused;
     private final StateRestorer restorer;
+    private final RestoreTrial trial;
     private final Replica replica;
     private final RaftNode raft;
     private volatile boolean leadsNewEnsemble;
@@ -108,6 +112,7 @@ public final class Replication {
                 config.storage().skippedEntries(),
                 published.machine().position().index(),
                 published::costOf);
+        trial = trial(config.limits(), data, opener);
         replica = new Replica(
                 data,
                 opener::open,
@@ -128,6 +133,15 @@ public final class Replication {
                 fatalEntries);
         raft = new RaftNode(
                 membership.raft(), replica, membership.snapshots(), membership.peers(), membership.peers(), fatal);
+    }
+
+    private RestoreTrial trial(LimitSettings limits, DataDirectory data, StateOpener opener) {
+        return new RestoreTrial(
+                new PublishedTree(published),
+                () -> published.machine().position(),
+                data.trialStore(),
+                opener::openToFill,
+                new RestoreTrial.Limits(limits.frameBytesMax(), limits.clientBytesMax()));
     }
 
     private void submit(byte[] entry, EntryLog.Done done) {
@@ -182,6 +196,11 @@ public final class Replication {
     /** Restores snapshots. */
     public StateRestorer restorer() {
         return restorer;
+    }
+
+    /** Verifies snapshots. */
+    public RestoreTrial trial() {
+        return trial;
     }
 
     /** Wakes clients whose writes were answered. */

@@ -1,128 +1,99 @@
 package io.paddock.server.migration;
 
+import io.paddock.backupfile.InvalidBackupException;
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.machine.StateBuilder;
 import io.paddock.path.ZnodePath;
 import io.paddock.quota.QuotaPaths;
 import io.paddock.quota.QuotaTable;
 import io.paddock.quota.QuotaText;
+import io.paddock.server.migration.SnapshotRestore.Procedure;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
-import io.paddock.tree.ZnodeOwner;
 import io.paddock.tree.ZnodeStat;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import org.apache.zookeeper.data.StatPersisted;
 
 /**
- * Writes the znodes of a snapshot into an empty state, as if all sessions had ended at the same moment: without
- * ephemerals. Keeps the current configuration of the ensemble. Its memory grows only with the ephemerals and quotas.
+ * Writes the znodes of a backup into an empty state, as if all sessions had ended at the same moment: without
+ * ephemerals. Keeps the current configuration of the ensemble. Its memory grows only with the quotas.
  *
- * <p>A snapshot lists the children of a znode together, and after it. When the next group begins, the number of children
+ * <p>A backup lists the children of a znode together, and after it. When the next group begins, the number of children
  * is known and written to their parent. Not thread-safe.
  */
-final class RestoredTree implements SavedSnapshot.Taker {
+final class RestoredTree {
 
     private static final List<String> REQUIRED =
             List.of(ZnodePath.ROOT, ZnodePath.ZOOKEEPER, ZnodePath.QUOTA, ZnodePath.CONFIG);
 
     private final StateBuilder state;
-    private final Znode config;
-    private final Bytes configData;
-    private final long snapshotZxid;
+    private final CurrentTree current;
+    private final Procedure procedure;
     private final long zxid;
     private final QuotaTable quotas = new QuotaTable();
-    private final List<Ephemeral> ephemerals = new ArrayList<>();
 
-    private byte[] lastKey = new byte[0];
     private String parent = ZnodePath.ROOT;
     private int children;
     private boolean hasLostChildren;
-
-    /** An ephemeral of the snapshot, which is not restored. */
-    private record Ephemeral(String path, int length) {}
+    private boolean hasEphemerals;
 
     /**
      * Starts with an empty state.
      *
-     * @param config the znode with the configuration of the ensemble
-     * @param snapshotZxid the last transaction in the snapshot
-     * @param zxid the transaction that restores it
+     * @param zxid the transaction that restores the backup
      */
-    RestoredTree(StateBuilder state, Znode config, Bytes configData, long snapshotZxid, long zxid) {
+    RestoredTree(StateBuilder state, CurrentTree current, Procedure procedure, long zxid) {
         this.state = state;
-        this.config = config;
-        this.configData = configData;
-        this.snapshotZxid = snapshotZxid;
+        this.current = current;
+        this.procedure = procedure;
         this.zxid = zxid;
     }
 
-    @Override
-    public void take(String path, TreeNode node) throws IOException {
-        check(path, node.stat());
-        if (ZnodePath.isWithin(path, UploadedFile.ROOT)) {
+    /** Takes the next znode of a {@link io.paddock.backupfile.ZnodeSequence}. */
+    void add(SavedZnode znode) throws InvalidBackupException {
+        String path = znode.path();
+        if (ZnodePath.isWithin(path, ZnodePath.UPLOAD)) {
             return;
         }
         if (!ZnodePath.isRoot(path)) {
             beginGroupOf(path);
-            if (ZnodeOwner.kindOf(node.stat().getEphemeralOwner()) == ZnodeOwner.Kind.EPHEMERAL) {
+            if (znode.isEphemeral()) {
                 hasLostChildren = true;
-                ephemerals.add(new Ephemeral(path, node.data() == null ? 0 : node.data().length));
+                hasEphemerals = true;
                 return;
             }
-            children++;
+            countChild();
         }
         if (path.equals(ZnodePath.CONFIG)) {
-            state.add(path, config.stat(), config.acl(), configData);
+            addConfig(znode);
             return;
         }
-        Bytes data = node.data() == null ? Bytes.NULL : Bytes.of(node.data());
-        state.add(path, node.statWith(data), Archives.acl(node.acl()), data);
+        add(znode, znode.data() == null ? Bytes.NULL : Bytes.of(znode.data()));
         quotas.note(path);
     }
 
-    private void check(String path, StatPersisted stat) throws IOException {
-        if (!ZnodePath.isLegal(path)) {
-            throw new IOException("it has a znode with the invalid path '" + path + "'");
-        }
-        byte[] key = key(path);
-        if (Arrays.compareUnsigned(lastKey, key) >= 0) {
-            throw new IOException(path + " is not in order");
-        }
-        lastKey = key;
-        for (long used : new long[] {stat.getCzxid(), stat.getMzxid(), stat.getPzxid()}) {
-            if (used < 0 || used > snapshotZxid) {
-                throw new IOException(path + " is newer than the snapshot");
-            }
-        }
+    private void add(SavedZnode znode, Bytes data) {
+        ZnodeStat stat = new TreeNode(znode.data(), znode.acl(), znode.stat()).statWith(data);
+        state.add(znode.path(), stat, Archives.acl(znode.acl()), data);
     }
 
-    /** Returns the key by which the store orders znodes: siblings are together. */
-    private static byte[] key(String path) {
-        byte[] key = path.getBytes(StandardCharsets.UTF_8);
-        int slash = key.length - 1;
-        while (key[slash] != '/') {
-            slash--;
-        }
-        key[slash] = 0;
-        return key;
-    }
-
-    private void beginGroupOf(String path) throws IOException {
+    private void beginGroupOf(String path) throws InvalidBackupException {
         if (!ZnodePath.isChild(path, parent)) {
             endGroup();
             parent = ZnodePath.parentOf(path);
         }
     }
 
-    private void endGroup() throws IOException {
-        Znode znode = state.znode(parent);
-        if (!znode.exists()) {
-            throw new IOException("the parent " + parent + " is missing");
+    private void countChild() throws InvalidBackupException {
+        if (children == 0 && procedure == Procedure.VERIFIED) {
+            // The store takes a parent that counts no children as proof that it has none.
+            ZnodeStat stat = statOfParent();
+            state.replace(parent, stat.withChildren(1, stat.pzxid()));
         }
-        ZnodeStat stat = znode.stat();
+        children++;
+    }
+
+    private void endGroup() throws InvalidBackupException {
+        ZnodeStat stat = statOfParent();
         if (children > 0 || hasLostChildren) {
             state.replace(parent, stat.withChildren(children, hasLostChildren ? zxid : stat.pzxid()));
         }
@@ -130,26 +101,70 @@ final class RestoredTree implements SavedSnapshot.Taker {
         hasLostChildren = false;
     }
 
-    /**
-     * Completes the tree.
-     *
-     * @throws IOException if a znode is missing
-     */
-    void finish() throws IOException {
-        endGroup();
-        for (String path : REQUIRED) {
-            if (!state.znode(path).exists()) {
-                throw new IOException(path + " is missing");
-            }
+    private ZnodeStat statOfParent() throws InvalidBackupException {
+        Znode znode = state.znode(parent);
+        if (!znode.exists()) {
+            throw InvalidBackupException.impossible(parent, "has children, but is missing");
         }
-        for (Ephemeral ephemeral : ephemerals) {
-            subtractFromQuota(ephemeral);
+        return znode.stat();
+    }
+
+    private void addConfig(SavedZnode saved) {
+        if (procedure == Procedure.OF_FORMAT_3
+                || current.znode(ZnodePath.CONFIG).exists()) {
+            addCurrentConfig();
+        } else {
+            add(saved, Bytes.EMPTY);
         }
     }
 
-    /** As when a znode is deleted: only the nearest quota counts it. */
-    private void subtractFromQuota(Ephemeral ephemeral) {
-        String root = ephemeral.path();
+    private void addCurrentConfig() {
+        Znode config = current.znode(ZnodePath.CONFIG);
+        ZnodeStat stat = config.stat();
+        // Its children are those of the backup.
+        ZnodeStat counted = procedure == Procedure.VERIFIED ? stat.withChildren(0, stat.pzxid()) : stat;
+        state.add(ZnodePath.CONFIG, counted, config.acl(), current.data(ZnodePath.CONFIG));
+    }
+
+    /**
+     * Completes the tree, except for the usage of quotas.
+     *
+     * @throws InvalidBackupException if a znode is missing
+     */
+    void finish() throws InvalidBackupException {
+        endGroup();
+        if (procedure == Procedure.VERIFIED) {
+            addConfigIfMissing();
+            return;
+        }
+        for (String path : REQUIRED) {
+            if (!state.znode(path).exists()) {
+                throw InvalidBackupException.impossible(path, "is missing");
+            }
+        }
+    }
+
+    /** A tree from ZooKeeper 3.4 has no configuration. */
+    private void addConfigIfMissing() {
+        if (!state.znode(ZnodePath.CONFIG).exists()
+                && current.znode(ZnodePath.CONFIG).exists()) {
+            ZnodeStat stat = state.znode(ZnodePath.ZOOKEEPER).stat();
+            state.replace(ZnodePath.ZOOKEEPER, stat.withChildCreated(zxid));
+            addCurrentConfig();
+        }
+    }
+
+    /** Returns whether the finished tree must see the znodes again, in {@link #subtractFromQuota}. */
+    boolean countsEphemerals() {
+        return hasEphemerals && !quotas.isEmpty();
+    }
+
+    /** Takes an ephemeral out of the usage. As when a znode is deleted, only the nearest quota counts it. */
+    void subtractFromQuota(SavedZnode znode) {
+        if (!znode.isEphemeral() || ZnodePath.isWithin(znode.path(), ZnodePath.UPLOAD)) {
+            return;
+        }
+        String root = znode.path();
         while (!ZnodePath.isRoot(root) && !quotas.hasLimits(root)) {
             root = ZnodePath.parentOf(root);
         }
@@ -158,7 +173,7 @@ final class RestoredTree implements SavedSnapshot.Taker {
             return;
         }
         Bytes data =
-                QuotaText.parse(state.data(usage)).plus(-1, -ephemeral.length()).toBytes();
+                QuotaText.parse(state.data(usage)).plus(-1, -znode.length()).toBytes();
         ZnodeStat stat = state.znode(usage).stat();
         state.replace(usage, stat.withData(data.length(), stat.version(), stat.mzxid(), stat.mtimeMs()), data);
     }

@@ -1,6 +1,7 @@
 package io.paddock.server.migration;
 
-import io.paddock.acl.AclEntry;
+import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;
@@ -34,16 +35,12 @@ public final class TreeRecords {
 
     /** Adds a znode. */
     public void add(String path, Znode znode, Bytes data) {
+        List<ACL> acl = znode.acl().entries().stream()
+                .map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())))
+                .toList();
         try {
-            archive.writeString(path, "path");
-            archive.writeBuffer(data.isNull() ? null : data.array(), "data");
-            persisted(znode.stat()).serialize(archive, "stat");
-            List<AclEntry> acl = znode.acl().entries();
-            archive.startVector(acl, "acl");
-            for (AclEntry entry : acl) {
-                new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())).serialize(archive, "entry");
-            }
-            archive.endVector(acl, "acl");
+            BackupWriter.encode(
+                    new SavedZnode(path, data.isNull() ? null : data.array(), persisted(znode.stat()), acl), archive);
         } catch (IOException impossible) {
             throw new UncheckedIOException("an array cannot be written", impossible);
         }

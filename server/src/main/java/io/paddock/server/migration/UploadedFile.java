@@ -1,51 +1,63 @@
 package io.paddock.server.migration;
 
 import io.paddock.path.ZnodePath;
-import io.paddock.store.StateStore;
 import io.paddock.tree.Znode;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
 /**
- * A file that an operator has uploaded into the tree, in parts: the children of {@link #ROOT}, whose names are
+ * A file that an operator has uploaded into the tree, in parts: the children of {@link ZnodePath#UPLOAD}, whose names are
  * sequential numbers. Not thread-safe.
  */
-final class UploadedFile extends InputStream {
+public final class UploadedFile extends InputStream {
 
-    /** The parent of the parts. */
-    static final String ROOT = ZnodePath.UPLOAD;
+    /** The number and the version of an upload that does not exist. */
+    public static final long NONE = -1;
 
-    private final StateStore store;
+    private final CurrentTree tree;
     private final int parts;
     private int next;
     private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
 
-    /**
-     * Opens the upload with this number, which is the czxid of {@link #ROOT}.
-     *
-     * @param store the state; only the apply thread may read it like this
-     * @throws IOException if there is no such upload
-     */
-    UploadedFile(StateStore store, long upload) throws IOException {
-        this.store = store;
-        Znode root = store.znode(ROOT);
-        if (!root.exists() || root.stat().czxid() != upload) {
-            throw new IOException("it was deleted");
+    /** Opens the current upload. The file is empty if there is none. */
+    UploadedFile(CurrentTree tree) {
+        this.tree = tree;
+        parts = tree.znode(ZnodePath.UPLOAD).stat().numChildren();
+    }
+
+    /** Returns the number of the current upload, which is the czxid of its root, or {@link #NONE}. */
+    public static long number(CurrentTree tree) {
+        Znode root = tree.znode(ZnodePath.UPLOAD);
+        return root.exists() ? root.stat().czxid() : NONE;
+    }
+
+    /** Returns the zxid of the last change of the current upload, which identifies its bytes, or {@link #NONE}. */
+    public static long version(CurrentTree tree) {
+        Znode root = tree.znode(ZnodePath.UPLOAD);
+        if (!root.exists()) {
+            return NONE;
         }
-        parts = root.stat().numChildren();
+        long version = root.stat().pzxid();
+        for (int number = 0; number < root.stat().numChildren(); number++) {
+            version = Math.max(version, tree.znode(pathOf(number)).stat().mzxid());
+        }
+        return version;
+    }
+
+    private static String pathOf(int part) {
+        return ZnodePath.withSuffix(ZnodePath.UPLOAD + "/", part);
     }
 
     /** Opens the next part if necessary. A missing part ends the file. */
     private boolean hasMore() {
         while (part.available() == 0 && next < parts) {
-            String path = ZnodePath.withSuffix(ROOT + "/", next);
+            String path = pathOf(next);
             next++;
-            if (!store.znode(path).exists()) {
+            if (!tree.znode(path).exists()) {
                 return false;
             }
-            part = new ByteArrayInputStream(store.data(path).array());
+            part = new ByteArrayInputStream(tree.data(path).array());
         }
         return part.available() > 0;
     }

@@ -37,7 +37,7 @@ public enum Refusal {
     MALFORMED("its handshake is malformed: %s", "Check which program connects from there"),
     AHEAD(
             "it has seen transaction 0x%x, and this server is at 0x%x",
-            "It connects once this server has caught up. After data was restored or replaced, restart the client"),
+            "It connects once this server has caught up. On new servers, it connects once you have restored a backup. If the data was replaced in another way, restart the client"),
     READ_ONLY(
             "this server has lost the others and serves reads only, and the client may want to write",
             "Restore the connection to the other servers, or let the client accept read-only servers"),

@@ -5,58 +5,54 @@ import io.paddock.machine.CoordinationMachine;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
 import io.paddock.store.Position;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Lets operators replace the whole tree by a snapshot that they have uploaded into it. */
 public final class RestoreRequest {
 
     private final Supplier<CoordinationMachine> machine;
-    private final Predicate<byte[]> proposer;
+    private final RestoreCoordinator coordinator;
     private final Supplier<String> refusal;
     private final Upload uploads;
 
-    /**
-     * @param proposer takes a batch for the log, wherever the leader is; false if it could not
-     * @param refusal returns why this server has refused the last snapshot
-     */
+    /** @param refusal returns why this server has refused the last log entry with a restore */
     public RestoreRequest(
             Supplier<CoordinationMachine> machine,
-            Predicate<byte[]> proposer,
+            RestoreCoordinator coordinator,
             Supplier<String> refusal,
             Upload uploads) {
         this.uploads = uploads;
         this.machine = machine;
-        this.proposer = proposer;
+        this.coordinator = coordinator;
         this.refusal = refusal;
     }
 
     /**
-     * Requests to restore an upload, and does not wait for the outcome. A change of the leader may lose the request.
+     * Requests to restore an upload, and does not wait for the outcome. A change of the leader, or the end of this server, may lose the request.
      * Repeating it is harmless, because every upload is restored once.
      *
      * @param upload the number of the upload
      */
     public ErrorCode begin(String upload, Sender sender) {
-        if (!upload.matches("\\d{1,18}")) {
+        long number = upload.matches("\\d{1,19}") ? Long.parseUnsignedLong(upload) : -1;
+        if (number < 0) {
             return ErrorCode.BAD_ARGUMENTS;
         }
         if (machine.get().format() < RestoreBatch.FORMAT) {
             return ErrorCode.UNIMPLEMENTED;
         }
-        long number = Long.parseLong(upload);
-        if (number <= machine.get().lastRestore().upload()) {
+        if (number == machine.get().lastRestore().upload()) {
             return ErrorCode.OK;
         }
-        // The state keeps the number of each attempt. A number of no upload would block all uploads with lower ones.
         if (!uploads.has(number)) {
             // The restore may have replaced the tree just now.
-            return number <= machine.get().lastRestore().upload() ? ErrorCode.OK : ErrorCode.NO_NODE;
+            return number == machine.get().lastRestore().upload() ? ErrorCode.OK : ErrorCode.NO_NODE;
         }
         if (!uploads.isOpenTo(sender)) {
             return ErrorCode.NO_AUTH;
         }
-        return proposer.test(RestoreBatch.of(number)) ? ErrorCode.OK : ErrorCode.OPERATION_TIMEOUT;
+        coordinator.begin(number, sender);
+        return ErrorCode.OK;
     }
 
     /** Describes the outcome of the last restore, also to a client that the restored ACLs make no operator. */
@@ -80,6 +76,11 @@ public final class RestoreRequest {
                 + "\nznodes=" + position.znodes()
                 + "\nbytes=" + position.dataBytes()
                 + "\n" + lastOutcome()
-                + "last.refusal=" + refusal.get() + "\n");
+                + "last.refusal=" + lastRefusal() + "\n");
+    }
+
+    private String lastRefusal() {
+        RestoreBatch.Outcome last = machine.get().lastRestore();
+        return last.isRestored() ? "" : coordinator.refusalOf(last.upload()).orElseGet(refusal);
     }
 }

@@ -4,6 +4,7 @@ import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.backup.Backups;
 import io.paddock.server.backup.SavedBackup;
 import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.migration.TrialVerdict;
 import io.paddock.server.report.SystemErrors;
 import java.io.IOException;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 
 /** Asks the members of the ensemble about their clients and backups, and answers their questions. Thread-safe. */
 public final class Inquiries {
@@ -26,6 +28,7 @@ public final class Inquiries {
     private final ServerStatus status;
     private final SessionOverview sessions;
     private final Backups backups;
+    private final LongFunction<TrialVerdict> trial;
     private final Others others;
 
     /** The connections to the other members. */
@@ -35,12 +38,22 @@ public final class Inquiries {
         CompletionStage<byte[]> ask(int server, byte[] question);
     }
 
-    /** @param self the id of this server */
-    public Inquiries(int self, ServerStatus status, SessionOverview sessions, Backups backups, Others others) {
+    /**
+     * @param self the id of this server
+     * @param trial returns this server's verdict on a version of the uploaded backup, without blocking
+     */
+    public Inquiries(
+            int self,
+            ServerStatus status,
+            SessionOverview sessions,
+            Backups backups,
+            LongFunction<TrialVerdict> trial,
+            Others others) {
         this.self = self;
         this.status = status;
         this.sessions = sessions;
         this.backups = backups;
+        this.trial = trial;
         this.others = others;
     }
 
@@ -84,7 +97,21 @@ public final class Inquiries {
             case WATCHERS -> sessions.watchersOf(question.subject());
             case SESSION -> sessions.client(Long.parseUnsignedLong(question.subject(), HEX));
             case BACKUPS -> backups();
+            case RESTORE -> answerOf(trial.apply(Long.parseLong(question.subject())));
         };
+    }
+
+    private static Answer answerOf(TrialVerdict verdict) {
+        return Answer.of(Map.of("stage", verdict.stage().name(), "reason", verdict.reason()), 0, List.of());
+    }
+
+    /** Returns the verdicts of all members on a version of the uploaded backup, see {@link #askAll}. */
+    public SortedMap<Integer, Optional<TrialVerdict>> verdictsOn(long version) {
+        SortedMap<Integer, Optional<TrialVerdict>> verdicts = new TreeMap<>();
+        askAll(new Question(Question.Topic.RESTORE, String.valueOf(version)))
+                .forEach((server, answer) -> verdicts.put(
+                        server, answer.flatMap(given -> TrialVerdict.of(given.field("stage"), given.field("reason")))));
+        return verdicts;
     }
 
     private Answer backups() {

@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * A question that only one server can answer.
  *
- * @param subject a path for {@link Topic#WATCHERS}, the id of a session for {@link Topic#SESSION}, otherwise empty
+ * @param subject a path for {@link Topic#WATCHERS}, the id of a session for {@link Topic#SESSION}, the version of the
+ *     upload for {@link Topic#RESTORE}, otherwise empty
  */
 public record Question(Topic topic, String subject) {
 
@@ -18,7 +19,9 @@ public record Question(Topic topic, String subject) {
         /** The address of a client of this server, and the paths that it watches. */
         SESSION,
         /** The backups that this server has saved. */
-        BACKUPS
+        BACKUPS,
+        /** Whether this server can restore the uploaded backup. The first question begins the trial. */
+        RESTORE
     }
 
     byte[] encoded() {

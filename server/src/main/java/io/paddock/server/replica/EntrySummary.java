@@ -27,7 +27,7 @@ final class EntrySummary {
         Map<String, LongSummaryStatistics> groups = new LinkedHashMap<>();
         List<String> parts = new ArrayList<>();
         for (Batch batch : entry.batches()) {
-            if (batch.server() == RestoreBatch.ORIGIN) {
+            if (RestoreBatch.restores(batch.server())) {
                 parts.add("the restore of a backup");
             }
             for (Request request : batch.requests()) {

@@ -114,9 +114,9 @@ public final class Replica implements ReplicatedState {
         boolean isSkipped = fatalEntries.begin(entry, bytes, index);
         for (Batch batch : entry.batches()) {
             if (!isSkipped
-                    && batch.server() == RestoreBatch.ORIGIN
+                    && RestoreBatch.restores(batch.server())
                     && published.machine().isNext(batch)) {
-                restore(batch.incarnation());
+                restore(batch);
             }
         }
         Decision decision = applier.apply(isSkipped ? FatalEntries.withoutEffects(entry) : entry, term, index);
@@ -131,11 +131,11 @@ public final class Replica implements ReplicatedState {
      * Restores an uploaded snapshot. The new state has the position of the entry before this one. If the process dies
      * after the switch, the entry is applied to the new state, which ignores the batch.
      */
-    private void restore(long upload) {
+    private void restore(Batch batch) {
         CoordinationMachine before = published.machine();
         try {
             int current = data.newestStore();
-            if (restorer.build(before, published.store(), upload, data.store(current + 1))) {
+            if (restorer.build(before, published.store(), batch, data.store(current + 1))) {
                 switchTo(current + 1, "a snapshot was restored");
                 applier.sessionsEnded(before.sessions());
             }

@@ -1,11 +1,16 @@
 package io.paddock.server.replica;
 
+import io.paddock.backupfile.InvalidBackupException;
+import io.paddock.command.Batch;
 import io.paddock.command.RestoreBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.StateBuilder;
 import io.paddock.server.files.DataDirectory;
 import io.paddock.server.files.PrivateFiles;
+import io.paddock.server.migration.CurrentTree;
 import io.paddock.server.migration.SnapshotRestore;
+import io.paddock.server.migration.SnapshotRestore.Procedure;
+import io.paddock.server.migration.UploadedFile;
 import io.paddock.store.Position;
 import io.paddock.store.StateStore;
 import io.paddock.store.WriteBehindStore;
@@ -39,13 +44,19 @@ public final class StateRestorer {
     }
 
     /**
-     * Builds the store.
+     * Builds the store that a {@link RestoreBatch} asks for.
      *
      * @param machine the current state, in {@code current}
      * @param target the folder of the new store, which is complete or missing even if the machine crashes
-     * @return false if the snapshot is refused; then there is no new store
+     * @return false if the batch restores nothing; then there is no new store
      */
-    boolean build(CoordinationMachine machine, StateStore current, long upload, Path target) throws IOException {
+    boolean build(CoordinationMachine machine, StateStore current, Batch batch, Path target) throws IOException {
+        CurrentTree tree = CurrentTree.in(current);
+        long upload = UploadedFile.number(tree);
+        if (!isRestorable(machine, tree, batch)) {
+            refusal = "the upload was changed or deleted";
+            return false;
+        }
         long begin = System.nanoTime();
         LOG.info("restoring a snapshot, as an operator requested; writes wait until it is done");
         DataDirectory.delete(work);
@@ -53,15 +64,11 @@ public final class StateRestorer {
         Position position = machine.position();
         try (StateStore next = opener.open(work)) {
             StateBuilder state = new StateBuilder(next, position.term(), position.index());
-            machine.forEachOrigin((server, incarnation, sequence) -> {
-                if (server != RestoreBatch.ORIGIN) {
-                    state.addOrigin(server, incarnation, sequence);
-                }
-            });
-            state.addOrigin(RestoreBatch.ORIGIN, upload, RestoreBatch.RESTORED);
-            SnapshotRestore.build(current, position, upload, state);
+            addOrigins(machine, batch, upload, state);
+            SnapshotRestore.build(
+                    tree, position, isVerified(batch) ? Procedure.VERIFIED : Procedure.OF_FORMAT_3, state);
             refusal = "";
-        } catch (SnapshotRestore.RefusedException damaged) {
+        } catch (InvalidBackupException damaged) {
             LOG.warn("the snapshot is not restored: {}", damaged.getMessage());
             refusal = damaged.getMessage();
         }
@@ -73,7 +80,34 @@ public final class StateRestorer {
         return refusal.isEmpty();
     }
 
-    /** Returns why this server has refused the last snapshot, or an empty text. Any thread. */
+    private static boolean isVerified(Batch batch) {
+        return batch.server() == RestoreBatch.VERIFIED_ORIGIN;
+    }
+
+    private static boolean isRestorable(CoordinationMachine machine, CurrentTree tree, Batch batch) {
+        long upload = UploadedFile.number(tree);
+        if (!isVerified(batch)) {
+            return upload == batch.incarnation();
+        }
+        boolean isRefused = machine.lastBatchOf(RestoreBatch.OUTCOME_ORIGIN, upload) > 0;
+        return !isRefused && UploadedFile.version(tree) == batch.incarnation();
+    }
+
+    private static void addOrigins(CoordinationMachine machine, Batch batch, long upload, StateBuilder state) {
+        boolean isVerified = isVerified(batch);
+        machine.forEachOrigin((server, incarnation, sequence) -> {
+            if (isVerified ? !RestoreBatch.isOrigin(server) : server != RestoreBatch.ORIGIN) {
+                state.addOrigin(server, incarnation, sequence);
+            }
+        });
+        state.addOrigin(RestoreBatch.ORIGIN, upload, RestoreBatch.RESTORED);
+        if (isVerified) {
+            state.addOrigin(RestoreBatch.OUTCOME_ORIGIN, upload, RestoreBatch.RESTORED);
+            state.addOrigin(batch.server(), batch.incarnation(), batch.sequence());
+        }
+    }
+
+    /** Returns why this server has refused the last entry with a restore, or an empty text. Any thread. */
     public String refusal() {
         return refusal;
     }

@@ -32,6 +32,7 @@ final class BackupsTest {
 
     private long seconds = Instant.parse("2026-12-24T08:00:00Z").getEpochSecond();
     private boolean isServing = true;
+    private List<String> paths = List.of("/", "/zookeeper", "/zookeeper/quota");
     /** How much each look at the free space finds less than the one before. */
     private long usedEachTime;
 
@@ -68,18 +69,19 @@ final class BackupsTest {
         }
     }
 
-    /** Two znodes, each in a part of its own. */
-    private static final class Tree implements FrozenTree {
+    /** The znodes in {@link #paths}, each in a part of its own. */
+    private final class Tree implements FrozenTree {
         @Override
         public Position position() {
-            return new Position(1, 2, ZXID, 1000, 0, 2, 600_000);
+            return new Position(1, 2, ZXID, 1000, 0, paths.size(), 900_000);
         }
 
         @Override
         public void read(String after, Taker taker) {
-            Znode znode = new Znode(new ZnodeStat(1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 0), Acl.OPEN, 0);
-            if (!after.equals("/b")) {
-                taker.take(after.isEmpty() ? "/a" : "/b", znode, Bytes.of(new byte[300_000]));
+            Znode znode = new Znode(new ZnodeStat(1, 2, 3, 4, 5, 6, 7, 8, 0, 0, 0), Acl.OPEN, 0);
+            int next = paths.indexOf(after) + 1;
+            if (next < paths.size()) {
+                taker.take(paths.get(next), znode, Bytes.of(new byte[300_000]));
             }
         }
 
@@ -197,6 +199,20 @@ final class BackupsTest {
         seconds += TimeUnit.HOURS.toSeconds(1);
         backups.runIfDue();
         assertThat(files()).containsExactly("server-1-20261225T090000Z-0x100000017.snapshot");
+    }
+
+    @Test
+    void aBackupThatCouldNotBeRestoredLeavesTheOldOnes() {
+        Backups backups = start(1);
+        backups.runIfDue();
+        List<String> before = files();
+
+        paths = List.of("/", "/zookeeper", "/lost/child", "/zookeeper/quota");
+        seconds += TimeUnit.HOURS.toSeconds(24);
+        backups.runIfDue();
+
+        assertThat(files()).hasSize(1).isEqualTo(before);
+        assertThat(backups.lastFailure()).contains("could not be restored", "/lost has children");
     }
 
     @Test

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.acl.Acl;
 import io.paddock.acl.AclEntry;
 import io.paddock.acl.Identity;
+import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.InvalidBackupException;
 import io.paddock.command.Batch;
 import io.paddock.command.Command;
 import io.paddock.command.Command.CreateForm;
@@ -26,21 +28,18 @@ import io.paddock.tree.Bytes;
 import io.paddock.tree.StateDigest;
 import io.paddock.tree.Znode;
 import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Saves a tree, changes it, uploads the snapshot into it and restores that. */
+/** Saves a tree, changes it, uploads the snapshot into it and restores that as format 3 does. */
 final class SnapshotRestoreTest {
 
     private static final long SESSION = 0x0100000000000001L;
@@ -54,7 +53,6 @@ final class SnapshotRestoreTest {
     private WriteBehindStore store;
     private CoordinationMachine machine;
     private long index;
-    private long uploaded;
 
     /** A znode with its data. */
     private record Seen(Znode znode, Bytes data) {}
@@ -128,19 +126,14 @@ final class SnapshotRestoreTest {
     private byte[] save() throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         TreeRecords records = new TreeRecords();
-        try (FrozenTree frozen = store.freeze();
-                DigestOutputStream digested =
-                        new DigestOutputStream(new GZIPOutputStream(file), SavedSnapshot.sha256());
-                DataOutputStream out = new DataOutputStream(digested)) {
+        try (FrozenTree frozen = store.freeze()) {
             frozen.read("", (path, znode, data) -> {
                 records.add(path, znode, data);
                 return true;
             });
-            out.write(("paddock-snapshot 1\nzxid=" + frozen.position().zxid() + "\nrelease=1\n\n").getBytes(UTF_8));
-            out.writeInt(records.length());
-            out.write(records.toBytes().array());
-            out.writeInt(0);
-            out.write(digested.getMessageDigest().digest());
+            BackupWriter writer = new BackupWriter(file, TreePart.description(frozen.position(), "1"));
+            writer.add(records.toBytes().array());
+            writer.finish();
         }
         return file.toByteArray();
     }
@@ -148,7 +141,6 @@ final class SnapshotRestoreTest {
     /** Uploads the file in two parts. */
     private void upload(byte[] file) {
         create("/zookeeper/restore", 0, "");
-        uploaded = machine.lastZxid();
         List<byte[]> parts = List.of(Arrays.copyOf(file, 100), Arrays.copyOfRange(file, 100, file.length));
         for (int i = 0; i < parts.size(); i++) {
             apply(new Command.Create(
@@ -161,9 +153,13 @@ final class SnapshotRestoreTest {
         }
     }
 
-    private void restore(WriteBehindStore into, long upload) throws IOException {
+    private void restore(WriteBehindStore into) throws IOException {
         Position position = machine.position();
-        SnapshotRestore.build(store, position, upload, new StateBuilder(into, position.term(), position.index()));
+        SnapshotRestore.build(
+                CurrentTree.in(store),
+                position,
+                SnapshotRestore.Procedure.OF_FORMAT_3,
+                new StateBuilder(into, position.term(), position.index()));
     }
 
     @Test
@@ -180,7 +176,7 @@ final class SnapshotRestoreTest {
         upload(file);
 
         try (WriteBehindStore next = open("next")) {
-            restore(next, uploaded);
+            restore(next);
         }
 
         try (WriteBehindStore next = open("next")) {
@@ -216,19 +212,16 @@ final class SnapshotRestoreTest {
         byte[] file = save();
         upload(file);
 
-        try (WriteBehindStore next = open("missing")) {
-            assertThatThrownBy(() -> restore(next, uploaded + 1)).hasMessage("it was deleted");
-        }
         byte[] other = file.clone();
         other[file.length / 2]++;
         apply(new Command.SetData(
                 "/zookeeper/restore/0000000001", Bytes.of(Arrays.copyOfRange(other, 100, file.length)), -1));
         try (WriteBehindStore next = open("damaged")) {
-            assertThatThrownBy(() -> restore(next, uploaded)).isInstanceOf(SnapshotRestore.RefusedException.class);
+            assertThatThrownBy(() -> restore(next)).isInstanceOf(InvalidBackupException.class);
         }
         apply(new Command.Delete("/zookeeper/restore/0000000001", -1));
         try (WriteBehindStore next = open("short")) {
-            assertThatThrownBy(() -> restore(next, uploaded)).hasMessageContaining("end");
+            assertThatThrownBy(() -> restore(next)).hasMessageContaining("end");
         }
     }
 }

@@ -167,8 +167,8 @@ public enum PlantedBug {
             "kill",
             new Edit(
                     Paths.SERVER + "migration/RestoredTree.java",
-                    "ZnodeOwner.kindOf(node.stat().getEphemeralOwner()) == ZnodeOwner.Kind.EPHEMERAL",
-                    "ZnodeOwner.kindOf(node.stat().getEphemeralOwner()) == null")),
+                    "if (znode.isEphemeral()) {",
+                    "if (znode.isEphemeral() && zxid < 0) {")),
     WRONG_POSITION(
             "the store records a position one entry too high",
             "kill,kill-all",

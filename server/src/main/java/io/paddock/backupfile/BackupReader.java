@@ -1,0 +1,157 @@
+package io.paddock.backupfile;
+
+import io.paddock.backupfile.InvalidBackupException.Kind;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+
+/** Reads what {@link BackupWriter} wrote, with the memory of one znode. Not thread-safe. */
+public final class BackupReader implements AutoCloseable {
+
+    private static final int BUFFER_BYTES = 1 << 16;
+    private static final int LINE_BYTES_MAX = 1_000;
+    private static final int LINES_MAX = 100;
+
+    private final MessageDigest digest = BackupWriter.checksum();
+    private final DigestInputStream digested;
+    private final DataInputStream in;
+    private final ZnodeDecoder decoder;
+    private final Map<String, String> description = new HashMap<>();
+
+    /** Receives znodes. */
+    @FunctionalInterface
+    public interface Taker {
+        /** Takes one. */
+        void take(SavedZnode znode) throws IOException;
+    }
+
+    /**
+     * Reads the description. If this fails, the caller must close the stream.
+     *
+     * @throws InvalidBackupException if the file is no backup, or damaged
+     */
+    public BackupReader(InputStream file, ReadingRules rules) throws IOException {
+        digested = new DigestInputStream(new BufferedInputStream(decompressed(file), BUFFER_BYTES), digest);
+        in = new DataInputStream(digested);
+        decoder = new ZnodeDecoder(in, rules);
+        try {
+            readFirstLine();
+            readDescription();
+        } catch (EOFException | ZipException failed) {
+            throw damaged(failed);
+        }
+    }
+
+    private static InputStream decompressed(InputStream file) throws IOException {
+        try {
+            return new GZIPInputStream(file, BUFFER_BYTES);
+        } catch (EOFException | ZipException failed) {
+            throw new InvalidBackupException(Kind.NOT_COMPRESSED, "it is not compressed by gzip");
+        }
+    }
+
+    private static InvalidBackupException damaged(IOException failed) {
+        return InvalidBackupException.damaged(
+                failed instanceof EOFException ? "it ends too early" : failed.getMessage());
+    }
+
+    private void readFirstLine() throws IOException {
+        String first = readLine();
+        if (!first.equals(BackupWriter.FIRST_LINE)) {
+            throw first.startsWith("paddock-snapshot ")
+                    ? new InvalidBackupException(Kind.LATER_FORMAT, "a later release wrote it")
+                    : new InvalidBackupException(Kind.OTHER_FORMAT, "it is not a snapshot of Paddock");
+        }
+    }
+
+    private void readDescription() throws IOException {
+        int lines = 0;
+        for (String line = readLine(); !line.isEmpty(); line = readLine()) {
+            lines++;
+            if (lines == LINES_MAX) {
+                throw invalidDescription();
+            }
+            int equals = line.indexOf('=');
+            if (equals >= 0) {
+                description.put(line.substring(0, equals), line.substring(equals + 1));
+            }
+        }
+    }
+
+    private String readLine() throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int next = in.readByte(); next != '\n'; next = in.readByte()) {
+            line.write(next);
+            if (line.size() > LINE_BYTES_MAX) {
+                throw invalidDescription();
+            }
+        }
+        return line.toString(StandardCharsets.UTF_8);
+    }
+
+    private static InvalidBackupException invalidDescription() {
+        return InvalidBackupException.damaged("its description is invalid");
+    }
+
+    /** Returns a value of the description, or an empty text. */
+    public String text(String key) {
+        return description.getOrDefault(key, "");
+    }
+
+    /**
+     * Returns a number of the description.
+     *
+     * @throws InvalidBackupException if it is missing, negative or malformed
+     */
+    public long number(String key) throws InvalidBackupException {
+        long number = text(key).matches("\\d{1,19}") ? Long.parseUnsignedLong(text(key)) : -1;
+        if (number < 0) {
+            throw invalidDescription();
+        }
+        return number;
+    }
+
+    /**
+     * Passes all znodes to {@code taker}, and then verifies the checksum. So a damaged file may fail only after some
+     * znodes were taken.
+     *
+     * @return the number of znodes
+     * @throws InvalidBackupException if the file is damaged, or a znode exceeds the limits
+     */
+    public long read(Taker taker) throws IOException {
+        try {
+            long znodes = 0;
+            for (int length = in.readInt(); length != 0; length = in.readInt()) {
+                decoder.beginPart(length);
+                for (; decoder.hasNext(); znodes++) {
+                    taker.take(decoder.next());
+                }
+            }
+            byte[] expected = digest.digest();
+            digested.on(false);
+            // Reading the end also verifies the checksum of gzip.
+            if (!MessageDigest.isEqual(expected, in.readNBytes(expected.length)) || in.read() >= 0) {
+                throw InvalidBackupException.damaged("its checksum is wrong");
+            }
+            return znodes;
+        } catch (EOFException | ZipException failed) {
+            throw damaged(failed);
+        }
+    }
+
+    /** Closes the stream. */
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}

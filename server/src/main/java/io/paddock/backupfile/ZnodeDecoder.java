@@ -1,0 +1,140 @@
+package io.paddock.backupfile;
+
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.InputArchive;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.StatPersisted;
+
+/** Decodes the znodes of a part from a stream. Checks each length before it reads that much. Not thread-safe. */
+final class ZnodeDecoder {
+
+    private static final int NULL = -1;
+    private static final int STAT_BYTES = 60;
+    private static final int SURROGATE_BYTES = 3;
+
+    private final DataInputStream in;
+    private final InputArchive archive;
+    private final ReadingRules rules;
+    private long leftInPart;
+    /** The bytes that the limits still allow for the current field. */
+    private long allowedBytes;
+    /** The current znode, for messages. */
+    private String place = "/";
+
+    ZnodeDecoder(DataInputStream in, ReadingRules rules) {
+        this.in = in;
+        this.archive = new BinaryInputArchive(in);
+        this.rules = rules;
+    }
+
+    void beginPart(int length) throws IOException {
+        if (length < 0 || length > rules.partBytesMax()) {
+            throw InvalidBackupException.damaged("a part has " + length + " bytes");
+        }
+        leftInPart = length;
+    }
+
+    boolean hasNext() {
+        return leftInPart > 0;
+    }
+
+    SavedZnode next() throws IOException {
+        allowedBytes = rules.pathAndDataBytesMax();
+        place = "after " + place;
+        String path = readText();
+        if (!path.startsWith("/")) {
+            throw InvalidBackupException.damaged("it contains a znode without a path");
+        }
+        place = path;
+        int length = readInt();
+        byte[] data = length == NULL ? null : readBytes(length);
+        take(STAT_BYTES);
+        StatPersisted stat = new StatPersisted();
+        stat.deserialize(archive, "stat");
+        return new SavedZnode(path, data, stat, readAcl());
+    }
+
+    private List<ACL> readAcl() throws IOException {
+        allowedBytes = rules.aclBytesMax();
+        int count = readInt();
+        if (count > rules.aclEntriesMax()) {
+            throw tooLarge();
+        }
+        List<ACL> acl = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            acl.add(new ACL(readInt(), new Id(readText(), readText())));
+        }
+        return acl;
+    }
+
+    private int readInt() throws IOException {
+        take(Integer.BYTES);
+        return in.readInt();
+    }
+
+    private byte[] readBytes(int length) throws IOException {
+        take(length);
+        allowedBytes -= length;
+        if (allowedBytes < 0) {
+            throw tooLarge();
+        }
+        byte[] bytes = in.readNBytes(length);
+        if (bytes.length < length) {
+            throw new EOFException();
+        }
+        return bytes;
+    }
+
+    private void take(int bytes) throws IOException {
+        if (bytes < 0 || bytes > leftInPart) {
+            throw InvalidBackupException.damaged("a znode cannot be decoded");
+        }
+        leftInPart -= bytes;
+    }
+
+    private InvalidBackupException tooLarge() {
+        return InvalidBackupException.impossible(
+                place, "is larger than a jute.maxbuffer of " + rules.requestBytesMax() + " bytes allows");
+    }
+
+    private String readText() throws IOException {
+        byte[] bytes = readBytes(readInt());
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        return rules.joinsSurrogates() && text.indexOf('\ufffd') >= 0 ? withSurrogates(bytes) : text;
+    }
+
+    private static String withSurrogates(byte[] bytes) {
+        StringBuilder text = new StringBuilder();
+        int from = 0;
+        int at = 0;
+        while (at + 2 * SURROGATE_BYTES <= bytes.length) {
+            char high = charOfThreeBytes(bytes, at);
+            char low = charOfThreeBytes(bytes, at + SURROGATE_BYTES);
+            if (Character.isSurrogatePair(high, low)) {
+                text.append(new String(bytes, from, at - from, StandardCharsets.UTF_8));
+                text.append(high).append(low);
+                at += 2 * SURROGATE_BYTES;
+                from = at;
+            } else {
+                at++;
+            }
+        }
+        return text + new String(bytes, from, bytes.length - from, StandardCharsets.UTF_8);
+    }
+
+    /** Returns 0 if no sequence of three bytes begins there. */
+    private static char charOfThreeBytes(byte[] bytes, int at) {
+        boolean isSequence =
+                (bytes[at] & 0xf0) == 0xe0 && (bytes[at + 1] & 0xc0) == 0x80 && (bytes[at + 2] & 0xc0) == 0x80;
+        return isSequence
+                ? (char) ((bytes[at] & 0x0f) << 12 | (bytes[at + 1] & 0x3f) << 6 | (bytes[at + 2] & 0x3f))
+                : 0;
+    }
+}
