@@ -14,7 +14,7 @@ is_built() {
   [ -f "$home/pom.xml" ] || return 0
   reference=$JAR
   if [ "$target/.built" -nt "$JAR" ]; then reference=$target/.built; fi
-  [ -z "$(find "$home/pom.xml" "$home/shell/pom.xml" "$home/shell/src/main" -newer "$reference" -print -quit)" ]
+  [ -z "$(find -L "$home/pom.xml" "$home/shell/pom.xml" "$home/shell/src/main" -newer "$reference" -print -quit)" ]
 }
 
 build() {

@@ -53,9 +53,6 @@ public final class BackupCheck {
         if (!missing.isEmpty()) {
             throw InvalidBackupException.impossible(missing.get(0), "is missing");
         }
-        if (znodes != backup.number("znodes")) {
-            throw InvalidBackupException.damaged(
-                    "it has " + znodes + " znodes, but its description counts " + backup.number("znodes"));
-        }
+        backup.requireCount(znodes);
     }
 }

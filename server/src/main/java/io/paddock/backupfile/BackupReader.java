@@ -149,6 +149,18 @@ public final class BackupReader implements AutoCloseable {
         }
     }
 
+    /**
+     * Compares the number of znodes that were read with the description.
+     *
+     * @throws InvalidBackupException if they differ
+     */
+    public void requireCount(long znodes) throws InvalidBackupException {
+        if (znodes != number("znodes")) {
+            throw InvalidBackupException.damaged(
+                    "it has " + znodes + " znodes, but its description counts " + number("znodes"));
+        }
+    }
+
     /** Closes the stream. */
     @Override
     public void close() throws IOException {

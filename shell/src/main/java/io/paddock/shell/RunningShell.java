@@ -9,6 +9,7 @@ import io.paddock.shell.output.Output;
 import io.paddock.shell.session.SecretSource;
 import io.paddock.shell.session.ShellSession;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -53,6 +54,11 @@ final class RunningShell implements CommandHost {
     @Override
     public byte[] standardInput() {
         return surroundings.input().read();
+    }
+
+    @Override
+    public InputStream standardInputStream() {
+        return surroundings.input().stream();
     }
 
     @Override

@@ -98,11 +98,11 @@ public final class Shell {
         if (options.commandText().isPresent()) {
             List<String> commands =
                     CommandLineText.commands(options.commandText().get());
-            return script(options, commands, this::readStandardInput);
+            return script(options, commands, standardInput());
         }
         Optional<String> file = options.script().filter(name -> !name.equals("-"));
         if (file.isPresent()) {
-            return script(options, TextFile.read(Path.of(file.get())).lines().toList(), this::readStandardInput);
+            return script(options, TextFile.read(Path.of(file.get())).lines().toList(), standardInput());
         }
         if (options.script().isEmpty()) {
             Optional<Terminal> terminal = InteractiveLoop.terminal();
@@ -115,7 +115,7 @@ public final class Shell {
 
     private ExitStatus oneShot(ShellOptions options, List<String> words) {
         Output output = output(options.format());
-        return inSession(options, output, atConsole(this::readStandardInput), shell -> shell.runWords(words));
+        return inSession(options, output, atConsole(standardInput()), shell -> shell.runWords(words));
     }
 
     private ExitStatus script(ShellOptions options, Iterable<String> lines, Surroundings.Input standardInput) {
@@ -137,6 +137,20 @@ public final class Shell {
         InteractiveLoop loop = new InteractiveLoop(terminal, output, environment);
         output.atTerminal();
         return inSession(options, output, new Surroundings(environment, loop::readData, loop::isConfirmed), loop::run);
+    }
+
+    private Surroundings.Input standardInput() {
+        return new Surroundings.Input() {
+            @Override
+            public byte[] read() {
+                return readStandardInput();
+            }
+
+            @Override
+            public InputStream stream() {
+                return input;
+            }
+        };
     }
 
     private Surroundings atConsole(Surroundings.Input standardInput) {

@@ -1,6 +1,8 @@
 package io.paddock.shell;
 
 import io.paddock.shell.outcome.ShellFailure;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.util.Map;
 
 /**
@@ -14,6 +16,11 @@ record Surroundings(Map<String, String> environment, Input input, Person termina
     /** Reads the data for an argument {@code -}. */
     interface Input {
         byte[] read();
+
+        /** Returns the same data as a stream, which the caller need not close. */
+        default InputStream stream() {
+            return new ByteArrayInputStream(read());
+        }
     }
 
     /** Answers questions, and lends the terminal to a program. */

@@ -3,6 +3,7 @@ package io.paddock.shell.command;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.ShellSession;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,9 @@ public interface CommandHost {
 
     /** Returns the rest of standard input. Throws a usage failure if the commands themselves come from there. */
     byte[] standardInput();
+
+    /** Like {@link #standardInput}, for data that may not fit into memory. */
+    InputStream standardInputStream();
 
     /** Returns the secret from a source such as {@code @FILE} or {@code env:NAME}. */
     String secret(String source);

@@ -1,8 +1,8 @@
 package io.paddock.shell.command;
 
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.snapshot.SavedZnode;
 import io.paddock.shell.snapshot.SnapshotFile;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.Znode;

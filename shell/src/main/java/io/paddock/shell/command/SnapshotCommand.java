@@ -1,5 +1,6 @@
 package io.paddock.shell.command;
 
+import io.paddock.backupfile.BackupWriter;
 import io.paddock.shell.file.TargetFile;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.FileFailures;
@@ -8,7 +9,6 @@ import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.snapshot.SnapshotFile;
 import io.paddock.shell.snapshot.SnapshotInfo;
-import io.paddock.shell.snapshot.SnapshotWriter;
 import io.paddock.shell.snapshot.Subtrees;
 import io.paddock.shell.snapshot.ZooKeeperFiles;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException;
 
-/** Saves the whole tree as of one moment, shows what a saved file contains, restores it, and converts it for ZooKeeper. */
+/** Saves the whole tree as of one moment, shows what a saved file contains, verifies and restores it, and converts it for ZooKeeper. */
 final class SnapshotCommand implements ShellCommand {
     private static final String READING = "snapshot";
     /** The size of an encoded znode without its path and data. */
@@ -28,16 +28,20 @@ final class SnapshotCommand implements ShellCommand {
 
     private static final long PERCENT = 100;
     private static final int SUBTREES = 10;
+    /** The default of {@code jute.maxbuffer}. */
+    private static final int REQUEST_BYTES_MAX = 0xfffff;
 
     @Override
     public Syntax syntax() {
         return Syntax.named("snapshot", "Saves the whole tree as of one moment, or restores it.")
-                .argument("action", "save, inspect, restore or to-zookeeper")
-                .argument("file", "the snapshot; 'save' replaces it, and takes - for standard output")
+                .argument("action", "save, inspect, verify, restore or to-zookeeper")
+                .argument("file", "the snapshot; 'save' replaces it, and - is standard output or input")
                 .optional("folder", "for to-zookeeper: the dataDir of the ZooKeeper server")
                 .flag("for restore: do not ask", "--yes", "-y")
+                .value("BYTES", "for verify: jute.maxbuffer of the servers, if it is raised", "--max-buffer")
                 .example("snapshot save a.snapshot", "for operators only")
                 .example("snapshot inspect a.snapshot", "its moment, size and largest subtrees")
+                .example("snapshot verify a.snapshot", "proves without a server that it restores")
                 .example("snapshot restore a.snapshot", "replaces the whole tree, asks first")
                 .example("snapshot to-zookeeper a.snapshot zk", "writes zk/version-2");
     }
@@ -52,15 +56,41 @@ final class SnapshotCommand implements ShellCommand {
         try {
             switch (call.argument(0)) {
                 case "save" -> save(call, file);
-                case "inspect" -> inspect(call, file);
-                case "restore" -> new SnapshotRestore(call, file).run();
-                case "to-zookeeper" -> convert(call, file, Path.of(call.argument(2)));
-                default -> throw call.usage("save, inspect, restore or to-zookeeper, not '" + call.argument(0) + "'");
+                case "inspect" -> withFile(call, source -> inspect(call, source));
+                case "verify" -> withFile(call, source -> verify(call, source));
+                case "restore" -> withFile(call, source -> new SnapshotRestore(call, source).run());
+                case "to-zookeeper" -> withFile(call, source -> convert(call, source, Path.of(call.argument(2))));
+                default ->
+                    throw call.usage("save, inspect, verify, restore or to-zookeeper, not '" + call.argument(0) + "'");
             }
         } catch (IOException e) {
             Path target = needsFolder ? Path.of(call.argument(2)) : file;
             throw ShellFailure.refused("Cannot write " + target + ": " + FileFailures.reason(e));
         }
+    }
+
+    private interface Action {
+        void run(SnapshotFile file) throws IOException, KeeperException, InterruptedException;
+    }
+
+    private static void withFile(Invocation call, Action action)
+            throws IOException, KeeperException, InterruptedException {
+        try (SnapshotSource source = SnapshotSource.open(call.host(), call.argument(1))) {
+            action.run(source.file());
+        }
+    }
+
+    private static void verify(Invocation call, SnapshotFile file) {
+        int requestBytesMax = call.intValue("--max-buffer", REQUEST_BYTES_MAX);
+        if (requestBytesMax <= 0) {
+            throw call.usage("--max-buffer must be positive");
+        }
+        SnapshotInfo info = file.verify(requestBytesMax);
+        print(
+                call,
+                info,
+                "The snapshot " + file.name() + " can be restored: " + info.znodes() + " znodes as of zxid 0x"
+                        + Long.toHexString(info.zxid()));
     }
 
     private static void save(Invocation call, Path file) throws IOException, KeeperException, InterruptedException {
@@ -87,7 +117,7 @@ final class SnapshotCommand implements ShellCommand {
     private static void copy(Invocation call, OtherSession server, Map<String, String> description, OutputStream out)
             throws IOException, KeeperException, InterruptedException {
         SnapshotInfo info = SnapshotInfo.of(description);
-        SnapshotWriter writer = new SnapshotWriter(out, info);
+        BackupWriter writer = new BackupWriter(out, info.text());
         long expected = Math.max(1, info.bytes() + info.znodes() * ZNODE_BYTES);
         long read = 0;
         byte[] part = part(server, description, 0);
@@ -131,10 +161,10 @@ final class SnapshotCommand implements ShellCommand {
                 .and("bytes", Json.number(info.bytes()));
     }
 
-    private static void inspect(Invocation call, Path file) throws IOException {
+    private static void inspect(Invocation call, SnapshotFile file) throws IOException {
         Subtrees subtrees = new Subtrees();
         long[] ephemerals = {0};
-        SnapshotInfo info = new SnapshotFile(file).read(znode -> {
+        SnapshotInfo info = file.read(znode -> {
             subtrees.add(znode);
             ephemerals[0] += znode.isEphemeral() ? 1 : 0;
         });
@@ -169,8 +199,8 @@ final class SnapshotCommand implements ShellCommand {
                 .and("bytes", Json.number(one.bytes()));
     }
 
-    private static void convert(Invocation call, Path file, Path folder) throws IOException {
-        Path written = ZooKeeperFiles.write(new SnapshotFile(file), folder);
+    private static void convert(Invocation call, SnapshotFile file, Path folder) throws IOException {
+        Path written = ZooKeeperFiles.write(file, folder);
         if (call.output().isJson()) {
             call.output().json(Json.object("snapshot", Json.string(written.toString())));
         } else {

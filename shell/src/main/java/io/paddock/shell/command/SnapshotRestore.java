@@ -11,7 +11,6 @@ import io.paddock.shell.snapshot.SnapshotInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +31,9 @@ final class SnapshotRestore {
     private static final String UPLOAD = "/zookeeper/restore";
     private static final int PART_BYTES = 256 << 10;
     private static final int FORMAT = 3;
+    /** The highest value of {@code jute.maxbuffer}. */
+    private static final int REQUEST_BYTES_LARGEST = 128 << 20;
+
     private static final int ATTEMPTS = 5;
     /** The size of a stored znode without its path and data. */
     private static final long ZNODE_BYTES = 100;
@@ -40,19 +42,23 @@ final class SnapshotRestore {
 
     private static final long PERCENT = 100;
     private static final long PAUSE_MS = 200;
+    /** Each request is a line in the log of the server. */
+    private static final int POLLS_PER_REQUEST = 15;
     /** The servers answer nobody while they build the new tree. */
     private static final long SILENCE_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
     private final Invocation call;
-    private final Path file;
+    private final SnapshotFile file;
+    private long answeredNanos;
 
-    SnapshotRestore(Invocation call, Path file) {
+    SnapshotRestore(Invocation call, SnapshotFile file) {
         this.call = call;
         this.file = file;
     }
 
     void run() throws KeeperException, InterruptedException {
-        SnapshotInfo info = verified();
+        // The servers apply their own limit.
+        SnapshotInfo info = file.verify(REQUEST_BYTES_LARGEST);
         String upload;
         try (OtherSession server = call.session().openWithoutRoot()) {
             checkServer(server);
@@ -72,24 +78,16 @@ final class SnapshotRestore {
         print(info);
     }
 
-    /** Reads the whole file, so that a damaged one is not uploaded. */
-    private SnapshotInfo verified() {
-        try {
-            return new SnapshotFile(file).read(znode -> {});
-        } catch (IOException e) {
-            throw cannotRead(e);
-        }
-    }
-
     private ShellFailure cannotRead(IOException e) {
-        return ShellFailure.refused("Cannot read " + file + ": " + FileFailures.reason(e));
+        return ShellFailure.refused("Cannot read " + file.name() + ": " + FileFailures.reason(e));
     }
 
     private void checkServer(OtherSession server) throws KeeperException, InterruptedException {
         Map<String, String> features = OperatorRequest.features(server.zooKeeper())
                 .orElseThrow(() -> ShellFailure.refused(
                         "Only a running Paddock can restore a snapshot, and this server is no Paddock. For ZooKeeper, run"
-                                + " 'snapshot to-zookeeper " + file + " FOLDER' and start its servers with that data"));
+                                + " 'snapshot to-zookeeper " + file.path()
+                                + " FOLDER' and start its servers with that data"));
         if (Integer.parseInt(features.getOrDefault("format", "1")) < FORMAT) {
             throw ShellFailure.refused(
                     "The ensemble still writes the format of an earlier release, which cannot restore a"
@@ -131,8 +129,8 @@ final class SnapshotRestore {
         removeUpload(server);
         create(server, UPLOAD, new byte[0]);
         String number = String.valueOf(server.zooKeeper().exists(UPLOAD, false).getCzxid());
-        try (InputStream in = Files.newInputStream(file)) {
-            long size = Math.max(1, Files.size(file));
+        try (InputStream in = Files.newInputStream(file.path())) {
+            long size = Math.max(1, Files.size(file.path()));
             long sent = 0;
             byte[] part = in.readNBytes(PART_BYTES);
             for (int next = 0; part.length > 0; next++) {
@@ -198,37 +196,53 @@ final class SnapshotRestore {
     /** Repeats the request until it is done. The servers end this session too, and restore each upload once. */
     private Map<String, String> awaitOutcome(String upload) throws KeeperException, InterruptedException {
         long begin = System.nanoTime();
+        answeredNanos = begin;
         try {
             while (true) {
                 try (OtherSession server = call.session().openWithoutRoot()) {
-                    Map<String, String> outcome = request(server, upload);
-                    if (outcome.get("last.upload").equals(upload)) {
-                        return outcome;
-                    }
+                    return awaitOutcome(server, upload, begin);
                 } catch (KeeperException.ConnectionLossException
                         | KeeperException.SessionExpiredException
                         | KeeperException.OperationTimeoutException e) {
-                    checkPatience(begin, e.getMessage());
+                    checkPatience(e.getMessage());
                 } catch (ShellFailure e) {
                     if (!e.status().equals(ExitStatus.NO_CONNECTION)) {
                         throw e;
                     }
-                    checkPatience(begin, e.getMessage());
+                    checkPatience(e.getMessage());
                 }
-                call.output()
-                        .progress("restoring for " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin) + " s");
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+                pause(begin);
             }
         } finally {
             call.output().endProgress();
         }
     }
 
-    /** Sends the request and returns the outcome of the last restore, which may be an earlier one. */
-    private Map<String, String> request(OtherSession server, String upload)
+    /** Stays with one server, because only the server that got the request knows why it was refused. */
+    private Map<String, String> awaitOutcome(OtherSession server, String upload, long begin)
+            throws KeeperException, InterruptedException {
+        for (int poll = 0; ; poll++) {
+            Map<String, String> outcome = poll(server, upload, poll % POLLS_PER_REQUEST == 0);
+            if (outcome.get("last.upload").equals(upload)) {
+                return outcome;
+            }
+            answeredNanos = System.nanoTime();
+            pause(begin);
+        }
+    }
+
+    private void pause(long begin) throws InterruptedException {
+        call.output().progress("restoring for " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin) + " s");
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+    }
+
+    /** Returns the outcome of the last restore, which may be an earlier one. */
+    private Map<String, String> poll(OtherSession server, String upload, boolean sendsRequest)
             throws KeeperException, InterruptedException {
         try {
-            OperatorRequest.send(server, REQUEST, upload);
+            if (sendsRequest) {
+                OperatorRequest.send(server, REQUEST, upload);
+            }
             return OperatorRequest.describe(server, REQUEST);
         } catch (KeeperException.NoNodeException e) {
             throw ShellFailure.refused("Another operator has removed the upload, and nothing changed");
@@ -255,8 +269,8 @@ final class SnapshotRestore {
         }
     }
 
-    private static void checkPatience(long begin, String reason) {
-        if (System.nanoTime() - begin > SILENCE_NANOS_MAX) {
+    private void checkPatience(String reason) {
+        if (System.nanoTime() - answeredNanos > SILENCE_NANOS_MAX) {
             throw ShellFailure.noConnection("The outcome is unknown, see the servers' logs: " + reason);
         }
     }

@@ -1,206 +1,122 @@
 package io.paddock.shell.snapshot;
 
+import io.paddock.backupfile.BackupCheck;
+import io.paddock.backupfile.BackupReader;
+import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.InvalidBackupException;
+import io.paddock.backupfile.ReadingRules;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
-import org.apache.jute.BinaryInputArchive;
-import org.apache.jute.Index;
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.StatPersisted;
+import org.apache.zookeeper.common.PathUtils;
 
-/** Reads snapshots that {@link SnapshotWriter} wrote. */
-public final class SnapshotFile {
+/**
+ * Reads a snapshot, and explains to the user why it cannot.
+ *
+ * @param path a file that can be read several times; it may not exist
+ * @param name its name in messages
+ */
+public record SnapshotFile(Path path, String name) {
     /** The first bytes of ZooKeeper's file. */
     private static final String SNAPSHOT_OF_ZOOKEEPER = "ZKSN";
 
-    private static final int BUFFER_BYTES = 1 << 16;
-    private static final int LINE_BYTES_MAX = 1_000;
-    private static final int LINES_MAX = 100;
-
-    private final Path path;
-
-    /** A snapshot that may not exist. */
+    /** A snapshot with the name of its file. */
     public SnapshotFile(Path path) {
-        this.path = path;
+        this(path, path.toString());
     }
 
-    /** Receives znodes, parents before their children. */
-    @FunctionalInterface
-    public interface Taker {
-        /** Takes one. */
-        void take(SavedZnode znode) throws IOException;
-    }
-
-    /** The file is damaged. Failures to write its content elsewhere are other exceptions. */
-    private static final class DamagedException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        private DamagedException(String message) {
-            super(message);
-        }
+    private interface Reading {
+        void run(BackupReader backup) throws IOException;
     }
 
     /**
      * Passes all znodes to {@code taker} and verifies the checksum at the end, so a damaged file may fail only after some znodes were taken.
      *
-     * @throws ShellFailure if the file cannot be read, is damaged, or is not a snapshot
-     * @throws IOException if {@code taker} fails
+     * @throws ShellFailure if the file cannot be opened, is damaged, or is not a snapshot
+     * @throws IOException if {@code taker} or the disk fails
      */
-    public SnapshotInfo read(Taker taker) throws IOException {
-        MessageDigest digest = Checksum.create();
-        try (InputStream raw = open();
-                DigestInputStream digested = new DigestInputStream(decompressed(raw), digest);
-                DataInputStream in = new DataInputStream(digested)) {
-            SnapshotInfo info = readInfo(in);
-            long znodes = 0;
-            for (int length = in.readInt(); length != 0; length = in.readInt()) {
-                znodes += readPart(in, length, taker);
-            }
-            byte[] expected = digest.digest();
-            digested.on(false);
-            boolean isIntact =
-                    MessageDigest.isEqual(expected, in.readNBytes(Checksum.BYTES)) && znodes == info.znodes();
-            // Reading the end also verifies the checksum of gzip.
-            if (in.read() >= 0 || !isIntact) {
-                throw new DamagedException("its checksum is wrong");
-            }
-            return info;
-        } catch (EOFException e) {
-            throw damaged("it ends too early");
-        } catch (ZipException | DamagedException e) {
-            throw damaged(e.getMessage());
+    public SnapshotInfo read(BackupReader.Taker taker) throws IOException {
+        return read(ReadingRules.ANY_SIZE, backup -> backup.requireCount(backup.read(taker)));
+    }
+
+    /**
+     * Checks the file by the rules of the servers.
+     *
+     * @param requestBytesMax their value of {@code jute.maxbuffer}
+     * @throws ShellFailure if they would refuse it, or it cannot be read
+     */
+    public SnapshotInfo verify(int requestBytesMax) {
+        Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
+        try {
+            return read(
+                    ReadingRules.forRequestsOf(requestBytesMax),
+                    backup -> BackupCheck.run(backup, SnapshotFile::isLegal, scratch, znode -> {}));
+        } catch (IOException e) {
+            throw ShellFailure.refused("Cannot verify " + name + ": " + FileFailures.reason(e));
         }
     }
 
-    private ShellFailure damaged(String reason) {
-        return ShellFailure.refused("The snapshot " + path + " is damaged: " + reason);
+    private static boolean isLegal(String znodePath) {
+        try {
+            PathUtils.validatePath(znodePath);
+            return true;
+        } catch (IllegalArgumentException illegal) {
+            return false;
+        }
+    }
+
+    private SnapshotInfo read(ReadingRules rules, Reading reading) throws IOException {
+        try (InputStream raw = open();
+                BackupReader backup = new BackupReader(raw, rules)) {
+            SnapshotInfo info = new SnapshotInfo(
+                    backup.number("zxid"),
+                    backup.number("time"),
+                    backup.number("znodes"),
+                    backup.number("bytes"),
+                    backup.text("release"));
+            reading.run(backup);
+            return info;
+        } catch (InvalidBackupException e) {
+            throw ShellFailure.refused(explain(e));
+        }
     }
 
     private InputStream open() {
         try {
             return Files.newInputStream(path);
         } catch (IOException e) {
-            throw ShellFailure.refused("Cannot read " + path + ": " + FileFailures.reason(e));
+            throw ShellFailure.refused(cannotRead(FileFailures.reason(e)));
         }
     }
 
-    private InputStream decompressed(InputStream raw) throws IOException {
-        try {
-            return new GZIPInputStream(raw, BUFFER_BYTES);
-        } catch (ZipException | EOFException e) {
-            throw notCompressed();
-        }
+    private String explain(InvalidBackupException invalid) throws IOException {
+        return switch (invalid.kind()) {
+            case NOT_COMPRESSED -> cannotRead(whyNotCompressed());
+            case OTHER_FORMAT -> cannotRead(invalid.getMessage());
+            case LATER_FORMAT -> cannotRead(invalid.getMessage() + "; use the shell of that release");
+            case DAMAGED -> "The snapshot " + name + " is damaged: " + invalid.getMessage();
+            case IMPOSSIBLE_TREE -> "The snapshot " + name + " cannot be restored: " + invalid.getMessage();
+        };
     }
 
-    private ShellFailure notCompressed() throws IOException {
+    private String cannotRead(String reason) {
+        return "Cannot read " + name + ": " + reason;
+    }
+
+    private String whyNotCompressed() throws IOException {
         String begin;
         try (InputStream in = open()) {
-            begin = new String(in.readNBytes(SnapshotWriter.FIRST_LINE.length()), StandardCharsets.ISO_8859_1);
+            begin = new String(in.readNBytes(BackupWriter.FIRST_LINE.length()), StandardCharsets.ISO_8859_1);
         }
-        if (begin.equals(SnapshotWriter.FIRST_LINE)) {
-            return ShellFailure.refused(
-                    "Cannot read " + path + ": another program has decompressed it; compress it again with gzip");
+        if (begin.equals(BackupWriter.FIRST_LINE)) {
+            return "another program has decompressed it; compress it again with gzip";
         }
-        if (begin.startsWith(SNAPSHOT_OF_ZOOKEEPER)) {
-            return ShellFailure.refused(
-                    "Cannot read " + path + ": it is a snapshot of ZooKeeper, which a new server takes"
-                            + " over from its dataDir (docs/migrate.md)");
-        }
-        return foreign();
-    }
-
-    private ShellFailure foreign() {
-        return ShellFailure.refused("Cannot read " + path + ": it is not a snapshot of Paddock");
-    }
-
-    private SnapshotInfo readInfo(DataInputStream in) throws IOException {
-        String first = readLine(in);
-        if (!first.equals(SnapshotWriter.FIRST_LINE)) {
-            throw first.startsWith("paddock-snapshot ")
-                    ? ShellFailure.refused(
-                            "Cannot read " + path + ": a later release wrote it; use the shell of that release")
-                    : foreign();
-        }
-        Map<String, String> values = new HashMap<>();
-        for (String line = readLine(in); !line.isEmpty(); line = readLine(in)) {
-            int at = line.indexOf('=');
-            if (at < 0 || values.size() > LINES_MAX) {
-                throw new DamagedException("its description is invalid");
-            }
-            values.put(line.substring(0, at), line.substring(at + 1));
-        }
-        try {
-            return SnapshotInfo.of(values);
-        } catch (IllegalArgumentException e) {
-            throw new DamagedException("its description is invalid");
-        }
-    }
-
-    private static String readLine(DataInputStream in) throws IOException {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        for (int next = in.readByte(); next != '\n'; next = in.readByte()) {
-            line.write(next);
-            if (line.size() > LINE_BYTES_MAX) {
-                throw new DamagedException("its description is invalid");
-            }
-        }
-        return line.toString(StandardCharsets.UTF_8);
-    }
-
-    private static long readPart(DataInputStream in, int length, Taker taker) throws IOException {
-        // Grows with what is there, so a wrong length does not take more memory than the file has bytes.
-        byte[] part = length < 0 ? new byte[0] : in.readNBytes(length);
-        if (part.length != length) {
-            throw new EOFException();
-        }
-        ByteArrayInputStream bytes = new ByteArrayInputStream(part);
-        BinaryInputArchive archive = new BinaryInputArchive(new DataInputStream(bytes), part.length, 0);
-        long znodes = 0;
-        while (bytes.available() > 0) {
-            taker.take(readZnode(archive));
-            znodes++;
-        }
-        return znodes;
-    }
-
-    private static SavedZnode readZnode(BinaryInputArchive archive) throws IOException {
-        try {
-            String path = archive.readString("path");
-            byte[] data = archive.readBuffer("data");
-            StatPersisted stat = new StatPersisted();
-            stat.deserialize(archive, "stat");
-            List<ACL> acl = new ArrayList<>();
-            Index index = archive.startVector("acl");
-            for (; index != null && !index.done(); index.incr()) {
-                ACL entry = new ACL();
-                entry.deserialize(archive, "entry");
-                acl.add(entry);
-            }
-            archive.endVector("acl");
-            if (path == null || !path.startsWith("/")) {
-                throw new DamagedException("it contains a znode without a path");
-            }
-            return new SavedZnode(path, data, stat, acl);
-        } catch (DamagedException e) {
-            throw e;
-        } catch (IOException e) {
-            throw new DamagedException("a znode cannot be decoded");
-        }
+        return begin.startsWith(SNAPSHOT_OF_ZOOKEEPER)
+                ? "it is a snapshot of ZooKeeper, which a new server takes over from its dataDir (docs/migrate.md)"
+                : "it is not a snapshot of Paddock";
     }
 }

@@ -32,7 +32,7 @@ public record SnapshotInfo(long zxid, long timeMs, long znodes, long bytes, Stri
     }
 
     /** Returns the description as lines {@code key=value}. */
-    String text() {
+    public String text() {
         return "zxid=" + zxid + "\ntime=" + timeMs + "\nznodes=" + znodes + "\nbytes=" + bytes + "\nrelease=" + release
                 + "\n";
     }

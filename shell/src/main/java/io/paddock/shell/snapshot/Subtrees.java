@@ -1,5 +1,6 @@
 package io.paddock.shell.snapshot;
 
+import io.paddock.backupfile.SavedZnode;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.paddock.shell.snapshot;
 
+import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.shell.file.PrivateFiles;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.BufferedOutputStream;
@@ -96,11 +98,7 @@ public final class ZooKeeperFiles {
 
     private static void writeAcl(BinaryOutputArchive archive, long number, List<ACL> entries) throws IOException {
         archive.writeLong(number, "long");
-        archive.startVector(entries, "acls");
-        for (ACL entry : entries) {
-            entry.serialize(archive, "acl");
-        }
-        archive.endVector(entries, "acls");
+        BackupWriter.encode(entries, archive);
     }
 
     private static void writeZnode(BinaryOutputArchive archive, SavedZnode znode, Map<List<ACL>, Long> acls)

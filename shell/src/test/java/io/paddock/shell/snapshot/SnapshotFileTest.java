@@ -3,6 +3,8 @@ package io.paddock.shell.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,7 +38,7 @@ class SnapshotFileTest {
     void write() throws IOException {
         file = folder.resolve("a.snapshot");
         try (OutputStream out = Files.newOutputStream(file)) {
-            SnapshotWriter writer = new SnapshotWriter(out, INFO);
+            BackupWriter writer = new BackupWriter(out, INFO.text());
             writer.add(encoded("/", null, 0));
             writer.add(encoded("/a", new byte[] {1, 2}, 0, "/a/b", new byte[0], 0x1000_0000_0000_0001L));
             writer.finish();
@@ -114,6 +116,33 @@ class SnapshotFileTest {
         assertThatThrownBy(() -> read(zooKeepers)).hasMessageContaining("it is a snapshot of ZooKeeper");
         assertThatThrownBy(() -> read(later)).hasMessageContaining("a later release wrote it");
         assertThatThrownBy(() -> read(folder.resolve("none"))).hasMessageContaining("no such file");
+    }
+
+    private SnapshotFile withSystemZnodes(String path, int dataLength, long owner) throws IOException {
+        Path tree = folder.resolve("tree.snapshot");
+        try (OutputStream out = Files.newOutputStream(tree)) {
+            BackupWriter writer = new BackupWriter(out, new SnapshotInfo(9, 1, 4, 0, "1.2").text());
+            writer.add(encoded("/", null, 0, "/zookeeper", null, 0, "/zookeeper/quota", null, 0));
+            writer.add(encoded(path, new byte[dataLength], owner));
+            writer.finish();
+        }
+        return new SnapshotFile(tree, "T");
+    }
+
+    @Test
+    void aFileIsVerifiedByTheRulesOfTheServers() throws IOException {
+        assertThat(withSystemZnodes("/zookeeper/quota/a", 5_000, 0)
+                        .verify(5_000)
+                        .znodes())
+                .isEqualTo(4);
+        assertThatThrownBy(
+                        () -> withSystemZnodes("/zookeeper/quota/a", 5_000, 0).verify(1_024))
+                .hasMessageContaining("larger than a jute.maxbuffer of 1024 bytes");
+        assertThatThrownBy(() -> withSystemZnodes("/zookeeper/quota/..", 0, 0).verify(1_024))
+                .hasMessageContaining("has an invalid path");
+        assertThatThrownBy(() -> withSystemZnodes("/zoom/a", 0, 0).verify(1_024))
+                .hasMessage(
+                        "The snapshot T cannot be restored: the znode /zoom has children, but is missing or ephemeral");
     }
 
     @Test

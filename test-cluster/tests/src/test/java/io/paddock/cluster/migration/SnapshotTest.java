@@ -3,6 +3,8 @@ package io.paddock.cluster.migration;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.cluster.checker.ReplicaChecker;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -11,6 +13,7 @@ import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -24,11 +27,13 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.data.StatPersisted;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SnapshotTest {
     private static final int TIMEOUT_MS = 20_000;
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final int HUGE_BYTES = 20 << 20;
     private static final int ACCOUNTS = 10;
     private static final int TRANSFERS_MIN = 50;
     private static final String EXTENDED_TYPES = "-Dzookeeper.extendedTypesEnabled=true";
@@ -95,6 +101,7 @@ final class SnapshotTest {
             assertSame(next, before);
         }
         try (LocalEnsemble next = LocalEnsemble.start(paddock(3))) {
+            refuseAHugeZnode(next);
             restoreInto(next, file);
             assertSame(next, before);
         }
@@ -115,7 +122,6 @@ final class SnapshotTest {
         }
     }
 
-    /** The server writes the same format as the shell, in code of its own. */
     private void readScheduled(ShellProgram shell) throws Exception {
         List<Path> files = new ArrayList<>();
         Deadline.in(Duration.ofMillis(TIMEOUT_MS)).await("each server has saved a backup", () -> {
@@ -127,14 +133,32 @@ final class SnapshotTest {
             }
             return files.size() == 3;
         });
-        assertThat(shell.run("snapshot", "inspect", files.get(0).toString())).contains("zxid        0x", "/zookeeper");
+        assertThat(shell.run("snapshot", "verify", files.get(0).toString())).contains(" can be restored: ");
+    }
+
+    /** The file is well-formed and small, and no request can write its znode. */
+    private void refuseAHugeZnode(LocalEnsemble ensemble) throws Exception {
+        for (ServerProcess server : ensemble.servers()) {
+            Deadline.in(PATIENCE).await("the new ensemble writes the newest format", () -> "4".equals(format(server)));
+        }
+        ByteArrayOutputStream part = new ByteArrayOutputStream();
+        for (String path : List.of("/", "/zeros", "/zookeeper", "/zookeeper/quota")) {
+            byte[] data = new byte[path.equals("/zeros") ? HUGE_BYTES : 0];
+            SavedZnode znode = new SavedZnode(path, data, new StatPersisted(), ZooDefs.Ids.OPEN_ACL_UNSAFE);
+            BackupWriter.encode(znode, BinaryOutputArchive.getArchive(part));
+        }
+        Path huge = folder.resolve("huge.snapshot");
+        BackupWriter writer = new BackupWriter(Files.newOutputStream(huge), "zxid=1\ntime=1\nznodes=4\nbytes=1\n");
+        writer.add(part.toByteArray());
+        writer.finish();
+
+        String said = new ShellProgram(ensemble.connectString()).run("snapshot", "restore", huge.toString(), "--yes");
+
+        assertThat(said).contains("nothing changed", "/zeros is larger than a jute.maxbuffer of 1048575 bytes");
     }
 
     /** Replaces the tree while one server is down. Kills another one before it can have written the new tree. */
     private void restoreInto(LocalEnsemble ensemble, Path file) throws Exception {
-        for (ServerProcess server : ensemble.servers()) {
-            Deadline.in(PATIENCE).await("the new ensemble writes the newest format", () -> "4".equals(format(server)));
-        }
         ensemble.server(3).stop();
         long zxid;
         try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
@@ -144,7 +168,7 @@ final class SnapshotTest {
             zxid = stat.getCzxid();
 
             String said =
-                    new ShellProgram(ensemble.connectString()).run("snapshot", "restore", file.toString(), "--yes");
+                    new ShellProgram(ensemble.connectString()).runWithInput(file, "snapshot", "restore", "-", "--yes");
 
             assertThat(said).contains("Restored ", " znodes as of ");
             ensemble.server(2).kill9();

@@ -39,6 +39,12 @@ public final class ShellProgram {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
+    /** Returns everything that the command prints, with a file as its standard input. */
+    public String runWithInput(Path input, String... words) throws IOException {
+        Process process = builder(words).redirectInput(input.toFile()).start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
     /** Returns the bytes that the command writes to standard output. */
     public byte[] standardOutput(String... words) throws IOException {
         Process process = builder(words)
