@@ -6,10 +6,15 @@ import io.paddock.server.changes.Cursor;
 import io.paddock.server.changes.ReaderLink;
 import io.paddock.server.http.HttpReply;
 import io.paddock.server.http.HttpStream;
+import io.paddock.server.wire.Call;
+import io.paddock.tree.Bytes;
 import java.util.Optional;
 
 /** The operation that streams changes. */
 final class Changes {
+
+    private static final int GONE = 410;
+    private static final String CHANGES_GONE = "ChangesGone";
 
     private Changes() {}
 
@@ -23,6 +28,9 @@ final class Changes {
         }
         // A browser that reconnects repeats the URL, and adds the id of the last event.
         Cursor begin = last.or(() -> since).orElseGet(() -> feed.oldest().or(exchange.now()));
+        if (exchange.now().isBefore(begin)) {
+            catchUp(exchange, begin);
+        }
         Cursor now = exchange.now();
         if (begin.isBefore(now) && !feed.awaitAcls(now.zxid())) {
             throw unavailable();
@@ -41,6 +49,17 @@ final class Changes {
                 "text/event-stream", stream -> stream.whenEnded(feed.follow(subscription, new Link(stream))));
     }
 
+    /** Applies all that is committed. A place that is still ahead then comes from another history. */
+    private static void catchUp(Exchange exchange, Cursor begin) throws Failure {
+        exchange.call(new Call.Sync(Bytes.EMPTY));
+        if (exchange.now().isBefore(begin)) {
+            throw new Failure(
+                    GONE,
+                    CHANGES_GONE,
+                    "this position comes from another ensemble, or from before its data was replaced; read the tree again, and follow from there");
+        }
+    }
+
     private static Optional<Cursor> place(Exchange exchange, Parameter parameter) throws Failure {
         Optional<String> text = exchange.text(parameter);
         Optional<Cursor> place = text.flatMap(Cursor::parse);
@@ -53,8 +72,8 @@ final class Changes {
     /** Returns the failure of a reader whose next changes are not recorded any more. */
     static Failure lost() {
         return new Failure(
-                410,
-                "ChangesGone",
+                GONE,
+                CHANGES_GONE,
                 "the next changes are not kept any more; read the tree again, and follow from there");
     }
 

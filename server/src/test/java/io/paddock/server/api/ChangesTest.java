@@ -158,7 +158,12 @@ class ChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"7, 400, BadArguments", "0x1.x, 400, BadArguments", "'', 401, AuthFailed"})
+    @CsvSource({
+        "7, 400, BadArguments",
+        "0x1.x, 400, BadArguments",
+        "0x7000000001, 410, ChangesGone",
+        "'', 401, AuthFailed"
+    })
     void aRequestThatCannotBeServedIsRefused(String since, int status, String error) throws Exception {
         String user = since.isEmpty() ? "" : "me:secret";
         HttpResponse<String> reply = server.sendAs(user, "GET /changes/?since=" + since, new byte[0]);
