@@ -31,4 +31,9 @@ public interface MembersWitness {
 
     /** Returns whether another server reports that this one is a member of its ensemble. May block likewise. */
     boolean saysMember();
+
+    /** Returns what decides with which servers this one takes part. */
+    default PeerGuard guard() {
+        return PeerGuard.OPEN;
+    }
 }

@@ -2,6 +2,7 @@ package io.paddock.raft;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +45,14 @@ public record RaftMember(int id, String host, int raftPort, int peerPort, boolea
                 .sorted(Comparator.comparingInt(RaftMember::id))
                 .map(member -> member.id() + (member.observer() ? ":observer" : ""))
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Returns the ids of the members that vote. */
+    public static Set<Integer> voters(List<RaftMember> members) {
+        return members.stream()
+                .filter(member -> !member.observer())
+                .map(RaftMember::id)
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether {@code other} has the same addresses. */

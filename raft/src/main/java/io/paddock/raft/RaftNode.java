@@ -154,12 +154,7 @@ public final class RaftNode implements AutoCloseable {
      * @throws IOException when something that must be there is not, or is damaged
      */
     public void start(StartMode mode) throws IOException {
-        vote.open();
-        if (mode == StartMode.REJOINING) {
-            vote.begin();
-        } else if (mode == StartMode.ALONE) {
-            vote.drop();
-        }
+        vote.open(mode);
         enter(mode);
         SoleMember sole = new SoleMember(settings, state, snapshots, witness);
         if (isDue(sole, mode)) {
@@ -192,7 +187,7 @@ public final class RaftNode implements AutoCloseable {
     /** Counts only where there is no history. An observer that is alone in its configuration never stands for election. */
     private List<RaftMember> firstMembers(StartMode mode) {
         return switch (mode) {
-            case FOUNDING, REJOINING, ALONE -> settings.members();
+            case FOUNDING, REJOINING, SUPPORTING, RESUMING, ALONE -> settings.members();
             case JOINING -> settings.self().observer() ? List.of(settings.self()) : List.of();
         };
     }
@@ -450,6 +445,7 @@ public final class RaftNode implements AutoCloseable {
     private void voteAgainIfCaughtUp() {
         try {
             if (vote.endIfCaughtUp(division(), run.adapter.applied())) {
+                witness.guard().caughtUp();
                 pauseElections(isOutside);
             }
         } catch (IOException e) {
@@ -550,7 +546,10 @@ public final class RaftNode implements AutoCloseable {
                     server, division, rpc, settings.timeouts().electionMaxMs(), fatal);
             offers = new SnapshotOffers(server, division, adapter, installation, witness);
             rpc.answerWith(new PeerHandlers(
-                    lostLeader, offers::answer, candidate -> vote.answer(server, division, candidate)));
+                    lostLeader,
+                    offers::answer,
+                    candidate -> vote.answer(server, division, candidate),
+                    witness.guard()));
         }
 
         void start() throws IOException {

@@ -8,6 +8,10 @@ public enum StartMode {
     JOINING,
     /** A member that has lost its data. It does not vote before it has caught up. */
     REJOINING,
+    /** Like {@link #REJOINING}, but it votes for other servers at once. An operator has accepted the loss of writes. */
+    SUPPORTING,
+    /** All members have lost data, and an operator has decided that this one takes part with what it has. */
+    RESUMING,
     /** The other members are lost for ever. This server continues alone with its data. */
     ALONE
 }

@@ -102,4 +102,23 @@ class WipedServerTest {
             ensemble.awaitEverywhere(List.of("a"));
         }
     }
+
+    @Test
+    void aSupportingServerElectsTheOnlyOneThatHasKeptRunning() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+            TestNode leader = ensemble.leader();
+            TestNode whole = ensemble.follower();
+            TestNode wiped = ensemble.node(6 - leader.id() - whole.id());
+            leader.write("a");
+            ensemble.awaitEverywhere(List.of("a"));
+            wiped.stop();
+            leader.stop();
+            wiped.loseState();
+            DurableFiles.deleteTree(wiped.settings().storageDirectory());
+
+            wiped.start(StartMode.SUPPORTING);
+
+            Wait.until("the entry", () -> wiped.state().entries().equals(List.of("a")));
+        }
+    }
 }

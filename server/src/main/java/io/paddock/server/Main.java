@@ -5,6 +5,7 @@ import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Notice;
 import io.paddock.server.config.ParsedConfig;
+import io.paddock.server.peer.RestartException;
 import io.paddock.server.report.StartReport;
 import io.paddock.server.report.StartWarnings;
 import io.paddock.server.report.SystemErrors;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +48,10 @@ public final class Main {
 
     private final StartReport report;
     private final Logger log;
-    private volatile Optional<PaddockServer> server = Optional.empty();
+    private final Semaphore restarts = new Semaphore(0);
+
+    /** Guarded by this, so that the process does not exit while a restart closes the server. */
+    private Optional<PaddockServer> server = Optional.empty();
 
     private Main(StartReport report) {
         this.report = report;
@@ -78,7 +83,11 @@ public final class Main {
         try {
             ParsedConfig parsed = ConfigLoader.load(arguments, System.getProperties());
             parsed.notices().forEach(this::say);
-            server = Optional.of(PaddockServer.start(parsed.config(), this::halt, new Announcer()));
+            while (true) {
+                started(PaddockServer.start(parsed.config(), this::halt, new Announcer()));
+                restarts.acquireUninterruptibly();
+                closeForRestart();
+            }
         } catch (ConfigException wrong) {
             end(EXIT_WRONG_CONFIG, wrong.getMessage(), wrong.getMessage());
         } catch (IOException | UnknownFormatException failed) {
@@ -89,6 +98,16 @@ public final class Main {
             }
             cannotStart(failed);
         }
+    }
+
+    private synchronized void started(PaddockServer running) {
+        server = Optional.of(running);
+    }
+
+    private synchronized void closeForRestart() {
+        server.ifPresent(PaddockServer::close);
+        server = Optional.empty();
+        restarts.drainPermits();
     }
 
     private void cannotStart(Throwable failed) {
@@ -105,7 +124,7 @@ public final class Main {
         Runtime.getRuntime().halt(status);
     }
 
-    private void stop() {
+    private synchronized void stop() {
         int status = EXIT_STOPPED;
         try {
             if (server.isEmpty()) {
@@ -148,8 +167,13 @@ public final class Main {
         }
     }
 
-    /** Ends the process at once, so that it writes nothing more. */
+    /** Ends the process at once, so that it writes nothing more, unless a new start repairs the cause. */
     private void halt(String reason, Throwable cause) {
+        if (cause instanceof RestartException) {
+            log.warn("this server starts again to repair its data: {}", cause.getMessage());
+            restarts.release();
+            return;
+        }
         String explained = Printable.of(reason + ": " + SystemErrors.explain(cause));
         report.failed(explained);
         log.error("this server stops at once: {}", explained, cause);

@@ -2,6 +2,7 @@ package io.paddock.raft.election;
 
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
+import io.paddock.raft.StartMode;
 import io.paddock.ratis.proto.RaftProtos.CommitInfoProto;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcReplyProto;
@@ -38,28 +39,35 @@ public final class WithheldVote {
 
     private final Path file;
     private volatile long lastTermWithout = ALWAYS;
+    private volatile boolean supportsOthers;
 
     /** @param directory a directory that is lost together with the server's data */
     public WithheldVote(Path directory) {
         this.file = directory.resolve(FILE);
     }
 
-    /** Reads the state that an earlier process has left. */
-    public void open() throws IOException {
+    /** Reads the state that an earlier process has left, and changes it as this start requires. Before Raft starts. */
+    public void open(StartMode mode) throws IOException {
         if (Files.exists(file)) {
             lastTermWithout = Long.parseLong(Files.readString(file).strip());
         }
+        supportsOthers = mode == StartMode.SUPPORTING;
+        switch (mode) {
+            case REJOINING, SUPPORTING -> begin();
+            case RESUMING, ALONE -> drop();
+            case FOUNDING, JOINING -> {}
+        }
     }
 
-    /** Called before Raft starts if this server has lost its data. */
-    public void begin() throws IOException {
+    private void begin() throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         write(NEVER);
-        LOG.warn("this server has lost its data: it does not vote until it has caught up with a leader");
+        if (!supportsOthers) {
+            LOG.warn("this server has lost its data: it does not vote until it has caught up with a leader");
+        }
     }
 
-    /** Called when no other server can become the leader any longer. */
-    public void drop() throws IOException {
+    private void drop() throws IOException {
         if (Files.deleteIfExists(file)) {
             DurableFiles.forceDirectory(file.toAbsolutePath().getParent());
         }
@@ -109,8 +117,12 @@ public final class WithheldVote {
             RaftServer server, RaftServer.Division division, RequestVoteRequestProto request) throws IOException {
         long term = request.getPreVote() ? request.getCandidateTerm() + 1 : request.getCandidateTerm();
         RaftRpcRequestProto question = request.getServerRequest();
-        if (term > lastTermWithout || isOnlyOther(RaftPeerId.valueOf(question.getRequestorId()), division)) {
+        if (term > lastTermWithout) {
             return server.requestVote(request);
+        }
+        if ((supportsOthers && isWithheld()) || isOnlyOther(RaftPeerId.valueOf(question.getRequestorId()), division)) {
+            // A candidate that knows of a commit does not count the vote of a server that reports an empty log.
+            return server.requestVote(request).toBuilder().clearLastEntry().build();
         }
         LOG.info("no vote for server {} in term {}", question.getRequestorId().toStringUtf8(), term);
         return RequestVoteReplyProto.newBuilder()

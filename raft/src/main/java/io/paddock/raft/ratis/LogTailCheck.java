@@ -110,7 +110,7 @@ final class LogTailCheck {
     private IOException damaged(Segment segment, SegmentReader reader) {
         return new IOException("the log is damaged: " + segment.file() + " is not readable after entry "
                 + reader.lastIndex() + ", but more of it was on disk. Replace the disk, remove this server's data and"
-                + " start it with paddock.allowWipedServer=true while the others are up.");
+                + " start it again: it fetches the state of the other servers.");
     }
 
     private void cut(Segment segment, SegmentReader reader) throws IOException {

@@ -115,6 +115,6 @@ public final class StartupCheck {
     private String remedy() {
         return settings.isAlone()
                 ? "Restore the data from a backup."
-                : "Remove this server's data and start it once with paddock.allowWipedServer=true while the other servers are up.";
+                : "Remove this server's data except myid and start it again: it fetches the state of the other servers.";
     }
 }

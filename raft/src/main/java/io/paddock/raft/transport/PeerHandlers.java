@@ -1,5 +1,6 @@
 package io.paddock.raft.transport;
 
+import io.paddock.raft.PeerGuard;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -12,11 +13,13 @@ import java.io.IOException;
  * @param watch is notified of connections that end
  * @param offers answers a leader whose log starts after the end of this server's log; must not wait for a snapshot
  * @param votes answers candidates
+ * @param guard decides which requests are answered at all
  */
 public record PeerHandlers(
         LeaderWatch watch,
         Handler<InstallSnapshotRequestProto, InstallSnapshotReplyProto> offers,
-        Handler<RequestVoteRequestProto, RequestVoteReplyProto> votes) {
+        Handler<RequestVoteRequestProto, RequestVoteReplyProto> votes,
+        PeerGuard guard) {
 
     /** Refuses everything before the start. */
     static final PeerHandlers NONE = new PeerHandlers(
@@ -26,7 +29,8 @@ public record PeerHandlers(
             },
             candidate -> {
                 throw new IOException("this server does not vote yet");
-            });
+            },
+            PeerGuard.OPEN);
 
     /** Answers one kind of request. */
     public interface Handler<Q, A> {

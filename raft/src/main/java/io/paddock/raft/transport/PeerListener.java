@@ -5,9 +5,6 @@ import io.paddock.raft.ProofExchange;
 import io.paddock.raft.ratis.RaftThreads;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import io.paddock.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.raftlog.RaftLog;
@@ -40,6 +37,7 @@ final class PeerListener implements Closeable {
 
     private final RaftServer server;
     private final PeerHandlers handlers;
+    private final GuardedRequests requests;
     private final PeerSockets sockets;
     private final ServerSocket socket;
     private final int bodyBytesMax;
@@ -66,6 +64,7 @@ final class PeerListener implements Closeable {
             BooleanSupplier hasClients) {
         this.server = server;
         this.handlers = handlers;
+        this.requests = new GuardedRequests(handlers.guard());
         this.sockets = sockets;
         this.socket = socket;
         this.bodyBytesMax = bodyBytesMax;
@@ -182,20 +181,10 @@ final class PeerListener implements Closeable {
         try {
             switch (frame.kind()) {
                 case APPEND -> append(channel, frame);
-                case VOTE ->
-                    answer(channel, frame, handlers.votes().answer(RequestVoteRequestProto.parseFrom(frame.body())));
-                case START_ELECTION ->
-                    answer(
-                            channel,
-                            frame,
-                            server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(frame.body())));
-                case SNAPSHOT_NOTICE ->
-                    answer(
-                            channel,
-                            frame,
-                            handlers.offers().answer(InstallSnapshotRequestProto.parseFrom(frame.body())));
-                case LEADER_LOST ->
-                    answer(channel, frame, handlers.watch().asked(RequestVoteRequestProto.parseFrom(frame.body())));
+                case VOTE -> answer(channel, frame, handlers.votes().answer(requests.vote(frame)));
+                case START_ELECTION -> answer(channel, frame, server.startLeaderElection(requests.transfer(frame)));
+                case SNAPSHOT_NOTICE -> answer(channel, frame, handlers.offers().answer(requests.offer(frame)));
+                case LEADER_LOST -> answer(channel, frame, handlers.watch().asked(requests.vote(frame)));
                 case FAILED, APPENDED_WITHOUT_CLIENTS -> throw new IOException(frame.kind() + " is no question");
             }
         } catch (IOException | RuntimeException refused) {
@@ -206,7 +195,7 @@ final class PeerListener implements Closeable {
     @SuppressWarnings("FutureReturnValueIgnored") // both ends of the future are handled in it
     private void append(FrameChannel channel, Frame frame) throws IOException {
         Frame question = frame.withoutBody();
-        server.appendEntriesAsync(vouched(AppendEntriesRequestProto.parseFrom(frame.body())))
+        server.appendEntriesAsync(vouched(requests.append(frame)))
                 .whenComplete((reply, failure) -> appended(channel, question, reply, failure));
     }
 

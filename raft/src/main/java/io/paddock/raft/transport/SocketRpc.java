@@ -128,6 +128,10 @@ public final class SocketRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        int voter = Integer.parseInt(request.getServerRequest().getReplyId().toStringUtf8());
+        if (!handlers.guard().mayAskForVote(voter)) {
+            throw new IOException("server " + voter + " or a majority has not confirmed this start yet");
+        }
         return RequestVoteReplyProto.parseFrom(
                 linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request));
     }

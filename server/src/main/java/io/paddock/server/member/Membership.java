@@ -74,7 +74,8 @@ public record Membership(
     }
 
     /**
-     * Asks the other servers whether this one may take part. A server without data waits until a majority answers.
+     * Asks the other servers whether this one may take part. A server without data waits until a majority answers, and one
+     * that has lost data until the others have a leader.
      *
      * @param keys read those for the connections with the other servers, if any
      * @param requests answers the other servers
@@ -96,24 +97,27 @@ public record Membership(
         RaftSettings raft =
                 MembershipPlan.raft(config, IdentityMarker.serverAt(data.root()), data.log(), keys, listed.moved());
         boolean hasHistory = RaftNode.hasHistory(raft);
-        requests.begin(hasHistory);
         IdentityMarker identity = IdentityMarker.open(
                 data.root(), config.ensemble().clusterName(), raft.serverId(), System.currentTimeMillis());
+        requests.begin(identity, hasHistory);
         SnapshotFiles snapshots = SnapshotFiles.open(data.checkpoints());
         PeerChannel peers = new PeerChannel(
                 MembershipPlan.peers(config, raft), identity, data.root(), snapshots, requests, loops, fatal);
         peers.start();
-        return new Membership(raft, listed, snapshots, peers, identity, admit(config, peers, hasHistory, startupPorts));
-    }
-
-    private static StartMode admit(
-            ServerConfig config, PeerChannel peers, boolean hasHistory, StartupPorts startupPorts) throws IOException {
-        boolean allowsWiped = config.storage().allowsWipedServer();
+        boolean mayWait = !hasHistory
+                || identity.previousIncarnation() == 0
+                || identity.loss().isPresent();
         try (startupPorts) {
-            if ((!hasHistory || allowsWiped) && !config.ensemble().isStandalone()) {
+            if (mayWait && !config.ensemble().isStandalone()) {
                 startupPorts.open();
             }
-            StartMode mode = peers.admit(hasHistory, allowsWiped);
+            return new Membership(raft, listed, snapshots, peers, identity, admit(config, peers, hasHistory));
+        }
+    }
+
+    private static StartMode admit(ServerConfig config, PeerChannel peers, boolean hasHistory) throws IOException {
+        try {
+            StartMode mode = peers.admit(hasHistory, config.storage().allowsWipedServer());
             return config.ensemble().startsAlone() ? StartMode.ALONE : mode;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -5,7 +5,9 @@ import io.paddock.server.ensemble.EnsembleTime;
 import io.paddock.server.ensemble.MembersLeader;
 import io.paddock.server.overview.Figures;
 import io.paddock.server.overview.Inquiries;
+import io.paddock.server.peer.IdentityMarker;
 import io.paddock.server.peer.PeerHandler;
+import io.paddock.server.peer.PeerReport;
 import io.paddock.server.peer.SessionReport;
 import io.paddock.server.peer.Standing;
 import io.paddock.server.replica.DigestReport;
@@ -35,6 +37,7 @@ public final class PeerRequestHandler implements PeerHandler {
     private final LeaderContact contact = new LeaderContact();
     private volatile Optional<Parts> parts = Optional.empty();
     private volatile boolean hasHistory;
+    private volatile IdentityMarker identity;
 
     /**
      * @param batchBytesMax the longest batch that fits into an entry together with one of this server
@@ -45,8 +48,9 @@ public final class PeerRequestHandler implements PeerHandler {
         this.onWaiting = onWaiting;
     }
 
-    /** Sets whether this server has a log already. Call before other servers connect. */
-    public void begin(boolean isOldServer) {
+    /** Sets who this server is, and whether it has a log already. Call before other servers connect. */
+    public void begin(IdentityMarker marker, boolean isOldServer) {
+        identity = marker;
         hasHistory = isOldServer;
     }
 
@@ -130,7 +134,13 @@ public final class PeerRequestHandler implements PeerHandler {
                         + DigestReport.format(open.published().digestSamples())
                         + open.figures().lines())
                 .orElse("");
-        return (text + EnsembleTime.statusLine()).getBytes(StandardCharsets.UTF_8);
+        return (text + "\n" + report().line() + "\n" + EnsembleTime.statusLine()).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private PeerReport report() {
+        return parts.map(open -> open.replication().raft())
+                .map(raft -> PeerReport.running(identity, raft.status(), raft.members()))
+                .orElseGet(() -> PeerReport.starting(identity, hasHistory));
     }
 
     @Override

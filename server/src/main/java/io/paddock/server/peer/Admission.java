@@ -2,10 +2,9 @@ package io.paddock.server.peer;
 
 import io.paddock.raft.StartMode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -13,14 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides before Raft starts whether this server may take part. A server with its log may. A server without one asks
- * the others whether they have seen it before: if so, it has lost its data. See docs/decisions/0001-wiped-servers.md.
- * Only for the thread that starts the server.
+ * Decides how this server starts Raft. A server with its log starts at once, and {@link Confirmations} holds it back. A
+ * server without one asks the others whether it is new. A server that has lost data waits until it can heal. See
+ * docs/decisions/0001-wiped-servers.md. Only for the thread that starts the server.
  */
 final class Admission {
 
@@ -28,116 +28,165 @@ final class Admission {
     private static final long ROUND_MS = 200;
     private static final long ANSWER_MS = 4_000;
 
-    /** Connects to other servers. */
-    interface Visits {
-        CompletableFuture<PeerMessage.Welcome> visit(int server, PeerMessage.Purpose purpose);
-    }
+    /** Servers that start together need a moment for their election, which is no reason for a warning. */
+    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /**
+     * The decision.
+     *
+     * @param termMin this server must not follow a leader of an earlier term
+     */
+    record Decision(StartMode mode, long termMin) {}
 
     private final IdentityMarker identity;
-    private final Set<Integer> others;
-    private final long patienceMs;
-    private final Visits visits;
+    private final PeerSettings settings;
+    private final IntFunction<CompletableFuture<Testimony>> questions;
+    private final Set<String> refusals = new TreeSet<>();
 
-    Admission(IdentityMarker identity, Set<Integer> others, long patienceMs, Visits visits) {
+    /** @param questions asks another server, which records nothing */
+    Admission(IdentityMarker identity, PeerSettings settings, IntFunction<CompletableFuture<Testimony>> questions) {
         this.identity = identity;
-        this.others = new TreeSet<>(others);
-        this.patienceMs = patienceMs;
-        this.visits = visits;
+        this.settings = settings;
+        this.questions = questions;
     }
 
     /**
-     * Blocks until the decision, without a limit if no majority answers. After it returns, the incarnation of this
-     * start is on disk.
+     * Blocks until the decision, without a limit. After it returns, the incarnation of this start is on disk.
+     *
+     * @throws WipedServerException if this server has lost data that no other voter can have
      */
-    StartMode admit(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
+    Decision admit(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
         if (allowsWiped) {
             LOG.warn(
                     "starting as server {} whatever was lost, because paddock.allowWipedServer is set; unset it now",
                     identity.server());
         }
-        if (!allowsWiped) {
-            refuseWhatTheDiskShows(hasHistory);
-        }
-        if (hasHistory && !allowsWiped) {
-            identity.write();
-            identity.noteHistory();
-            return StartMode.FOUNDING;
-        }
-        Map<Integer, PeerMessage.Welcome> answers = ask(allowsWiped);
-        boolean isWiped = (!hasHistory && identity.hadHistory())
-                || answers.values().stream().anyMatch(answer -> remembersMore(identity, answer));
-        answers.values().forEach(answer -> identity.riseAbove(answer.lastSeen()));
-        identity.write();
-        introduce(answers.keySet());
-        return mode(answers, isWiped);
-    }
-
-    private void refuseWhatTheDiskShows(boolean hasHistory) throws WipedServerException {
         if (hasHistory && identity.previousIncarnation() == 0) {
-            throw new WipedServerException(identity.server(), "it has a log but no identity file");
+            identity.suspectLoss("it has a log but no identity file");
+        } else if (!hasHistory && identity.hadHistory()) {
+            identity.suspectLoss("its identity file records that it had a log, and there is none");
         }
-        if (!hasHistory && identity.hadHistory()) {
-            throw new WipedServerException(
-                    identity.server(), "its identity file records that it had a log, and there is none");
+        Map<Integer, Testimony> answers = hasHistory || identity.loss().isPresent() ? Map.of() : askWhetherNew();
+        if (identity.loss().isPresent()) {
+            return awaitHealing(hasHistory, allowsWiped);
+        }
+        identity.write();
+        if (hasHistory) {
+            identity.noteHistory();
+        }
+        return new Decision(isStranger(answers) ? StartMode.JOINING : StartMode.FOUNDING, 0);
+    }
+
+    /** Returns when enough servers confirm that this one is new, or when a loss is recorded. */
+    private Map<Integer, Testimony> askWhetherNew() throws IOException, InterruptedException {
+        int others = settings.others().size();
+        long patienceNanos = TimeUnit.MILLISECONDS.toNanos(settings.patienceMs());
+        long withoutMajorityNanos = System.nanoTime();
+        for (int round = 0; ; round++) {
+            Map<Integer, Testimony> answers = askAll();
+            if (findsLoss(answers)) {
+                return answers;
+            }
+            // A server that is starting may belong to an ensemble, which must not be created a second time.
+            boolean isSomebodyStarting = answers.values()
+                    .removeIf(answer -> answer.standing() == Standing.NOT_YET
+                            && !answer.report().isLost());
+            Set<Integer> unsure = new TreeSet<>(settings.others().keySet());
+            unsure.removeIf(other ->
+                    answers.containsKey(other) && !answers.get(other).report().isLost());
+            if (isSomebodyStarting || others - unsure.size() < (others + 1) / 2) {
+                withoutMajorityNanos = System.nanoTime();
+            }
+            if (answers.size() == others || System.nanoTime() - withoutMajorityNanos >= patienceNanos) {
+                decideWithout(unsure, answers);
+                return answers;
+            }
+            if (round == 0) {
+                LOG.info("this server has no data yet: waiting for servers {} to ask whether it is new", unsure);
+            }
+            TimeUnit.MILLISECONDS.sleep(ROUND_MS);
         }
     }
 
-    private Map<Integer, PeerMessage.Welcome> ask(boolean allowsWiped) throws IOException, InterruptedException {
-        Map<Integer, PeerMessage.Welcome> answers = new TreeMap<>();
-        int majority = (others.size() + 1) / 2 + 1;
-        long majoritySince = 0;
-        boolean told = false;
+    private boolean findsLoss(Map<Integer, Testimony> answers) throws IOException {
+        for (Map.Entry<Integer, Testimony> answer : answers.entrySet()) {
+            if (identity.isBehind(answer.getKey(), answer.getValue().lastSeen())) {
+                identity.noteLoss("server " + answer.getKey() + " has seen it take part before");
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The {@code unsure} servers may be the only ones that have seen this one acknowledge entries. */
+    private void decideWithout(Set<Integer> unsure, Map<Integer, Testimony> answers) {
+        if (unsure.isEmpty()) {
+            return;
+        }
+        if (identity.previousIncarnation() == 0
+                && !isStranger(answers)
+                && any(answers, answer -> answer.report().hasLog())) {
+            identity.suspectLoss("its ensemble has entries, and servers " + unsure + " cannot confirm that it is new");
+        } else {
+            LOG.warn(
+                    "starting without the word of all other servers; those that answered never saw this one: {}",
+                    answers.keySet());
+        }
+    }
+
+    private static boolean isStranger(Map<Integer, Testimony> answers) {
+        return any(answers, answer -> answer.standing() == Standing.STRANGER)
+                && !any(answers, answer -> answer.standing() == Standing.MEMBER);
+    }
+
+    private static boolean any(Map<Integer, Testimony> answers, Predicate<Testimony> condition) {
+        return answers.values().stream().anyMatch(condition);
+    }
+
+    private Decision awaitHealing(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
+        String evidence = identity.loss().orElseThrow();
+        if (!allowsWiped && settings.voters().stream().allMatch(voter -> voter == identity.server())) {
+            throw new WipedServerException(identity.server(), evidence);
+        }
+        LOG.warn("server {} has lost its data: {}", identity.server(), evidence);
+        long beginNanos = System.nanoTime();
+        String logged = "";
         while (true) {
-            visitMissing(answers);
-            boolean isSomebodyStarting = false;
-            if (!allowsWiped) {
-                check(answers);
-                // That server may belong to an ensemble, which must not be created a second time.
-                isSomebodyStarting = answers.values().removeIf(answer -> answer.standing() == Standing.NOT_YET);
+            Healing healing = new Healing(identity.server(), settings.voters(), hasHistory, askAll());
+            Optional<StartMode> mode =
+                    healing.automatic().or(() -> allowsWiped ? healing.permitted() : Optional.empty());
+            if (mode.isPresent()) {
+                return begin(mode.get(), healing);
             }
-            if (answers.size() == others.size()) {
-                return answers;
-            }
-            long now = System.nanoTime();
-            boolean isMajority = !isSomebodyStarting && answers.size() + 1 >= majority;
-            if (!isMajority) {
-                majoritySince = 0;
-            } else if (majoritySince == 0) {
-                majoritySince = now;
-            }
-            if (isMajority && now - majoritySince >= TimeUnit.MILLISECONDS.toNanos(patienceMs)) {
+            if (System.nanoTime() - beginNanos >= QUIET_NANOS
+                    && !healing.obstacle().equals(logged)) {
+                logged = healing.obstacle();
                 LOG.warn(
-                        "starting without the word of all other servers; those that answered never saw this one: {}",
-                        answers.keySet());
-                return answers;
+                        "this server waits until the others have a leader without it: {}. If a majority has lost its"
+                                + " data, see paddock.allowWipedServer in docs/operate.md",
+                        logged);
             }
-            if (!told) {
-                told = true;
-                LOG.info(
-                        "this server has no data yet: waiting for servers {} to ask whether it is new",
-                        missing(answers));
-            }
-            pause();
+            TimeUnit.MILLISECONDS.sleep(ROUND_MS);
         }
     }
 
-    private Set<Integer> missing(Map<Integer, PeerMessage.Welcome> answers) {
-        Set<Integer> missing = new TreeSet<>(others);
-        missing.removeAll(answers.keySet());
-        return missing;
+    private Decision begin(StartMode mode, Healing healing) throws IOException {
+        healing.answers().values().forEach(answer -> identity.riseAbove(answer.lastSeen()));
+        identity.beginHealing(healing.hasLog());
+        if (mode == StartMode.JOINING || mode == StartMode.RESUMING) {
+            identity.noteHealed();
+        }
+        LOG.info("this server starts as {}; the others are in term {}", mode, healing.term());
+        return new Decision(mode, mode == StartMode.REJOINING ? healing.term() : 0);
     }
 
-    private void visitMissing(Map<Integer, PeerMessage.Welcome> answers) throws InterruptedException {
-        visitAll(missing(answers), PeerMessage.Purpose.PROBE, answers);
-    }
-
-    /** Connects to all of them at the same time. Leaves out those that do not answer. */
-    private void visitAll(Set<Integer> servers, PeerMessage.Purpose purpose, Map<Integer, PeerMessage.Welcome> answers)
-            throws InterruptedException {
-        Map<Integer, CompletableFuture<PeerMessage.Welcome>> underway = new LinkedHashMap<>();
-        servers.forEach(server -> underway.put(server, visits.visit(server, purpose)));
+    /** Asks all other servers at the same time. Leaves out those that do not answer. */
+    private Map<Integer, Testimony> askAll() throws InterruptedException {
+        Map<Integer, CompletableFuture<Testimony>> underway = new LinkedHashMap<>();
+        settings.others().keySet().forEach(server -> underway.put(server, questions.apply(server)));
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWER_MS);
-        for (Map.Entry<Integer, CompletableFuture<PeerMessage.Welcome>> visit : underway.entrySet()) {
+        Map<Integer, Testimony> answers = new TreeMap<>();
+        for (Map.Entry<Integer, CompletableFuture<Testimony>> visit : underway.entrySet()) {
             try {
                 long left = Math.max(0, deadline - System.nanoTime());
                 answers.put(visit.getKey(), visit.getValue().get(left, TimeUnit.NANOSECONDS));
@@ -147,57 +196,14 @@ final class Admission {
                 LOG.debug("server {} does not answer", visit.getKey(), e);
             }
         }
+        return answers;
     }
 
-    private static void logRefusal(Throwable cause) {
-        if (cause instanceof RefusedException) {
+    private void logRefusal(Throwable cause) {
+        if (cause instanceof RefusedException && refusals.add(cause.getMessage())) {
             LOG.warn("{}", cause.getMessage());
         } else {
             LOG.debug("no answer", cause);
-        }
-    }
-
-    private void check(Map<Integer, PeerMessage.Welcome> answers) throws WipedServerException {
-        for (PeerMessage.Welcome answer : answers.values()) {
-            if (remembersMore(identity, answer)) {
-                throw new WipedServerException(
-                        identity.server(), "server " + answer.server() + " has seen it take part before");
-            }
-        }
-    }
-
-    /** Returns whether another server has seen a later start of this server than its own disk contains. */
-    static boolean remembersMore(IdentityMarker identity, PeerMessage.Welcome answer) {
-        return answer.lastSeen() > identity.previousIncarnation() && answer.lastSeen() != identity.incarnation();
-    }
-
-    /** Ensures that the servers which answered have recorded this server before it votes. */
-    private void introduce(Set<Integer> servers) throws InterruptedException {
-        Map<Integer, PeerMessage.Welcome> remembered = new TreeMap<>();
-        visitAll(servers, PeerMessage.Purpose.JOIN, remembered);
-        List<Integer> lost = new ArrayList<>(servers);
-        lost.removeAll(remembered.keySet());
-        if (!lost.isEmpty()) {
-            LOG.info("servers {} stopped answering; this server introduces itself to them later", lost);
-        }
-    }
-
-    private static StartMode mode(Map<Integer, PeerMessage.Welcome> answers, boolean isWiped) {
-        boolean isMember = hasStanding(answers, Standing.MEMBER);
-        if (isWiped && (isMember || hasStanding(answers, Standing.NOT_YET))) {
-            return StartMode.REJOINING;
-        }
-        return hasStanding(answers, Standing.STRANGER) && !isMember ? StartMode.JOINING : StartMode.FOUNDING;
-    }
-
-    private static boolean hasStanding(Map<Integer, PeerMessage.Welcome> answers, Standing standing) {
-        return answers.values().stream().anyMatch(answer -> answer.standing() == standing);
-    }
-
-    private static void pause() throws InterruptedException {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ROUND_MS));
-        if (Thread.interrupted()) {
-            throw new InterruptedException("stopped while waiting for other servers");
         }
     }
 }

@@ -6,13 +6,18 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The identity of this server, in a file of its data directory: the ensemble, the id, the incarnation, which increases
  * with each start, and whether the server ever had a log. It allows the server to refuse the directory of another
- * server, and to distinguish a lost log from a new server. See docs/decisions/0001-wiped-servers.md.
+ * server, and to distinguish a lost log from a new server. The file also records which incarnation was announced to
+ * each other server, and a loss of data that is not healed yet. Earlier releases ignore and drop these keys. See docs/decisions/0001-wiped-servers.md.
  *
  * <p>Guarded by this.
  */
@@ -20,6 +25,7 @@ public final class IdentityMarker {
 
     private static final String FILE = "identity";
     private static final String FORMAT = "1";
+    private static final String ANNOUNCED_TO = "announced.";
 
     private final Path file;
     private final String cluster;
@@ -28,14 +34,29 @@ public final class IdentityMarker {
     private volatile long incarnation;
     private boolean hadHistory;
 
-    private IdentityMarker(
-            Path file, String cluster, int server, long previousIncarnation, long incarnation, boolean hadHistory) {
+    /** The last incarnation that was announced to each server. For all others it is {@link #announcedToAll}. */
+    private final Map<Integer, Long> announced = new TreeMap<>();
+
+    private long announcedToAll;
+
+    /** The evidence that this server has lost data; empty if there is none, or the server has caught up. */
+    private volatile String loss;
+
+    private IdentityMarker(Path file, String cluster, int server, Properties stored, long nowMs) {
         this.file = file;
         this.cluster = cluster;
         this.server = server;
-        this.previousIncarnation = previousIncarnation;
-        this.incarnation = incarnation;
-        this.hadHistory = hadHistory;
+        previousIncarnation = Long.parseLong(stored.getProperty("incarnation", "0"));
+        incarnation = Math.max(previousIncarnation + 1, nowMs);
+        hadHistory = Boolean.parseBoolean(stored.getProperty("hadHistory"));
+        loss = stored.getProperty("loss", "");
+        announcedToAll = Long.parseLong(stored.getProperty("announced", String.valueOf(previousIncarnation)));
+        for (String key : stored.stringPropertyNames()) {
+            if (key.startsWith(ANNOUNCED_TO)) {
+                announced.put(
+                        Integer.valueOf(key.substring(ANNOUNCED_TO.length())), Long.valueOf(stored.getProperty(key)));
+            }
+        }
     }
 
     /** Returns the id of the server whose data is in this directory, if there is any. */
@@ -62,15 +83,13 @@ public final class IdentityMarker {
     public static IdentityMarker open(Path dataDirectory, String cluster, int server, long nowMs) throws IOException {
         Path file = dataDirectory.resolve(FILE);
         if (!Files.exists(file)) {
-            return new IdentityMarker(file, cluster, server, 0, Math.max(1, nowMs), false);
+            return new IdentityMarker(file, cluster, server, new Properties(), nowMs);
         }
         Properties properties = read(file);
         check(file, properties, "format", FORMAT);
         check(file, properties, "cluster", cluster);
         check(file, properties, "server", String.valueOf(server));
-        long previous = Long.parseLong(properties.getProperty("incarnation", "0"));
-        boolean hadHistory = Boolean.parseBoolean(properties.getProperty("hadHistory"));
-        return new IdentityMarker(file, cluster, server, previous, Math.max(previous + 1, nowMs), hadHistory);
+        return new IdentityMarker(file, cluster, server, properties, nowMs);
     }
 
     private static void check(Path file, Properties properties, String key, String expected) throws IOException {
@@ -119,11 +138,62 @@ public final class IdentityMarker {
         write();
     }
 
+    /** Returns whether {@code other} has seen a start of this server that this disk does not know of. */
+    synchronized boolean isBehind(int other, long lastSeen) {
+        return lastSeen > announced.getOrDefault(other, announcedToAll);
+    }
+
+    /** Records on disk that {@code others} are about to learn of this start. Only after {@link #isBehind} was false. */
+    synchronized void announceTo(Set<Integer> others) throws IOException {
+        boolean isNew = others.stream().anyMatch(other -> isBehind(other, incarnation));
+        others.forEach(other -> announced.put(other, incarnation));
+        if (isNew) {
+            write();
+        }
+    }
+
+    /** Returns the evidence that this server has lost data, until it has caught up. Does not block. */
+    public Optional<String> loss() {
+        return Optional.of(loss).filter(evidence -> !evidence.isEmpty());
+    }
+
+    /** Records a loss, which the next write stores. That suffices for evidence that the next start finds again. */
+    synchronized void suspectLoss(String evidence) {
+        if (loss.isEmpty()) {
+            loss = evidence;
+        }
+    }
+
+    /** Records a loss on disk. The evidence must be one line of plain text. */
+    synchronized void noteLoss(String evidence) throws IOException {
+        suspectLoss(evidence);
+        write();
+    }
+
+    /** Accepts whatever others remember of earlier starts. The loss stays recorded until {@link #noteHealed}. */
+    synchronized void beginHealing(boolean hasHistory) throws IOException {
+        announced.clear();
+        announcedToAll = incarnation;
+        hadHistory = hasHistory;
+        write();
+    }
+
+    /** Records that this server holds all that it has promised. */
+    synchronized void noteHealed() throws IOException {
+        if (!loss.isEmpty()) {
+            loss = "";
+            write();
+        }
+    }
+
     /** Writes the incarnation to disk, before another server learns it. */
     synchronized void write() throws IOException {
-        String text = "format=" + FORMAT + "\ncluster=" + cluster.replace("\\", "\\\\") + "\nserver=" + server
-                + "\nincarnation=" + incarnation + "\nhadHistory=" + hadHistory + "\n";
-        DurableFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
+        StringBuilder text = new StringBuilder("format=" + FORMAT + "\ncluster=" + cluster.replace("\\", "\\\\")
+                + "\nserver=" + server + "\nincarnation=" + incarnation + "\nhadHistory=" + hadHistory
+                + "\nannounced=" + announcedToAll + "\n");
+        announced.forEach((other, last) -> text.append(ANNOUNCED_TO + other + "=" + last + "\n"));
+        loss().ifPresent(evidence -> text.append("loss=" + evidence + "\n"));
+        DurableFiles.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Records that there is a log. From now on, an empty log is a lost one. */

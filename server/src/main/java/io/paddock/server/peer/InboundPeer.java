@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
      * The parts that all connections share.
      *
      * @param refusals the refusals that were logged
+     * @param visitors gets the id of each server that is welcomed
      */
     record Host(
             IdentityMarker identity,
@@ -33,6 +35,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             SeenServers seen,
             Rivals rivals,
             Set<String> refusals,
+            IntConsumer visitors,
             SnapshotFiles snapshots,
             PeerHandler handler,
             Executor blocking,
@@ -118,6 +121,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                         lastSeen,
                         host.handler().standing(server),
                         host.roster()));
+        host.visitors().accept(server);
     }
 
     private void refuse(ChannelHandlerContext context, String reason) {

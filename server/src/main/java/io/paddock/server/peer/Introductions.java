@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +27,7 @@ final class Introductions {
     private static final long ANSWER_MS = 4_000;
 
     private final EventLoop loop;
-    private final IntFunction<CompletableFuture<PeerMessage.Welcome>> visit;
-    private final Consumer<PeerMessage.Welcome> welcomes;
+    private final IntFunction<CompletableFuture<Void>> visit;
     private final Set<Integer> pending = new TreeSet<>();
     /** The servers with a visit in progress, once for each visit. */
     private final List<Integer> visiting = new ArrayList<>();
@@ -37,13 +35,9 @@ final class Introductions {
     private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
     private boolean scheduled;
 
-    Introductions(
-            EventLoop loop,
-            IntFunction<CompletableFuture<PeerMessage.Welcome>> visit,
-            Consumer<PeerMessage.Welcome> welcomes) {
+    Introductions(EventLoop loop, IntFunction<CompletableFuture<Void>> visit) {
         this.loop = loop;
         this.visit = visit;
-        this.welcomes = welcomes;
     }
 
     /** Adds servers to contact, again if necessary. */
@@ -57,6 +51,13 @@ final class Introductions {
         scheduleAgain();
     }
 
+    /** Contacts a server now if it is still to be contacted, because it has just connected to this one. */
+    void hasAppeared(int server) {
+        if (pending.contains(server) && !visiting.contains(server)) {
+            CompletableFuture<?> unused = visit(server);
+        }
+    }
+
     /** Returns a future that completes when each server has answered, could not be reached, or is late. Thread-safe. */
     CompletionStage<Void> firstRound() {
         return firstRound;
@@ -64,7 +65,7 @@ final class Introductions {
 
     private CompletableFuture<Void> visit(int server) {
         visiting.add(server);
-        return visit.apply(server).handleAsync((welcome, failure) -> visited(server, welcome, failure), loop);
+        return visit.apply(server).handleAsync((done, failure) -> visited(server, failure), loop);
     }
 
     private void scheduleAgain() {
@@ -74,11 +75,10 @@ final class Introductions {
         }
     }
 
-    private Void visited(int server, PeerMessage.Welcome welcome, Throwable failure) {
+    private Void visited(int server, Throwable failure) {
         visiting.remove(Integer.valueOf(server));
         if (failure == null) {
             pending.remove(server);
-            welcomes.accept(welcome);
         } else {
             LOG.debug("server {} does not know this run yet", server, failure);
         }
@@ -88,11 +88,7 @@ final class Introductions {
     private void again() {
         scheduled = false;
         if (!pending.isEmpty()) {
-            for (int server : List.copyOf(pending)) {
-                if (!visiting.contains(server)) {
-                    CompletableFuture<?> unused = visit(server);
-                }
-            }
+            List.copyOf(pending).forEach(this::hasAppeared);
             scheduleAgain();
         }
     }

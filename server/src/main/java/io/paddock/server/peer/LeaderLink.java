@@ -6,7 +6,6 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +37,6 @@ final class LeaderLink {
     private final EventLoop loop;
     private final Dialer dialer;
     private final PeerHandler handler;
-    private final Consumer<PeerMessage.Welcome> welcomes;
     private State state = State.OFF;
     private int leader = NO_SERVER;
     private long attempt;
@@ -46,11 +44,10 @@ final class LeaderLink {
     private ScheduledFuture<?> retry;
     private volatile Channel up;
 
-    LeaderLink(EventLoop loop, Dialer dialer, PeerHandler handler, Consumer<PeerMessage.Welcome> welcomes) {
+    LeaderLink(EventLoop loop, Dialer dialer, PeerHandler handler) {
         this.loop = loop;
         this.dialer = dialer;
         this.handler = handler;
-        this.welcomes = welcomes;
     }
 
     /** Keeps a connection to {@code wanted} from now on, or to no server if empty. Only for the event loop. */
@@ -121,7 +118,6 @@ final class LeaderLink {
 
         @Override
         public void welcomed(Channel channel, PeerMessage.Welcome welcome) {
-            welcomes.accept(welcome);
             if (number != attempt) {
                 Connections.close(channel);
                 return;

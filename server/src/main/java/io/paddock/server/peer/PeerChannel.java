@@ -4,6 +4,7 @@ import io.paddock.raft.CheckpointSource;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.MembersWitness;
+import io.paddock.raft.PeerGuard;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.StartMode;
@@ -11,6 +12,7 @@ import io.paddock.server.config.HostPort;
 import io.paddock.server.io.EventLoops;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,18 +51,18 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
     private final PeerTransport transport;
     private final SerialExecutor memory;
     private final LeaderLink link;
+    private final Confirmations confirmations;
     private final Introductions introductions;
     private final LeaderWait leaderWait;
     private final Acceptance acceptance;
     private volatile Map<Integer, PeerAddress> addresses;
-    private volatile boolean forgivesLoss;
 
     /**
      * Reads the records about other servers from disk, without opening a socket.
      *
      * @param dataDirectory the directory of these records
      * @param loops the first of them handles the connections; not closed with this object
-     * @param fatal stops the process if another server proves that this one has lost data
+     * @param fatal gets a {@link RestartException} if another server proves that this one has lost data
      */
     public PeerChannel(
             PeerSettings settings,
@@ -81,13 +83,10 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
         this.acceptance = new Acceptance(() -> addresses.size() + 1, fatal);
         this.transport = new PeerTransport(settings, loops.first());
         this.memory = new SerialExecutor(transport::blocking);
-        this.link = new LeaderLink(
-                transport.loop(),
-                (server, conversation) -> dial(server, PeerMessage.Purpose.JOIN, conversation),
-                handler,
-                this::checkMemory);
-        this.introductions = new Introductions(
-                transport.loop(), server -> visit(server, PeerMessage.Purpose.JOIN), this::checkMemory);
+        this.confirmations = new Confirmations(identity, this::visit, transport::blocking, fatal);
+        confirmations.membersAre(addresses.keySet(), settings.voters());
+        this.link = new LeaderLink(transport.loop(), this::dialLeader, handler);
+        this.introductions = new Introductions(transport.loop(), confirmations::ask);
         this.leaderWait = new LeaderWait(
                 transport.loop(),
                 () -> addresses,
@@ -107,6 +106,7 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
                 seen,
                 rivals,
                 ConcurrentHashMap.newKeySet(),
+                introductions::hasAppeared,
                 snapshots,
                 handler,
                 transport::blocking,
@@ -116,19 +116,35 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
     }
 
     /**
-     * Decides whether this server may take part, and writes its incarnation to disk. A server without a log first waits
-     * until a majority of the ensemble answers.
+     * Decides how this server takes part, and writes its incarnation to disk. A server without a log first waits until
+     * a majority of the ensemble answers, and a server that has lost data until the others have a leader.
      *
      * @param hasHistory whether there is a log
      * @param allowsWiped whether the operator permits the loss of its data
-     * @throws WipedServerException if it has lost data
+     * @throws WipedServerException if it has lost data and there is no other voter
      */
     public StartMode admit(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
-        forgivesLoss = allowsWiped;
-        StartMode mode = new Admission(identity, settings.others().keySet(), settings.patienceMs(), this::visit)
-                .admit(hasHistory, allowsWiped);
+        Admission.Decision decision = new Admission(identity, settings, this::testimony).admit(hasHistory, allowsWiped);
+        CompletionStage<Void> unused = introduced().thenRun(() -> confirmations.open(decision, allowsWiped));
         transport.onLoop(() -> introductions.toAll(addresses.keySet()));
-        return mode;
+        return decision.mode();
+    }
+
+    private CompletableFuture<Testimony> testimony(int server) {
+        PeerCall call = PeerCall.statusRequest();
+        dial(server, PeerMessage.Purpose.PROBE, call);
+        return call.welcome()
+                .thenCombine(
+                        call.answer(),
+                        (welcome, status) -> new Testimony(
+                                welcome.lastSeen(),
+                                welcome.standing(),
+                                PeerReport.in(new String(status.array(), StandardCharsets.UTF_8), welcome.standing())));
+    }
+
+    @Override
+    public PeerGuard guard() {
+        return confirmations;
     }
 
     /**
@@ -201,6 +217,7 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
         }
         boolean isNew = !known.keySet().equals(addresses.keySet());
         addresses = Map.copyOf(known);
+        confirmations.membersAre(known.keySet(), RaftMember.voters(members));
         if (isNew) {
             introductions.toAll(new HashSet<>(known.keySet()));
         }
@@ -332,14 +349,21 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
         transport.connect(address, new Initiator(hello, server, conversation, acceptance), conversation::ended);
     }
 
-    private void checkMemory(PeerMessage.Welcome welcome) {
-        if (!forgivesLoss && Admission.remembersMore(identity, welcome)) {
-            fatal.halt(
-                    "another server remembers more of this one than it does itself",
-                    new WipedServerException(
-                            identity.server(),
-                            "server " + welcome.server() + " has seen a later run of it, or two servers have this id"));
+    /** The leader gets no writes of this start before it has confirmed it. */
+    private void dialLeader(int leader, Conversation conversation) {
+        if (confirmations.has(leader)) {
+            dial(leader, PeerMessage.Purpose.JOIN, conversation);
+            return;
         }
+        CompletableFuture<Void> unused = confirmations
+                .ask(leader)
+                .whenComplete((done, failure) -> transport.onLoop(() -> {
+                    if (failure == null) {
+                        dial(leader, PeerMessage.Purpose.JOIN, conversation);
+                    } else {
+                        conversation.ended(failure.getCause());
+                    }
+                }));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.paddock.raft.PeerTls;
 import io.paddock.raft.RaftMember;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How a server speaks with the others.
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param bindHost where to listen, empty for all addresses
  * @param port where to listen, 0 for nowhere: there is nobody else
  * @param others where the others are, by id, as configured
+ * @param voters the voters, as configured; may include this server
  * @param reconfigurable whether clients may change the members: then the replicated addresses count, else those configured
  * @param roster who belongs to the ensemble by this server's configuration, see {@link RaftMember#roster}; empty where clients change the members
  * @param frameBytesMax the longest message
@@ -30,6 +32,7 @@ public record PeerSettings(
         String bindHost,
         int port,
         Map<Integer, PeerAddress> others,
+        Set<Integer> voters,
         boolean reconfigurable,
         String roster,
         int frameBytesMax,
@@ -44,6 +47,7 @@ public record PeerSettings(
 
     public PeerSettings {
         others = Map.copyOf(others);
+        voters = Set.copyOf(voters);
         if (others.containsKey(serverId)) {
             throw new IllegalArgumentException("server " + serverId + " is one of the others");
         }

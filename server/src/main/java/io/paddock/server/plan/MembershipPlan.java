@@ -140,6 +140,7 @@ public final class MembershipPlan {
                 raft.bindHost(),
                 self.peerPort(),
                 others,
+                RaftMember.voters(raft.members()),
                 raft.reconfigurable(),
                 raft.reconfigurable() ? "" : RaftMember.roster(raft.members()),
                 Math.max(PeerSettings.FRAME_BYTES_MAX, entryBytesMax(config)),

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.raft.DurableFiles;
+import io.paddock.raft.PeerGuard;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.StartMode;
 import io.paddock.raft.Wait;
+import io.paddock.server.peer.PeerReport.Phase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,37 +78,45 @@ class AdmissionTest {
     }
 
     @Test
-    void aServerThatTookPartAndHasNothingLeftIsRefused() throws Exception {
+    void aWipedServerWaitsUntilTheOthersHaveALeaderAndThenFollowsNoEarlierOne() throws Exception {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory)) {
             joinAndStop();
             DurableFiles.deleteTree(directory.resolve("server3"));
+            one.runs(Phase.LEADING, 4);
+            two.runs(Phase.RUNNING, 5);
 
             try (TestPeer wiped = TestPeer.start(3, all, directory)) {
-                assertThatThrownBy(() -> admit(wiped, false).get(60, TimeUnit.SECONDS))
-                        .hasCauseInstanceOf(WipedServerException.class)
-                        .hasMessageContaining("has seen it take part before")
-                        .hasMessageContaining("paddock.allowWipedServer=true");
+                Future<StartMode> start = admit(wiped, false);
+                Wait.until("the loss", () -> wiped.identity().loss().isPresent());
+                assertThat(isDone(start)).as("a start with a deposed leader").isFalse();
+                two.runs(Phase.LEADING, 5);
+
+                assertThat(start.get(60, TimeUnit.SECONDS)).isEqualTo(StartMode.REJOINING);
+                PeerGuard guard = wiped.channel().guard();
+                Wait.until("the confirmations", () -> guard.mayFollow(2, 5));
+                assertThat(guard.mayFollow(1, 4)).isFalse();
+                assertThat(guard.mayAskForVote(2)).isFalse();
             }
-            assertThat(one.halts()).isEmpty();
-            assertThat(two.halts()).isEmpty();
         }
     }
 
     @Test
-    void aWipedServerIsRefusedByTheOnlyOneThatIsUp() throws Exception {
-        try (TestPeer one = TestPeer.start(1, all, directory)) {
-            try (TestPeer two = TestPeer.start(2, all, directory)) {
-                assertThat(two.halts()).isEmpty();
-                joinAndStop();
-            }
-            DurableFiles.deleteTree(directory.resolve("server3"));
+    void anEmptyServerIsNotNewUnlessAllOthersOfAnEnsembleWithEntriesSaySo() throws Exception {
+        try (TestPeer two = TestPeer.start(2, all, directory)) {
+            two.runs(Phase.RUNNING, 5);
+            try (TestPeer empty = TestPeer.start(3, all, directory)) {
+                Future<StartMode> start = admit(empty, false);
 
-            try (TestPeer wiped = TestPeer.start(3, all, directory)) {
-                assertThatThrownBy(() -> admit(wiped, false).get(60, TimeUnit.SECONDS))
-                        .hasCauseInstanceOf(WipedServerException.class);
+                Wait.until("the doubt", () -> empty.identity().loss().isPresent());
+                assertThat(isDone(start)).isFalse();
             }
-            assertThat(one.halts()).isEmpty();
+            try (TestPeer one = TestPeer.start(1, all, directory);
+                    TestPeer empty = TestPeer.start(3, all, directory)) {
+                one.runs(Phase.LEADING, 6);
+
+                assertThat(admit(empty, false).get(60, TimeUnit.SECONDS)).isEqualTo(StartMode.FOUNDING);
+            }
         }
     }
 
@@ -118,7 +128,7 @@ class AdmissionTest {
             DurableFiles.deleteTree(directory.resolve("server3"));
 
             try (TestPeer wiped = TestPeer.start(3, all, directory)) {
-                assertThat(wiped.channel().admit(false, true)).isEqualTo(StartMode.FOUNDING);
+                assertThat(wiped.channel().admit(false, true)).isEqualTo(StartMode.RESUMING);
             }
             assertThat(one.halts()).isEmpty();
             assertThat(two.halts()).isEmpty();
@@ -132,7 +142,7 @@ class AdmissionTest {
             joinAndStop();
             DurableFiles.deleteTree(directory.resolve("server3"));
 
-            one.standing(Standing.MEMBER);
+            one.runs(Phase.LEADING, 1);
             try (TestPeer wiped = TestPeer.start(3, all, directory)) {
                 assertThat(wiped.channel().admit(false, true)).isEqualTo(StartMode.REJOINING);
                 wiped.channel().follow(OptionalInt.of(1));
@@ -140,7 +150,10 @@ class AdmissionTest {
                 assertThat(wiped.halts()).isEmpty();
             }
             try (TestPeer later = TestPeer.start(3, all, directory)) {
-                later.channel().admit(true, false);
+                two.runs(Phase.RUNNING, 1);
+                assertThat(later.channel().admit(true, false))
+                        .as("it has not caught up")
+                        .isEqualTo(StartMode.REJOINING);
                 later.channel().follow(OptionalInt.of(2));
                 Wait.until("the connection", () -> later.events().contains("up 2"));
                 assertThat(later.halts()).isEmpty();
@@ -183,33 +196,72 @@ class AdmissionTest {
 
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer wiped = TestPeer.start(3, all, directory)) {
-            assertThatThrownBy(() -> admit(wiped, false).get(60, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(WipedServerException.class);
+            Future<StartMode> unused = admit(wiped, false);
+
+            Wait.until("the loss", () -> wiped.identity().loss().isPresent());
             assertThat(one.halts()).isEmpty();
         }
     }
 
     @Test
-    void aServerWhoseDataWasRestoredFromAnOldCopyStops() throws Exception {
-        try (TestPeer one = TestPeer.start(1, all, directory);
-                TestPeer two = TestPeer.start(2, all, directory)) {
+    void noNumberOfStartsHidesAnOldCopyFromTheOnlyServerThatKnowsBetter() throws Exception {
+        try (TestPeer two = TestPeer.start(2, all, directory);
+                TestPeer one = TestPeer.start(1, all, directory)) {
             joinAndStop();
-            byte[] old = Files.readAllBytes(directory.resolve("server3/identity"));
-            try (TestPeer second = TestPeer.start(3, all, directory)) {
-                second.channel().admit(true, false);
-                second.channel().follow(OptionalInt.of(1));
-                Wait.until("the connection", () -> second.events().contains("up 1"));
-            }
-            Files.write(directory.resolve("server3/identity"), old);
+            assertThat(List.of(one.halts(), two.halts())).allMatch(List::isEmpty);
+        }
+        byte[] old = Files.readAllBytes(directory.resolve("server3/identity"));
+        startAndStopNextTo(1);
+        Files.write(directory.resolve("server3/identity"), old);
+        startAndStopNextTo(2);
+        startAndStopNextTo(2);
 
-            try (TestPeer restored = TestPeer.start(3, all, directory)) {
-                restored.channel().admit(true, false);
+        try (TestPeer one = TestPeer.start(1, all, directory);
+                TestPeer restored = TestPeer.start(3, all, directory)) {
+            restored.channel().admit(true, false);
 
-                Wait.until("the stop", () -> !restored.halts().isEmpty());
-                assertThat(restored.halts().get(0)).contains("has seen a later run");
-            }
+            Wait.until("the restart", () -> !restored.halts().isEmpty());
+            assertThat(restored.halts().get(0)).contains("RestartException: server 1 has seen a later start");
+            assertThat(restored.channel().guard().mayVoteFor(1)).isFalse();
+            assertThat(restored.channel().guard().mayFollow(1, 1)).isFalse();
             assertThat(one.halts()).isEmpty();
-            assertThat(two.halts()).isEmpty();
+        }
+        try (TestPeer alone = TestPeer.start(3, all, directory)) {
+            assertThat(isDone(admit(alone, true)))
+                    .as("a start without the witness")
+                    .isFalse();
+        }
+    }
+
+    private void startAndStopNextTo(int other) throws Exception {
+        try (TestPeer witness = TestPeer.start(other, all, directory);
+                TestPeer three = TestPeer.start(3, all, directory)) {
+            three.channel().admit(true, false);
+            Wait.until("the confirmation", () -> three.channel().guard().mayVoteFor(other));
+            assertThat(witness.halts()).isEmpty();
+        }
+    }
+
+    @Test
+    void aServerExchangesVotesOnlyWithAMajorityThatHasConfirmedItsStart() throws Exception {
+        Map<Integer, PeerAddress> five = TestPeer.addresses(5);
+        try (TestPeer first = TestPeer.start(1, five, directory)) {
+            first.identity().write();
+        }
+        try (TestPeer one = TestPeer.start(1, five, directory);
+                TestPeer two = TestPeer.start(2, five, directory)) {
+            PeerGuard guard = one.channel().guard();
+            assertThat(guard.mayFollow(2, 1)).isFalse();
+
+            one.channel().admit(true, false);
+
+            Wait.until("the confirmation of one server", () -> guard.mayFollow(2, 1));
+            assertThat(guard.mayVoteFor(2)).isFalse();
+            try (TestPeer three = TestPeer.start(3, five, directory)) {
+                Wait.until("the confirmation of a majority", () -> guard.mayVoteFor(2) && guard.mayAskForVote(3));
+                assertThat(guard.mayVoteFor(4)).isFalse();
+                assertThat(List.of(two.halts(), three.halts())).allMatch(List::isEmpty);
+            }
         }
     }
 
@@ -226,38 +278,28 @@ class AdmissionTest {
             two.standing(Standing.STRANGER);
             DurableFiles.deleteTree(directory.resolve("server3"));
 
-            Wait.until("the others to forget it", () -> {
-                try (TestPeer again = TestPeer.start(3, all, directory)) {
-                    return again.channel().admit(false, false) == StartMode.JOINING;
-                } catch (WipedServerException e) {
-                    return false;
-                } catch (IOException | InterruptedException e) {
-                    throw new AssertionError(e);
-                }
-            });
+            Wait.until("the others to forget it", () -> !knows(1, 3) && !knows(2, 3));
+
+            try (TestPeer again = TestPeer.start(3, all, directory)) {
+                assertThat(again.channel().admit(false, false)).isEqualTo(StartMode.JOINING);
+            }
         }
     }
 
     @Test
-    void aServerThatLostOnlyItsLogIsRefusedWithoutAskingAnybody() throws Exception {
-        try (TestPeer one = TestPeer.start(1, all, directory);
-                TestPeer two = TestPeer.start(2, all, directory)) {
-            joinAndStop();
-            assertThat(one.halts()).isEmpty();
-            assertThat(two.halts()).isEmpty();
+    void aServerWithoutOtherVotersThatLostItsLogOrItsIdentityIsRefused() throws Exception {
+        Map<Integer, PeerAddress> alone = TestPeer.addresses(1);
+        try (TestPeer one = TestPeer.start(1, alone, directory)) {
+            assertThatThrownBy(() -> one.channel().admit(true, false))
+                    .isInstanceOf(WipedServerException.class)
+                    .hasMessageContaining("no identity file");
         }
+        IdentityMarker.open(directory.resolve("server1"), "test", 1, 1).noteHistory();
 
-        try (TestPeer alone = TestPeer.start(3, all, directory)) {
-            assertThatThrownBy(() -> alone.channel().admit(false, false))
+        try (TestPeer one = TestPeer.start(1, alone, directory)) {
+            assertThatThrownBy(() -> one.channel().admit(false, false))
                     .isInstanceOf(WipedServerException.class)
                     .hasMessageContaining("there is none");
-        }
-    }
-
-    @Test
-    void aLogWithoutAnIdentityIsRefused() throws Exception {
-        try (TestPeer one = TestPeer.start(1, all, directory)) {
-            assertThatThrownBy(() -> one.channel().admit(true, false)).isInstanceOf(WipedServerException.class);
         }
     }
 
@@ -268,6 +310,7 @@ class AdmissionTest {
                 TestPeer two = TestPeer.start(2, all, directory)) {
             Future<StartMode> unusedFirst = admit(one, false);
             admit(two, false).get(60, TimeUnit.SECONDS);
+            Wait.until("server 1 to know server 2", () -> knows(1, 2));
             Map<Integer, PeerAddress> others = new HashMap<>(all);
             others.put(2, TestPeer.addresses(1).get(1));
 
@@ -355,6 +398,7 @@ class AdmissionTest {
     private void joinAndStop() throws Exception {
         try (TestPeer three = TestPeer.start(3, all, directory)) {
             three.channel().admit(false, false);
+            three.channel().introduced().toCompletableFuture().get(60, TimeUnit.SECONDS);
             three.channel().membersChanged(List.of(member(1), member(2), member(3)));
             Wait.until("the log to be noted", () -> readIdentity().contains("hadHistory=true"));
         }

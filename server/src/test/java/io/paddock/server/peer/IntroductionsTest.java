@@ -14,15 +14,12 @@ import org.junit.jupiter.api.Test;
 
 class IntroductionsTest {
 
-    private static final PeerMessage.Welcome WELCOME = new PeerMessage.Welcome(2, 1, 0, Standing.MEMBER, "");
-
     private final EmbeddedChannel clock = new EmbeddedChannel();
-    private final List<CompletableFuture<PeerMessage.Welcome>> visits = new ArrayList<>();
-    private final List<PeerMessage.Welcome> welcomes = new ArrayList<>();
-    private final Introductions introductions = new Introductions(clock.eventLoop(), this::visit, welcomes::add);
+    private final List<CompletableFuture<Void>> visits = new ArrayList<>();
+    private final Introductions introductions = new Introductions(clock.eventLoop(), this::visit);
 
-    private CompletableFuture<PeerMessage.Welcome> visit(int server) {
-        CompletableFuture<PeerMessage.Welcome> visit = new CompletableFuture<>();
+    private CompletableFuture<Void> visit(int server) {
+        CompletableFuture<Void> visit = new CompletableFuture<>();
         visits.add(visit);
         return visit;
     }
@@ -40,10 +37,9 @@ class IntroductionsTest {
         assertThat(visits).hasSize(1);
         assertThat(introductions.firstRound()).as("the start does not wait").isCompleted();
 
-        visits.get(0).complete(WELCOME);
+        visits.get(0).complete(null);
         pass(9);
 
-        assertThat(welcomes).containsExactly(WELCOME);
         assertThat(visits).hasSize(1);
     }
 
@@ -56,13 +52,22 @@ class IntroductionsTest {
     }
 
     @Test
+    void aServerThatAppearsIsContactedAtOnce() {
+        visits.get(0).completeExceptionally(new IOException("down"));
+        clock.runPendingTasks();
+
+        introductions.hasAppeared(2);
+
+        assertThat(visits).hasSize(2);
+    }
+
+    @Test
     void theFirstRoundEndsOnlyAfterItsAnswersWereChecked() {
         assertThat(introductions.firstRound()).isNotCompleted();
 
-        visits.get(0).complete(WELCOME);
+        visits.get(0).complete(null);
         pass(1);
 
-        assertThat(welcomes).containsExactly(WELCOME);
         assertThat(introductions.firstRound()).isCompleted();
     }
 

@@ -80,8 +80,7 @@ class LeaderLinkTest {
                     servers.add(server);
                     dialled.add(conversation);
                 },
-                new Heard(),
-                welcome -> {});
+                new Heard());
     }
 
     private void pass() {

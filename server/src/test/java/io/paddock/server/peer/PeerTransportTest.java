@@ -128,6 +128,7 @@ class PeerTransportTest {
                 "127.0.0.1",
                 port,
                 Map.of(),
+                Set.of(1),
                 false,
                 "",
                 PeerSettings.FRAME_BYTES_MAX,

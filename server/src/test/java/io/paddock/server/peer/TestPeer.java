@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -26,12 +27,14 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     private final SnapshotFiles snapshots;
     private final EventLoops loops = EventLoops.start(1);
     private final PeerChannel channel;
+    private final IdentityMarker identity;
+    private volatile Optional<PeerReport> report = Optional.empty();
     private volatile boolean leads = true;
     private volatile Standing standing = Standing.UNDECIDED;
 
     private TestPeer(PeerSettings settings, Path directory, SnapshotFiles snapshots, long nowMs) throws IOException {
         this.snapshots = snapshots;
-        IdentityMarker identity = IdentityMarker.open(directory, settings.cluster(), settings.serverId(), nowMs);
+        identity = IdentityMarker.open(directory, settings.cluster(), settings.serverId(), nowMs);
         channel = new PeerChannel(
                 settings,
                 identity,
@@ -64,6 +67,7 @@ final class TestPeer implements PeerHandler, AutoCloseable {
                 "127.0.0.1",
                 all.get(id).port(),
                 others,
+                all.keySet(),
                 false,
                 "",
                 PeerSettings.FRAME_BYTES_MAX,
@@ -116,6 +120,16 @@ final class TestPeer implements PeerHandler, AutoCloseable {
 
     void leads(boolean does) {
         leads = does;
+    }
+
+    /** From now on it reports that it runs Raft with entries, in an ensemble that lists the server that asks. */
+    void runs(PeerReport.Phase phase, long term) {
+        standing = Standing.MEMBER;
+        report = Optional.of(new PeerReport(phase, false, true, term, Set.of()));
+    }
+
+    IdentityMarker identity() {
+        return identity;
     }
 
     void standing(Standing known) {
@@ -171,7 +185,10 @@ final class TestPeer implements PeerHandler, AutoCloseable {
 
     @Override
     public byte[] status() {
-        return "fine".getBytes(UTF_8);
+        return ("fine\n"
+                        + report.orElseGet(() -> PeerReport.starting(identity, false))
+                                .line())
+                .getBytes(UTF_8);
     }
 
     @Override

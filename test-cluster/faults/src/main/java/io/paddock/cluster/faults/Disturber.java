@@ -294,7 +294,7 @@ final class Disturber {
     /** Starts a server that is down with an empty disk. */
     private void replace(int id) throws IOException, InterruptedException {
         servers.wipe(id);
-        servers.start(id, List.of("-Dpaddock.allowWipedServer=true"));
+        servers.start(id, List.of());
         servers.all().get(id - 1).awaitServing(Deadline.in(START));
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * One server of an ensemble. Its folder and ports outlive the processes that run in it.
@@ -244,6 +246,32 @@ public final class ServerProcess {
         files.wipe();
         Files.createDirectories(files.data());
         Files.writeString(files.data().resolve("myid"), id + "\n");
+    }
+
+    /** Copies the data folder of a server that is down or paused, as a backup of its disk does. Returns the copy. */
+    public Path copyData() throws IOException {
+        Path copy = Files.createTempDirectory(files.folder(), "copy-");
+        copyInto(files.data(), copy);
+        return copy;
+    }
+
+    /** Replaces the data of a server that is down by the result of {@link #copyData}. */
+    public void putBack(Path copy) throws IOException {
+        wipe();
+        copyInto(copy, files.data());
+    }
+
+    private static void copyInto(Path from, Path to) throws IOException {
+        try (Stream<Path> tree = Files.walk(from)) {
+            for (Path source : tree.toList()) {
+                Path target = to.resolve(from.relativize(source));
+                if (Files.isDirectory(source)) {
+                    Files.createDirectories(target);
+                } else {
+                    Files.copy(source, target, StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
     }
 
     /** Kills the process, if there is one, and prevents further starts. */

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,13 +31,13 @@ final class CorrectedClockTest {
             new EnsembleExtension(Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 3)));
 
     @Test
-    void aServerThatIsAllowedBackAcceptsWrites() throws Exception {
+    void aServerThatHealsItselfAcceptsWrites() throws Exception {
         ServerProcess server = SERVERS.ensemble().server(2);
         restartADayAhead(server);
         server.kill9();
         server.wipe();
 
-        server.startWith(List.of("-Dpaddock.allowWipedServer=true"));
+        server.start();
 
         awaitWrite(server);
     }

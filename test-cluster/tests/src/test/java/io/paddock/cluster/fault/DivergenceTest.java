@@ -58,7 +58,7 @@ final class DivergenceTest {
             wrong.stop();
             wrong.start();
             assertThat(wrong.awaitExit(soon())).isEqualTo(NOT_STARTED);
-            assertThat(logOf(wrong)).contains("start it once with paddock.allowWipedServer=true");
+            assertThat(logOf(wrong)).contains("Remove this server's data except myid");
         });
     }
 

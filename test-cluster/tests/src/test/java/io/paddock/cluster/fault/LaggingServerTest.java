@@ -4,18 +4,15 @@ import static io.paddock.cluster.fault.FaultTrial.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.EnsembleExtension;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.packages.Installation;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +26,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Servers that have lost their log, or that need entries the leader has already purged. Each test ends with all servers
@@ -42,15 +38,11 @@ final class LaggingServerTest {
     private static final int ROUNDS = 12;
     private static final int PAUSES = 4;
     private static final long SEED = 20_261_122;
-    private static final String ALLOW_WIPED = "-Dpaddock.allowWipedServer=true";
 
     @RegisterExtension
     static final EnsembleExtension SERVERS = new EnsembleExtension(FaultTrial.settings()
             .withConfig("paddock.snapshotLogBytes", "1m")
             .withConfig("paddock.logEntriesKept", "5"));
-
-    @TempDir
-    private Path folder;
 
     @BeforeEach
     void onlyPaddockHasThese() {
@@ -120,7 +112,7 @@ final class LaggingServerTest {
     }
 
     @Test
-    void aWipedServerRefusesToStartAndSaysWhatToDoAndComesBackWhenAllowed() throws Exception {
+    void aWipedServerFetchesASnapshotAndComesBackWithoutASetting() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {
             makeNodes(client.zookeeper());
@@ -129,15 +121,10 @@ final class LaggingServerTest {
             wiped.kill9();
             wiped.wipe();
 
-            ChildCommand.Result started = Installation.unpackInto(folder)
-                    .run("bin/start-server.sh", "--daemon", wiped.config().toString());
-            wiped.startWith(List.of(ALLOW_WIPED));
+            wiped.start();
             wiped.awaitServing(soon());
 
-            assertThat(started.status()).as(started.output()).isNotZero();
-            assertThat(started.output())
-                    .contains("Paddock did not start: server " + wiped.id() + " has lost its data")
-                    .contains("paddock.allowWipedServer=true");
+            assertThat(logOf(wiped)).contains("server " + wiped.id() + " has lost its data");
             FaultTrial.assertEqualDigests(ensemble);
             assertThat(lastDataOn(wiped)).isEqualTo(lastDataOn(ensemble.awaitLeader(FaultTrial.PATIENCE)));
             wiped.stop();

@@ -51,11 +51,9 @@ public enum PlantedBug {
             "a candidate counts its own vote again for each server that it cannot reach",
             "kill-all,kill",
             new Edit(Paths.RAFT + "transport/SocketRpc.java", """
-                        public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
                             return RequestVoteReplyProto.parseFrom(
                                     linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request));
                     """, """
-                        public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
                             try {
                                 return RequestVoteReplyProto.parseFrom(
                                         linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request));

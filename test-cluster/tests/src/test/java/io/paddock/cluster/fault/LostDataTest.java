@@ -1,0 +1,83 @@
+package io.paddock.cluster.fault;
+
+import static io.paddock.cluster.fault.Operator.awaitLog;
+import static io.paddock.cluster.fault.Operator.createAt;
+import static io.paddock.cluster.fault.Operator.logOf;
+import static io.paddock.cluster.fault.Operator.read;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.ensemble.EnsembleExtension;
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Servers that return with less than they have promised. Each test ends with three healthy servers. */
+final class LostDataTest {
+
+    private static final byte[] DATA = {1, 2, 3};
+    private static final String WAITS = "this server waits until the others have a leader without it";
+    private static final String HEALED = "it votes again";
+
+    @RegisterExtension
+    static final EnsembleExtension SERVERS = new EnsembleExtension(EnsembleSettings.of(ServerKind.PADDOCK, 3));
+
+    private final ServerProcess one = SERVERS.ensemble().server(1);
+    private final ServerProcess two = SERVERS.ensemble().server(2);
+    private final ServerProcess three = SERVERS.ensemble().server(3);
+
+    @Test
+    void anOldCopyElectsNobodyAtItsSecondStartEitherAndHealsWhenTheOthersHaveALeader() throws Exception {
+        three.stop();
+        Path copy = three.copyData();
+        three.start();
+        createAt(three, "/before", DATA);
+        two.stop();
+        createAt(three, "/acknowledged", DATA);
+        one.kill9();
+        three.kill9();
+        three.putBack(copy);
+        int logged = logOf(three).length();
+
+        two.start();
+        three.start();
+        awaitLog(three, logged, "server 3 has lost its data");
+        three.kill9();
+        logged = logOf(three).length();
+        three.start();
+        awaitLog(three, logged, WAITS + ": servers [1] do not take part");
+
+        assertThat(two.words().role()).isEmpty();
+        one.start();
+        awaitLog(three, logged, HEALED);
+        assertThat(read(three, "/acknowledged")).isEqualTo(DATA);
+        FaultTrial.assertEqualDigests(SERVERS.ensemble());
+    }
+
+    @Test
+    void twoWipedServersWaitForTheDecisionOfAnOperatorAndThenTakeTheDataOfTheThird() throws Exception {
+        createAt(one, "/kept", DATA);
+        for (ServerProcess server : List.of(two, three)) {
+            server.kill9();
+            server.wipe();
+        }
+        int loggedByTwo = logOf(two).length();
+        int logged = logOf(three).length();
+        two.start();
+        three.start();
+        awaitLog(three, logged, WAITS + ": servers [2] have lost their data too");
+
+        two.stop();
+        two.startWith(List.of("-Dpaddock.allowWipedServer=true"));
+
+        awaitLog(two, loggedByTwo, HEALED);
+        awaitLog(three, logged, HEALED);
+        assertThat(read(three, "/kept")).isEqualTo(DATA);
+        two.stop();
+        two.start();
+        two.awaitServing(FaultTrial.soon());
+    }
+}

@@ -1,0 +1,51 @@
+package io.paddock.cluster.fault;
+
+import static io.paddock.cluster.fault.FaultTrial.soon;
+
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.workload.OfficialClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+
+/** The steps with which an operator looks at single servers. */
+final class Operator {
+
+    private static final int SESSION_TIMEOUT_MS = 40_000;
+
+    private Operator() {}
+
+    /** Creates a znode through this server, once it serves. */
+    static void createAt(ServerProcess server, String path, byte[] data) throws Exception {
+        server.awaitServing(soon());
+        try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
+            client.zookeeper().create(path, data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+    }
+
+    /** Returns the current data of a znode on this server, once it serves. */
+    static byte[] read(ServerProcess server, String path) throws Exception {
+        server.awaitServing(soon());
+        try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
+            client.zookeeper().sync("/");
+            return client.zookeeper().getData(path, false, null);
+        }
+    }
+
+    /** Returns everything that the server has logged. */
+    static String logOf(ServerProcess server) {
+        try {
+            return Files.readString(server.log(), StandardCharsets.ISO_8859_1);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Waits until the server logs a text after the first {@code skipped} characters of its log. */
+    static void awaitLog(ServerProcess server, int skipped, String text) throws InterruptedException {
+        soon().await(server.log() + " has '" + text + "'", () -> logOf(server).indexOf(text, skipped) >= 0);
+    }
+}
