@@ -45,6 +45,9 @@ public final class SnapshotFiles {
     private long unfinishedMade;
 
     @GuardedBy("this")
+    private long transfers;
+
+    @GuardedBy("this")
     private Optional<Checkpoint> received;
 
     private SnapshotFiles(Path directory, List<Checkpoint> checkpoints, Optional<Checkpoint> received) {
@@ -93,6 +96,24 @@ public final class SnapshotFiles {
             pins.merge(checkpoint, 1, Integer::sum);
             return new Pin(checkpoint);
         });
+    }
+
+    /** Like {@link #pinNewest}, for a checkpoint that another server fetches. */
+    public synchronized Optional<Pin> pinToSend() {
+        transfers++;
+        return pinNewest();
+    }
+
+    /** Returns how often {@link #pinToSend} was called. */
+    public synchronized long transfers() {
+        return transfers;
+    }
+
+    /** Forgets all checkpoints, after their directory was moved away. Only before Raft starts. */
+    public synchronized void startEmpty() throws IOException {
+        checkpoints.clear();
+        received = Optional.empty();
+        Files.createDirectories(directory);
     }
 
     /** Returns the path for a new checkpoint, where nothing exists yet. */

@@ -39,6 +39,8 @@ import io.paddock.server.plan.ChangeFeedPlan;
 import io.paddock.server.plan.ClientPorts;
 import io.paddock.server.plan.ConnectionPlan;
 import io.paddock.server.plan.MembershipPlan;
+import io.paddock.server.repair.StoreCondition;
+import io.paddock.server.repair.StoreRepair;
 import io.paddock.server.replica.DivergenceDetector;
 import io.paddock.server.replica.Leadership;
 import io.paddock.server.replica.StateOpener;
@@ -90,11 +92,13 @@ public final class PaddockServer implements AutoCloseable {
     private final ServerGate gate;
     private final OperatorServices services;
     private final ClientListener clientListener;
+    private final StoreRepair repair;
 
     private PaddockServer(
             ServerConfig config,
             DataDirectory data,
             List<DirectoryLock> locks,
+            StoreCondition store,
             FatalHandler fatal,
             StartListener startListener)
             throws IOException {
@@ -113,11 +117,12 @@ public final class PaddockServer implements AutoCloseable {
         operators.open(keys);
 
         StateOpener opener = new StateOpener(config.storage(), statistics, budget, fatal);
-        published = opener.open(data);
+        store.open(opener);
         PeerRequestHandler peerRequests =
                 new PeerRequestHandler(MembershipPlan.forwardedBytesMax(config), startListener::waitingForPeers);
         StartupPorts startupPorts = new StartupPorts(config, ports, threads.loops(), words);
-        membership = Membership.join(config, data, keys, peerRequests, threads.loops(), fatal, startupPorts);
+        membership = Membership.join(config, data, store, keys, peerRequests, threads.loops(), fatal, startupPorts);
+        published = store.state(opener, membership);
         membership.formats().require(published.machine().format());
         changes = ChangeFeedPlan.open(config, data, published, this::servesNowOrSoon, fatal);
         ConnectionTable connections = new ConnectionTable(ConnectionPlan.limits(config), operators.sockets());
@@ -141,6 +146,8 @@ public final class PaddockServer implements AutoCloseable {
         membership.peers().membersRemembered(replication.raft().members());
         peerRequests.open(replication, published, ensemble, figures, overview.inquiries());
         runTimer(ensemble, quarantine);
+        repair = new StoreRepair(store, membership, replication.raft(), published, peerRequests);
+        repair.start(fatal);
     }
 
     private boolean servesNowOrSoon() {
@@ -246,7 +253,8 @@ public final class PaddockServer implements AutoCloseable {
                 new DataDirectory(config.storage().dataDir(), config.storage().dataLogDir());
         List<DirectoryLock> locks = data.lock();
         try {
-            return new PaddockServer(config, data, locks, fatal, listener);
+            StoreCondition store = new StoreCondition(config, data);
+            return new PaddockServer(config, data, locks, store, store.before(fatal), listener);
         } catch (IOException | RuntimeException | Error failed) {
             locks.forEach(DirectoryLock::close);
             throw failed;
@@ -290,6 +298,7 @@ public final class PaddockServer implements AutoCloseable {
     @Override
     public void close() {
         audit.serverStops();
+        repair.close();
         timer.stopPeriodic();
         replication.transferLeadership();
         timer.close();

@@ -5,6 +5,7 @@ import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -87,6 +88,9 @@ interface Disk extends AutoCloseable {
 
     /** Returns the tree as of the last generation written. */
     FrozenTree freeze();
+
+    /** Returns the first damage that the check finds. */
+    Optional<String> check(StoreCheck check);
 
     /** Waits for reads in progress, and releases all resources. */
     @Override

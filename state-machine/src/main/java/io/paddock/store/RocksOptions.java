@@ -31,6 +31,8 @@ final class RocksOptions implements AutoCloseable {
     }
 
     private static final long MIB = 1L << 20;
+    private static final long MANIFEST_BYTES_MAX = 4 * MIB;
+    private static final int LOOKING_FILES_MAX = 32;
     private static final double HIGH_PRIORITY_SHARE = 0.5;
     private static final int CACHE_SHARD_BITS = 2;
     private static final int PARTITION_BYTES = 4 * 1024;
@@ -78,6 +80,9 @@ final class RocksOptions implements AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(4 * MIB)
                 .setKeepLogFileNum(3)
+                // The MANIFEST grows with each flush and compaction, and each checkpoint copies it. RocksDB would begin
+                // a new one at 1 GB.
+                .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
         return all;
@@ -87,6 +92,8 @@ final class RocksOptions implements AutoCloseable {
     static RocksOptions forLooking() {
         RocksOptions all = new RocksOptions(new Options());
         all.options.setLogger(all.own(new StdErrLogger(InfoLogLevel.FATAL_LEVEL)));
+        // RocksDB would open all tables at once, next to those of a running store.
+        all.options.setMaxOpenFiles(LOOKING_FILES_MAX);
         return all;
     }
 

@@ -19,11 +19,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.SstFileReader;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -42,6 +44,7 @@ final class RocksStateStore implements Disk {
     private final MergePace mergePace = new MergePace(System.nanoTime());
     private final ReadWriteLock alive = new ReentrantReadWriteLock();
     private final Set<RocksFrozenTree> frozen = ConcurrentHashMap.newKeySet();
+    private final Set<DigestCount> counts = ConcurrentHashMap.newKeySet();
     private boolean isClosed;
 
     private RocksStateStore(Path directory, RocksOptions options, RocksDB database) throws RocksDBException {
@@ -71,6 +74,30 @@ final class RocksStateStore implements Disk {
         } catch (RocksDBException | IOException | RuntimeException e) {
             options.close();
             throw openFailure(directory, e);
+        }
+    }
+
+    /** Opens the state in {@code directory} without changing it. Only reading and closing are possible. */
+    static RocksStateStore openToRead(Path directory) {
+        RocksOptions options = RocksOptions.forLooking();
+        try {
+            RocksDB database = RocksDB.openReadOnly(options.options(), directory.toString());
+            try {
+                byte[] format = database.get(KeyLayout.FORMAT_KEY);
+                if (format == null) {
+                    throw new StoreException("the directory " + directory + " holds a database that is not a store");
+                }
+                checkFormat(format, directory);
+                return new RocksStateStore(directory, options, database);
+            } catch (RocksDBException | RuntimeException e) {
+                database.close();
+                throw e;
+            }
+        } catch (RocksDBException | RuntimeException e) {
+            options.close();
+            throw e instanceof StoreException known
+                    ? known
+                    : new StoreException("cannot read the store " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -123,16 +150,8 @@ final class RocksStateStore implements Disk {
 
     /** Returns the position of the state in {@code directory} without changing it. */
     static Position readPosition(Path directory) {
-        try (RocksOptions options = RocksOptions.forLooking();
-                RocksDB database = RocksDB.openReadOnly(options.options(), directory.toString())) {
-            byte[] format = database.get(KeyLayout.FORMAT_KEY);
-            if (format == null) {
-                throw new StoreException("the directory " + directory + " holds a database that is not a store");
-            }
-            checkFormat(format, directory);
-            return readPosition(database);
-        } catch (RocksDBException e) {
-            throw new StoreException("cannot read the store " + directory + ": " + e.getMessage(), e);
+        try (RocksStateStore store = openToRead(directory)) {
+            return store.opened();
         }
     }
 
@@ -439,6 +458,55 @@ final class RocksStateStore implements Disk {
         };
     }
 
+    @Override
+    public Optional<String> check(StoreCheck check) {
+        try {
+            for (LiveFileMetaData table : use("list tables", database::getLiveFilesMetaData)) {
+                if (!check.pace().goesOn()) {
+                    return Optional.empty();
+                }
+                checkTable(Path.of(table.path(), table.fileName()));
+            }
+            return check.depth() == StoreCheck.Depth.RECORDS ? checkRecords(check.pace()) : Optional.empty();
+        } catch (StoreException failed) {
+            return Optional.of(StoreCheck.damageIn(failed).orElseThrow(() -> failed));
+        }
+    }
+
+    /** Reads the file itself, because the database would answer from its cache. */
+    private static void checkTable(Path file) {
+        try (RocksOptions options = RocksOptions.forLooking();
+                SstFileReader reader = new SstFileReader(options.options())) {
+            reader.open(file.toString());
+            reader.verifyChecksum();
+        } catch (RocksDBException e) {
+            // A compaction may have replaced the file.
+            if (Files.exists(file)) {
+                throw new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private Optional<String> checkRecords(StoreCheck.Pace pace) {
+        DigestCount count = use("check", () -> {
+            DigestCount begun = new DigestCount(database);
+            counts.add(begun);
+            return begun;
+        });
+        try {
+            while (pace.goesOn()) {
+                if (use("check", count::step)) {
+                    return count.damage();
+                }
+            }
+            return Optional.empty();
+        } finally {
+            // First, because closing the store releases only those that are listed.
+            count.release();
+            counts.remove(count);
+        }
+    }
+
     /** A single use of the database. */
     @FunctionalInterface
     private interface Use<T> {
@@ -469,6 +537,7 @@ final class RocksStateStore implements Disk {
                 isClosed = true;
                 frozen.forEach(RocksFrozenTree::release);
                 frozen.clear();
+                counts.forEach(DigestCount::release);
                 // A running compaction is asked to stop, and notices that only if it is not slowed down.
                 options.merging().setBytesPerSecond(MergePace.FASTEST);
                 database.close();

@@ -199,6 +199,9 @@ public interface StateStore extends AutoCloseable {
      */
     FrozenTree freeze();
 
+    /** Searches what is on disk for damage, and returns the first. Thread-safe; writes continue meanwhile. */
+    Optional<String> check(StoreCheck check);
+
     /**
      * Writes all finished entries and releases all resources. A second call has no effect. An unfinished entry is lost,
      * possibly with unwritten ones before it, which are still in the Raft log.

@@ -302,6 +302,11 @@ public final class WriteBehindStore implements StateStore {
         return frozen.join();
     }
 
+    @Override
+    public Optional<String> check(StoreCheck check) {
+        return disk.check(check);
+    }
+
     private void makeCheckpoint(Path target) throws IOException {
         long start = System.nanoTime();
         writer.flush();

@@ -5,6 +5,7 @@ import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -128,6 +129,11 @@ final class HookedDisk implements Disk {
     @Override
     public FrozenTree freeze() {
         return disk.freeze();
+    }
+
+    @Override
+    public Optional<String> check(StoreCheck check) {
+        return disk.check(check);
     }
 
     @Override

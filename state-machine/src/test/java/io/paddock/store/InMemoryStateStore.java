@@ -287,6 +287,11 @@ public final class InMemoryStateStore implements StateStore {
     }
 
     @Override
+    public Optional<String> check(StoreCheck check) {
+        return Optional.empty();
+    }
+
+    @Override
     public void close() {
         write();
     }

@@ -29,6 +29,7 @@ import java.time.Instant;
  * @param peers the channel to the others, open
  * @param identity the file that identifies this server and this start
  * @param mode whether it founds the ensemble or joins it
+ * @param hasLog whether it starts with a log
  */
 public record Membership(
         RaftSettings raft,
@@ -36,7 +37,14 @@ public record Membership(
         SnapshotFiles snapshots,
         PeerChannel peers,
         IdentityMarker identity,
-        StartMode mode) {
+        StartMode mode,
+        boolean hasLog) {
+
+    /** Decides whether this server starts without the data that it has. */
+    public interface OwnData {
+        /** If so, records the loss in {@code identity}. May ask the other servers. */
+        boolean givesUpData(IdentityMarker identity, PeerChannel peers) throws IOException, InterruptedException;
+    }
 
     /** This server's id. */
     public int id() {
@@ -86,6 +94,7 @@ public record Membership(
     public static Membership join(
             ServerConfig config,
             DataDirectory data,
+            OwnData own,
             KeyFiles keys,
             PeerRequestHandler requests,
             EventLoops loops,
@@ -104,21 +113,17 @@ public record Membership(
         PeerChannel peers = new PeerChannel(
                 MembershipPlan.peers(config, raft), identity, data.root(), snapshots, requests, loops, fatal);
         peers.start();
-        boolean mayWait = !hasHistory
-                || identity.previousIncarnation() == 0
-                || identity.loss().isPresent();
         try (startupPorts) {
+            boolean hasLog = !own.givesUpData(identity, peers) && hasHistory;
+            boolean mayWait = !hasLog
+                    || identity.previousIncarnation() == 0
+                    || identity.loss().isPresent();
             if (mayWait && !config.ensemble().isStandalone()) {
                 startupPorts.open();
             }
-            return new Membership(raft, listed, snapshots, peers, identity, admit(config, peers, hasHistory));
-        }
-    }
-
-    private static StartMode admit(ServerConfig config, PeerChannel peers, boolean hasHistory) throws IOException {
-        try {
-            StartMode mode = peers.admit(hasHistory, config.storage().allowsWipedServer());
-            return config.ensemble().startsAlone() ? StartMode.ALONE : mode;
+            StartMode admitted = peers.admit(hasLog, config.storage().allowsWipedServer());
+            StartMode mode = config.ensemble().startsAlone() ? StartMode.ALONE : admitted;
+            return new Membership(raft, listed, snapshots, peers, identity, mode, hasLog);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IOException("the start was interrupted while this server waited for its ensemble", stopped);

@@ -37,6 +37,7 @@ public final class PeerRequestHandler implements PeerHandler {
     private final LeaderContact contact = new LeaderContact();
     private volatile Optional<Parts> parts = Optional.empty();
     private volatile boolean hasHistory;
+    private volatile Optional<String> damage = Optional.empty();
     private volatile IdentityMarker identity;
 
     /**
@@ -52,6 +53,11 @@ public final class PeerRequestHandler implements PeerHandler {
     public void begin(IdentityMarker marker, boolean isOldServer) {
         identity = marker;
         hasHistory = isOldServer;
+    }
+
+    /** From now on, reports to the other servers that the store is damaged. */
+    public void reportDamage(String found) {
+        damage = Optional.of(found);
     }
 
     /** This server has started. */
@@ -139,7 +145,7 @@ public final class PeerRequestHandler implements PeerHandler {
 
     private PeerReport report() {
         return parts.map(open -> open.replication().raft())
-                .map(raft -> PeerReport.running(identity, raft.status(), raft.members()))
+                .map(raft -> PeerReport.running(identity, raft.status(), raft.members(), damage))
                 .orElseGet(() -> PeerReport.starting(identity, hasHistory));
     }
 

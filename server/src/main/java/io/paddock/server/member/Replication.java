@@ -10,6 +10,7 @@ import io.paddock.server.config.LimitSettings;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.EnsembleTime;
 import io.paddock.server.files.DataDirectory;
+import io.paddock.server.io.NamedThreads;
 import io.paddock.server.io.ServerTimer;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.net.ConnectionTable;
@@ -24,6 +25,7 @@ import io.paddock.server.replica.ReplicaEvents;
 import io.paddock.server.replica.RestoreTrial;
 import io.paddock.server.replica.StateOpener;
 import io.paddock.server.replica.StateRestorer;
+import io.paddock.server.replica.VerifiedSnapshots;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.read.ReadMarks;
 import io.paddock.server.request.state.ClientWakeups;
@@ -132,7 +134,12 @@ public final class Replication {
                 membership.formats(),
                 fatalEntries);
         raft = new RaftNode(
-                membership.raft(), replica, membership.snapshots(), membership.peers(), membership.peers(), fatal);
+                membership.raft(),
+                replica,
+                membership.snapshots(),
+                new VerifiedSnapshots(membership.peers(), new NamedThreads("snapshot-check", fatal)),
+                membership.peers(),
+                fatal);
     }
 
     private RestoreTrial trial(LimitSettings limits, DataDirectory data, StateOpener opener) {

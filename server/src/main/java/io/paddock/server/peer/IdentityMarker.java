@@ -165,7 +165,7 @@ public final class IdentityMarker {
     }
 
     /** Records a loss on disk. The evidence must be one line of plain text. */
-    synchronized void noteLoss(String evidence) throws IOException {
+    public synchronized void noteLoss(String evidence) throws IOException {
         suspectLoss(evidence);
         write();
     }

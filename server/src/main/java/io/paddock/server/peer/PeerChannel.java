@@ -142,6 +142,17 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
                                 PeerReport.in(new String(status.array(), StandardCharsets.UTF_8), welcome.standing())));
     }
 
+    /** Asks all other servers about their condition. Leaves out those that do not answer within some seconds. */
+    public CompletableFuture<Map<Integer, PeerReport>> reports() {
+        Map<Integer, PeerReport> reports = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(addresses.keySet().stream()
+                        .map(server -> testimony(server)
+                                .thenAccept(answer -> reports.put(server, answer.report()))
+                                .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS))
+                        .toArray(CompletableFuture[]::new))
+                .handle((all, someFailed) -> Map.copyOf(reports));
+    }
+
     @Override
     public PeerGuard guard() {
         return confirmations;

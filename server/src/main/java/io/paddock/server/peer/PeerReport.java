@@ -5,6 +5,7 @@ import io.paddock.raft.RaftRole;
 import io.paddock.raft.RaftStatus;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -16,14 +17,16 @@ import java.util.stream.Collectors;
  *
  * @param phase how far it takes part
  * @param isLost whether it has lost data and not caught up yet
+ * @param isDamaged whether its store is damaged, although its log and its vote still count
  * @param hasLog whether it has entries
  * @param term its newest term, 0 while it is starting
  * @param voters the voters as it knows them; empty if it does not report them
  */
-public record PeerReport(Phase phase, boolean isLost, boolean hasLog, long term, Set<Integer> voters) {
+public record PeerReport(
+        Phase phase, boolean isLost, boolean isDamaged, boolean hasLog, long term, Set<Integer> voters) {
 
     private static final Pattern LINE = Pattern.compile(
-            "(?m)^phase=(STARTING|RUNNING|LEADING) lost=(\\w+) log=(\\w+) term=(\\d{1,18}) voters=([\\d,]*)");
+            "(?m)^phase=(STARTING|RUNNING|LEADING) lost=(\\w+) log=(\\w+) term=(\\d{1,18}) voters=([\\d,]*) damaged=(\\w+)");
 
     /** The beginning of the status in releases without this report. */
     private static final Pattern EARLIER =
@@ -45,14 +48,16 @@ public record PeerReport(Phase phase, boolean isLost, boolean hasLog, long term,
 
     /** Returns the report of a server that has not started Raft. */
     public static PeerReport starting(IdentityMarker identity, boolean hasLog) {
-        return new PeerReport(Phase.STARTING, identity.loss().isPresent(), hasLog, 0, Set.of());
+        return new PeerReport(Phase.STARTING, identity.loss().isPresent(), false, hasLog, 0, Set.of());
     }
 
     /** Returns the report of a server that runs Raft. */
-    public static PeerReport running(IdentityMarker identity, RaftStatus status, List<RaftMember> members) {
+    public static PeerReport running(
+            IdentityMarker identity, RaftStatus status, List<RaftMember> members, Optional<String> damage) {
         return new PeerReport(
                 status.role() == RaftRole.LEADER ? Phase.LEADING : Phase.RUNNING,
                 identity.loss().isPresent(),
+                damage.isPresent(),
                 status.lastIndex() >= 0,
                 status.term(),
                 RaftMember.voters(members));
@@ -69,6 +74,7 @@ public record PeerReport(Phase phase, boolean isLost, boolean hasLog, long term,
             return new PeerReport(
                     Phase.valueOf(line.group(1)),
                     Boolean.parseBoolean(line.group(2)),
+                    Boolean.parseBoolean(line.group(6)),
                     Boolean.parseBoolean(line.group(3)),
                     Long.parseLong(line.group(4)),
                     Arrays.stream(line.group(5).split(","))
@@ -81,17 +87,19 @@ public record PeerReport(Phase phase, boolean isLost, boolean hasLog, long term,
             return new PeerReport(
                     earlier.group(1).equals("LEADER") ? Phase.LEADING : Phase.RUNNING,
                     false,
+                    false,
                     Long.parseLong(earlier.group(3)) >= 0,
                     Long.parseLong(earlier.group(2)),
                     Set.of());
         }
-        return new PeerReport(Phase.STARTING, false, standing == Standing.NOT_YET, 0, Set.of());
+        return new PeerReport(Phase.STARTING, false, false, standing == Standing.NOT_YET, 0, Set.of());
     }
 
     /** Returns the line for the status. Later releases may add fields at its end. */
     public String line() {
         return "phase=" + phase + " lost=" + isLost + " log=" + hasLog + " term=" + term + " voters="
-                + new TreeSet<>(voters).stream().map(String::valueOf).collect(Collectors.joining(","));
+                + new TreeSet<>(voters).stream().map(String::valueOf).collect(Collectors.joining(",")) + " damaged="
+                + isDamaged;
     }
 
     /** Returns whether the server runs Raft with everything that it has promised. */

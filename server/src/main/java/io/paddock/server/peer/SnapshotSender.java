@@ -84,7 +84,7 @@ final class SnapshotSender {
         if (stopped) {
             return;
         }
-        pin = snapshots.pinNewest();
+        pin = snapshots.pinToSend();
         if (pin.isEmpty()) {
             Connections.send(channel, new PeerMessage.SnapshotNone());
             return;

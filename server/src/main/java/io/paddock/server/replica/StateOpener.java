@@ -32,7 +32,13 @@ public record StateOpener(
     public PublishedState open(DataDirectory data) throws IOException {
         try {
             StateStore store = open(data.store(data.newestStore()));
-            return new PublishedState(store, CoordinationMachine.open(store), budget);
+            try {
+                return new PublishedState(store, CoordinationMachine.open(store), budget);
+            } catch (StoreException unreadable) {
+                // A repair opens another store in the same place.
+                store.close();
+                throw unreadable;
+            }
         } catch (StoreException unreadable) {
             throw new IOException(unreadable.getMessage(), unreadable);
         }

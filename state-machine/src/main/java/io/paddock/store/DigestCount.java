@@ -1,0 +1,102 @@
+package io.paddock.store;
+
+import io.paddock.session.SessionTable;
+import io.paddock.tree.Bytes;
+import io.paddock.tree.StateDigest;
+import java.util.Optional;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Snapshot;
+
+/**
+ * Recomputes the digest from the records as of one moment, in steps. For one thread. {@link RocksStateStore} ensures that
+ * the database is open during each call.
+ */
+final class DigestCount {
+
+    private static final int STEP_BYTES = 1 << 20;
+
+    /** So that a step of short records takes about as long as one of long records. */
+    private static final int RECORD_BYTES = 256;
+
+    private final RocksDB database;
+    private final Snapshot moment;
+    private final ZnodeCodec codec = new ZnodeCodec();
+    private byte[] next = {};
+    private long digest;
+    private Optional<String> damage = Optional.empty();
+    private boolean isReleased;
+
+    DigestCount(RocksDB database) {
+        this.database = database;
+        this.moment = database.getSnapshot();
+    }
+
+    /** Reads the next records. Returns whether {@link #damage} is final. */
+    boolean step() throws RocksDBException {
+        try (ReadOptions options = new ReadOptions().setSnapshot(moment).setFillCache(false);
+                RocksIterator records = database.newIterator(options)) {
+            long bytes = 0;
+            for (records.seek(next); records.isValid() && damage.isEmpty(); records.next()) {
+                next = records.key();
+                if (bytes >= STEP_BYTES) {
+                    return false;
+                }
+                bytes += RECORD_BYTES + count(next, records.value(), options);
+            }
+            records.status();
+            Position position = RocksStateStore.readPosition(database, options);
+            if (damage.isEmpty() && position.digest() != digest) {
+                damage = Optional.of("its records have the digest " + Long.toHexString(digest) + " instead of "
+                        + Long.toHexString(position.digest()) + " after log entry " + position.index());
+            }
+        } catch (StoreException undecodable) {
+            damage = Optional.of(undecodable.getMessage());
+        }
+        return true;
+    }
+
+    /** Returns the number of bytes that were read. Indexes are no part of the digest; long data counts with its znode. */
+    private int count(byte[] key, byte[] value, ReadOptions options) throws RocksDBException {
+        if (key[0] == KeyLayout.ZNODE) {
+            return value.length + countZnode(KeyLayout.pathOf(key), codec.decodeAll(value), options);
+        }
+        if (key[0] == KeyLayout.SESSION) {
+            digest += SessionTable.digestOf(SmallRecordCodec.decodeSession(KeyLayout.numberOf(key, Long.BYTES), value));
+        } else if (key[0] == KeyLayout.ORIGIN) {
+            Origin origin = SmallRecordCodec.decodeOrigin(value);
+            int server = (int) KeyLayout.numberOf(key, Integer.BYTES);
+            digest += StateDigest.ofOrigin(server, origin.incarnation(), origin.sequence());
+        }
+        return value.length;
+    }
+
+    private int countZnode(String path, CachedZnode found, ReadOptions options) throws RocksDBException {
+        Bytes data = found.hasData() ? found.data() : longData(path, options);
+        digest += StateDigest.ofZnode(path, found.znode());
+        if (StateDigest.ofData(data) != found.znode().dataDigest()) {
+            damage = Optional.of("the data of the znode with czxid 0x"
+                    + Long.toHexString(found.znode().stat().czxid()) + " does not match its digest");
+        }
+        return data.isNull() ? 0 : data.length();
+    }
+
+    private Bytes longData(String path, ReadOptions options) throws RocksDBException {
+        byte[] value = database.get(options, KeyLayout.ofPath(KeyLayout.DATA, path));
+        return value == null ? Bytes.NULL : ZnodeCodec.decodeData(value);
+    }
+
+    Optional<String> damage() {
+        return damage;
+    }
+
+    /** Lets RocksDB drop replaced records. Does nothing the second time. Any thread. */
+    synchronized void release() {
+        if (!isReleased) {
+            isReleased = true;
+            database.releaseSnapshot(moment);
+        }
+    }
+}

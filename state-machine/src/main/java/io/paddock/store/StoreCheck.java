@@ -1,0 +1,62 @@
+package io.paddock.store;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
+/**
+ * How to search a store for damage. RocksDB verifies a block only when somebody reads it, so a check first reads every
+ * table file with its checksums. It can then recompute the digest from all records.
+ *
+ * @param depth how much to check
+ * @param pace called between small steps
+ */
+public record StoreCheck(Depth depth, Pace pace) {
+
+    /** Checks everything at full speed. */
+    public static final StoreCheck COMPLETE = new StoreCheck(Depth.RECORDS, () -> true);
+
+    /** The extent of a check. */
+    public enum Depth {
+        /** The checksums of the table files. */
+        TABLES,
+        /** Those, and whether the records add up to the digest. */
+        RECORDS
+    }
+
+    /** Slows a check down, or ends it. */
+    @FunctionalInterface
+    public interface Pace {
+        /** May wait. Returns false to end the check without a finding. */
+        boolean goesOn();
+    }
+
+    /**
+     * Checks a checkpoint without changing it, and returns the first damage.
+     *
+     * @throws StoreException if it cannot be read for another reason
+     */
+    public Optional<String> ofCheckpoint(Path directory) {
+        try (RocksStateStore store = RocksStateStore.openToRead(directory)) {
+            return store.check(this);
+        } catch (StoreException failed) {
+            return Optional.of(damageIn(failed).orElseThrow(() -> failed));
+        }
+    }
+
+    /**
+     * Returns the damage that has caused a failure. Failures of the system, such as too many open files, say nothing
+     * about the store.
+     */
+    public static Optional<String> damageIn(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof RocksDBException rocks
+                    && rocks.getStatus() != null
+                    && rocks.getStatus().getCode() == Status.Code.Corruption) {
+                return Optional.of(String.valueOf(rocks.getMessage()).strip().replaceAll("\\s+", " "));
+            }
+        }
+        return Optional.empty();
+    }
+}
