@@ -24,6 +24,20 @@ public interface PeerGuard {
         return true;
     }
 
+    /** Returns the history of this server, which goes with each request and is opaque here. Negative to send none. */
+    default long history() {
+        return -1;
+    }
+
+    /**
+     * Returns whether this server answers one that has sent this {@link #history}.
+     *
+     * @param leads whether the request has entries or a snapshot for this server
+     */
+    default boolean sharesHistory(int sender, long history, boolean leads) {
+        return true;
+    }
+
     /** Called when a server that had lost its data has caught up, and that is on disk. May wait for the disk. */
     default void caughtUp() {}
 }

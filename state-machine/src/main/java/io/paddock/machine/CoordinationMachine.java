@@ -4,6 +4,7 @@ import io.paddock.command.Batch;
 import io.paddock.command.Command;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.Entry;
+import io.paddock.command.HistoryBatch;
 import io.paddock.command.Request;
 import io.paddock.command.RestoreBatch;
 import io.paddock.machine.Decision.DecidedBatch;
@@ -75,6 +76,7 @@ public final class CoordinationMachine {
     private volatile int formatAskedFor = EnsembleFormat.FIRST;
     private volatile RestoreBatch.Outcome lastRestore = new RestoreBatch.Outcome(-1, false);
     private volatile long lastRestoreOfFormat3 = -1;
+    private volatile long history;
 
     private final AtomicLong lastZxid = new AtomicLong();
 
@@ -114,6 +116,7 @@ public final class CoordinationMachine {
         format = formatOf(EnsembleFormat.ORIGIN);
         formatAskedFor = formatOf(EnsembleFormat.REQUEST_ORIGIN);
         findLastRestore();
+        history = findHistory();
         if (opened.index() < 0) {
             createFreshTree();
         } else {
@@ -368,6 +371,8 @@ public final class CoordinationMachine {
                     formatAskedFor = formatOf(EnsembleFormat.REQUEST_ORIGIN);
                 } else if (RestoreBatch.isOrigin(batch.server())) {
                     findLastRestore();
+                } else if (batch.server() == HistoryBatch.ORIGIN) {
+                    history = findHistory();
                 }
             }
         }
@@ -427,6 +432,15 @@ public final class CoordinationMachine {
     /** Returns the outcome of the last {@link RestoreBatch}. Thread-safe, without a lock. */
     public RestoreBatch.Outcome lastRestore() {
         return lastRestore;
+    }
+
+    private long findHistory() {
+        return Math.max(HistoryBatch.NONE, origins.incarnationOf(HistoryBatch.ORIGIN));
+    }
+
+    /** Returns the identity of this history, or {@link HistoryBatch#NONE}. A restore keeps it. Thread-safe, without a lock. */
+    public long history() {
+        return history;
     }
 
     /** Returns whether the next entry would apply this batch. Only for the apply thread, between entries. */

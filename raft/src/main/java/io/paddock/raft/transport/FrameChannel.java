@@ -48,10 +48,20 @@ final class FrameChannel implements Closeable {
 
     /** Sends a message. Blocks until the network accepts it. */
     void send(Frame.Kind kind, long callId, MessageLite message) throws IOException {
-        int length = message.getSerializedSize();
+        send(kind, callId, -1, message);
+    }
+
+    /** Sends a request with the history of this server, unless that is negative. */
+    void send(Frame.Kind kind, long callId, long history, MessageLite message) throws IOException {
+        int skipped = history < 0 ? 0 : HistoryField.BYTES;
+        int length = skipped + message.getSerializedSize();
         synchronized (sending) {
             byte[] bytes = begin(kind, callId, length);
-            CodedOutputStream body = CodedOutputStream.newInstance(bytes, Integer.BYTES + Frame.HEADER_BYTES, length);
+            int offset = Integer.BYTES + Frame.HEADER_BYTES;
+            if (history >= 0) {
+                HistoryField.write(history, bytes, offset);
+            }
+            CodedOutputStream body = CodedOutputStream.newInstance(bytes, offset + skipped, length - skipped);
             message.writeTo(body);
             body.checkNoSpaceLeft();
             end(bytes, length);

@@ -1,6 +1,7 @@
 package io.paddock.raft.transport;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.raft.PeerGuard;
 import io.paddock.ratis.thirdparty.com.google.protobuf.MessageLite;
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +48,7 @@ public final class PeerLink implements Closeable {
 
     private volatile Connection current;
     private volatile boolean isClosed;
+    private volatile LongSupplier history = PeerGuard.OPEN::history;
 
     /** Hears what became of a question: one of the two, once. Runs in the thread that reads the connection, or in one that found it broken. */
     public interface Answer {
@@ -81,6 +84,12 @@ public final class PeerLink implements Closeable {
         if (!isConnected()) {
             reconnect();
         }
+    }
+
+    /** From now on, each request carries this history. Returns this link. */
+    PeerLink sending(LongSupplier ownHistory) {
+        history = ownHistory;
+        return this;
     }
 
     /** Returns whether this link is connected to {@code wanted}, and all its requests were answered. */
@@ -217,7 +226,7 @@ public final class PeerLink implements Closeable {
             long callId = callIds.incrementAndGet();
             waiting.put(callId, new Waiting(answer, System.nanoTime()));
             try {
-                channel.send(kind, callId, question);
+                channel.send(kind, callId, history.getAsLong(), question);
             } catch (IOException broken) {
                 boolean isMine = waiting.remove(callId) != null;
                 end(broken);
@@ -234,7 +243,7 @@ public final class PeerLink implements Closeable {
 
         void tell(Frame.Kind kind, MessageLite message) throws IOException {
             try {
-                channel.send(kind, Frame.NO_ANSWER, message);
+                channel.send(kind, Frame.NO_ANSWER, history.getAsLong(), message);
             } catch (IOException broken) {
                 end(broken);
                 throw broken;

@@ -113,7 +113,8 @@ public final class SocketRpc implements RaftServerRpc {
     }
 
     private PeerLink link(RaftPeerId peer, String address) {
-        return new PeerLink(peer.toString(), address, sockets, answerMs, bodyBytesMax);
+        return new PeerLink(peer.toString(), address, sockets, answerMs, bodyBytesMax)
+                .sending(() -> handlers.guard().history());
     }
 
     @Override

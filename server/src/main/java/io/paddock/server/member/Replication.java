@@ -2,6 +2,7 @@ package io.paddock.server.member;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
+import io.paddock.raft.StartMode;
 import io.paddock.raft.SubmitOutcome;
 import io.paddock.server.audit.AuditLog;
 import io.paddock.server.changes.ChangeFeed;
@@ -166,6 +167,7 @@ public final class Replication {
         // Clients may write before the next tick, so this is the moment to find out.
         leadsNewEnsemble = published.zxid() == 0;
         time.lead(raft, lastMs);
+        new FirstEntry(raft, membership.peers(), time.log()::nowMs).submit();
         sessions.startLeading();
         unused.startLeading();
     }
@@ -176,6 +178,10 @@ public final class Replication {
      * @throws IOException if its files are missing or damaged
      */
     public void start() throws IOException {
+        membership.peers().history().follow(published::machine);
+        if (membership.mode() == StartMode.ALONE) {
+            membership.peers().leaveEnsemble();
+        }
         raft.start(membership.mode());
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.server.peer;
 
+import io.paddock.command.HistoryBatch;
 import io.paddock.raft.StartMode;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -172,6 +173,10 @@ final class Admission {
 
     private Decision begin(StartMode mode, Healing healing) throws IOException {
         healing.answers().values().forEach(answer -> identity.riseAbove(answer.lastSeen()));
+        if (!healing.hasLog() && mode == StartMode.RESUMING) {
+            // Nothing is left of the history.
+            identity.history().set(HistoryBatch.NONE);
+        }
         identity.beginHealing(healing.hasLog());
         if (mode == StartMode.JOINING || mode == StartMode.RESUMING) {
             identity.noteHealed();

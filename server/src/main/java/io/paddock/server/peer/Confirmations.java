@@ -13,11 +13,12 @@ import java.util.function.BiFunction;
 
 /**
  * Keeps this server out of Raft until other servers have confirmed this start: they remember no start that this disk
- * does not know, and they have recorded this one. See docs/decisions/0001-wiped-servers.md. Thread-safe.
+ * does not know, and they have recorded this one. It also refuses servers of another {@link History}. See docs/decisions/0001-wiped-servers.md. Thread-safe.
  */
 final class Confirmations implements PeerGuard {
 
     private final IdentityMarker identity;
+    private final History history;
     private final BiFunction<Integer, PeerMessage.Purpose, CompletableFuture<PeerMessage.Welcome>> visits;
     private final Executor blocking;
     private final FatalHandler fatal;
@@ -36,6 +37,7 @@ final class Confirmations implements PeerGuard {
             Executor blocking,
             FatalHandler fatal) {
         this.identity = identity;
+        this.history = new History(identity, () -> blocking.execute(this::save));
         this.visits = visits;
         this.blocking = blocking;
         this.fatal = fatal;
@@ -105,6 +107,29 @@ final class Confirmations implements PeerGuard {
     @Override
     public boolean mayAskForVote(int voter) {
         return mayVoteFor(voter) && identity.loss().isEmpty();
+    }
+
+    @Override
+    public long history() {
+        return history.own();
+    }
+
+    @Override
+    public boolean sharesHistory(int sender, long other, boolean leads) {
+        if (leads) {
+            history.adopt(other);
+        }
+        return history.isSharedBy(sender, other);
+    }
+
+    /** Returns the history of this server. */
+    History ownHistory() {
+        return history;
+    }
+
+    /** Writes the identity file. */
+    void save() {
+        write(identity::write);
     }
 
     private boolean isConfirmedOrUnknown(int server) {

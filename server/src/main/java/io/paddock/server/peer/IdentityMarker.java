@@ -12,12 +12,13 @@ import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The identity of this server, in a file of its data directory: the ensemble, the id, the incarnation, which increases
  * with each start, and whether the server ever had a log. It allows the server to refuse the directory of another
  * server, and to distinguish a lost log from a new server. The file also records which incarnation was announced to
- * each other server, and a loss of data that is not healed yet. Earlier releases ignore and drop these keys. See docs/decisions/0001-wiped-servers.md.
+ * each other server, the identity of the history, and a loss of data that is not healed yet. Earlier releases ignore and drop these keys. See docs/decisions/0001-wiped-servers.md.
  *
  * <p>Guarded by this.
  */
@@ -25,6 +26,7 @@ public final class IdentityMarker {
 
     private static final String FILE = "identity";
     private static final String FORMAT = "1";
+    private static final int HEX = 16;
     private static final String ANNOUNCED_TO = "announced.";
 
     private final Path file;
@@ -42,6 +44,8 @@ public final class IdentityMarker {
     /** The evidence that this server has lost data; empty if there is none, or the server has caught up. */
     private volatile String loss;
 
+    private final AtomicLong history;
+
     private IdentityMarker(Path file, String cluster, int server, Properties stored, long nowMs) {
         this.file = file;
         this.cluster = cluster;
@@ -49,6 +53,7 @@ public final class IdentityMarker {
         previousIncarnation = Long.parseLong(stored.getProperty("incarnation", "0"));
         incarnation = Math.max(previousIncarnation + 1, nowMs);
         hadHistory = Boolean.parseBoolean(stored.getProperty("hadHistory"));
+        history = new AtomicLong(historyIn(stored));
         loss = stored.getProperty("loss", "");
         announcedToAll = Long.parseLong(stored.getProperty("announced", String.valueOf(previousIncarnation)));
         for (String key : stored.stringPropertyNames()) {
@@ -57,6 +62,12 @@ public final class IdentityMarker {
                         Integer.valueOf(key.substring(ANNOUNCED_TO.length())), Long.valueOf(stored.getProperty(key)));
             }
         }
+    }
+
+    /** The file has it twice. A wrong one would lock this server out, whereas the state replaces a missing one. */
+    private static long historyIn(Properties stored) {
+        String[] copies = stored.getProperty("history", "").split(" ", -1);
+        return copies.length == 2 && copies[0].equals(copies[1]) ? Long.parseLong(copies[0], HEX) : 0;
     }
 
     /** Returns the id of the server whose data is in this directory, if there is any. */
@@ -152,6 +163,11 @@ public final class IdentityMarker {
         }
     }
 
+    /** Returns the identity of this server's history, or 0. The next write stores changes of it. Does not block. */
+    AtomicLong history() {
+        return history;
+    }
+
     /** Returns the evidence that this server has lost data, until it has caught up. Does not block. */
     public Optional<String> loss() {
         return Optional.of(loss).filter(evidence -> !evidence.isEmpty());
@@ -192,6 +208,8 @@ public final class IdentityMarker {
                 + "\nserver=" + server + "\nincarnation=" + incarnation + "\nhadHistory=" + hadHistory
                 + "\nannounced=" + announcedToAll + "\n");
         announced.forEach((other, last) -> text.append(ANNOUNCED_TO + other + "=" + last + "\n"));
+        text.append(
+                "history=" + (Long.toHexString(history.get()) + " ").repeat(2).strip() + "\n");
         loss().ifPresent(evidence -> text.append("loss=" + evidence + "\n"));
         DurableFiles.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -12,6 +12,7 @@ import io.paddock.server.config.HostPort;
 import io.paddock.server.io.EventLoops;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -133,13 +134,26 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
     private CompletableFuture<Testimony> testimony(int server) {
         PeerCall call = PeerCall.statusRequest();
         dial(server, PeerMessage.Purpose.PROBE, call);
-        return call.welcome()
-                .thenCombine(
-                        call.answer(),
-                        (welcome, status) -> new Testimony(
-                                welcome.lastSeen(),
-                                welcome.standing(),
-                                PeerReport.in(new String(status.array(), StandardCharsets.UTF_8), welcome.standing())));
+        return call.welcome().thenCombine(call.answer(), (welcome, status) -> {
+            PeerReport report = PeerReport.in(new String(status.array(), StandardCharsets.UTF_8), welcome.standing());
+            if (!history().isSharedBy(server, report.history())) {
+                throw new UncheckedIOException(new IOException("server " + server + " has another history"));
+            }
+            return new Testimony(welcome.lastSeen(), welcome.standing(), report);
+        });
+    }
+
+    /** Returns the history of this server. */
+    public History history() {
+        return confirmations.ownHistory();
+    }
+
+    /** Begins a history of its own if this server had other members, and writes that to disk. Before Raft starts. */
+    public void leaveEnsemble() {
+        if (seen.hasMembersExcept(identity.server())) {
+            history().branch();
+            confirmations.save();
+        }
     }
 
     /** Asks all other servers about their condition. Leaves out those that do not answer within some seconds. */

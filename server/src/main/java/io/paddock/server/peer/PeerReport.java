@@ -21,12 +21,14 @@ import java.util.stream.Collectors;
  * @param hasLog whether it has entries
  * @param term its newest term, 0 while it is starting
  * @param voters the voters as it knows them; empty if it does not report them
+ * @param history the identity of its history, or 0
  */
 public record PeerReport(
-        Phase phase, boolean isLost, boolean isDamaged, boolean hasLog, long term, Set<Integer> voters) {
+        Phase phase, boolean isLost, boolean isDamaged, boolean hasLog, long term, Set<Integer> voters, long history) {
 
     private static final Pattern LINE = Pattern.compile(
-            "(?m)^phase=(STARTING|RUNNING|LEADING) lost=(\\w+) log=(\\w+) term=(\\d{1,18}) voters=([\\d,]*) damaged=(\\w+)");
+            "(?m)^phase=(STARTING|RUNNING|LEADING) lost=(\\w+) log=(\\w+) term=(\\d{1,18}) voters=([\\d,]*) damaged=(\\w+)"
+                    + " history=(\\p{XDigit}{1,16})");
 
     /** The beginning of the status in releases without this report. */
     private static final Pattern EARLIER =
@@ -48,7 +50,14 @@ public record PeerReport(
 
     /** Returns the report of a server that has not started Raft. */
     public static PeerReport starting(IdentityMarker identity, boolean hasLog) {
-        return new PeerReport(Phase.STARTING, identity.loss().isPresent(), false, hasLog, 0, Set.of());
+        return new PeerReport(
+                Phase.STARTING,
+                identity.loss().isPresent(),
+                false,
+                hasLog,
+                0,
+                Set.of(),
+                identity.history().get());
     }
 
     /** Returns the report of a server that runs Raft. */
@@ -60,7 +69,8 @@ public record PeerReport(
                 damage.isPresent(),
                 status.lastIndex() >= 0,
                 status.term(),
-                RaftMember.voters(members));
+                RaftMember.voters(members),
+                identity.history().get());
     }
 
     /**
@@ -80,7 +90,8 @@ public record PeerReport(
                     Arrays.stream(line.group(5).split(","))
                             .filter(id -> !id.isEmpty())
                             .map(Integer::valueOf)
-                            .collect(Collectors.toSet()));
+                            .collect(Collectors.toSet()),
+                    Long.parseUnsignedLong(line.group(7), 16));
         }
         Matcher earlier = EARLIER.matcher(status);
         if (earlier.find()) {
@@ -90,16 +101,17 @@ public record PeerReport(
                     false,
                     Long.parseLong(earlier.group(3)) >= 0,
                     Long.parseLong(earlier.group(2)),
-                    Set.of());
+                    Set.of(),
+                    0);
         }
-        return new PeerReport(Phase.STARTING, false, false, standing == Standing.NOT_YET, 0, Set.of());
+        return new PeerReport(Phase.STARTING, false, false, standing == Standing.NOT_YET, 0, Set.of(), 0);
     }
 
     /** Returns the line for the status. Later releases may add fields at its end. */
     public String line() {
         return "phase=" + phase + " lost=" + isLost + " log=" + hasLog + " term=" + term + " voters="
                 + new TreeSet<>(voters).stream().map(String::valueOf).collect(Collectors.joining(",")) + " damaged="
-                + isDamaged;
+                + isDamaged + " history=" + Long.toHexString(history);
     }
 
     /** Returns whether the server runs Raft with everything that it has promised. */

@@ -103,6 +103,11 @@ final class SeenServers {
         return before;
     }
 
+    /** Returns whether the last known members include another server. */
+    synchronized boolean hasMembersExcept(int self) {
+        return members.stream().anyMatch(member -> member != self);
+    }
+
     /** Sets the current members. A server that was removed may return without data. */
     synchronized void membersAre(Set<Integer> now) throws IOException {
         if (members.equals(now)) {

@@ -60,15 +60,17 @@ class HealingTest {
 
     private static PeerReport report(String word) {
         return switch (word.charAt(0)) {
-            case 'L' -> new PeerReport(Phase.LEADING, false, false, true, Long.parseLong(word.substring(1)), Set.of());
-            case 'F' -> new PeerReport(Phase.RUNNING, false, false, true, Long.parseLong(word.substring(1)), Set.of());
-            default -> new PeerReport(Phase.STARTING, !word.equals("S"), false, !word.equals("E"), 0, Set.of());
+            case 'L' ->
+                new PeerReport(Phase.LEADING, false, false, true, Long.parseLong(word.substring(1)), Set.of(), 0);
+            case 'F' ->
+                new PeerReport(Phase.RUNNING, false, false, true, Long.parseLong(word.substring(1)), Set.of(), 0);
+            default -> new PeerReport(Phase.STARTING, !word.equals("S"), false, !word.equals("E"), 0, Set.of(), 0);
         };
     }
 
     @Test
     void theVotersOfTheLeaderCountRatherThanAnOldConfiguration() {
-        PeerReport leader = new PeerReport(Phase.LEADING, false, false, true, 5, Set.of(1, 2, 3, 4, 5));
+        PeerReport leader = new PeerReport(Phase.LEADING, false, false, true, 5, Set.of(1, 2, 3, 4, 5), 0);
         Map<Integer, Testimony> answers = Map.of(
                 2, new Testimony(1, Standing.MEMBER, leader), 3, new Testimony(1, Standing.MEMBER, report("F5")));
 
@@ -80,14 +82,14 @@ class HealingTest {
 
     @Test
     void aReportIsReadFromTheStatusOfEveryRelease() {
-        PeerReport report = new PeerReport(Phase.LEADING, false, false, true, 7, Set.of(1, 2, 3));
+        PeerReport report = new PeerReport(Phase.LEADING, false, false, true, 7, Set.of(1, 2, 3), 0);
         String earlier = "RaftStatus[role=LEADER, leader=OptionalInt[2], term=7, lastIndex=12, committedIndex=12, ";
 
         assertThat(report.line()).startsWith("phase=LEADING lost=false log=true term=7 voters=1,2,3");
         assertThat(PeerReport.in("x\n" + report.line() + " later=1\n", Standing.MEMBER))
                 .isEqualTo(report);
         assertThat(PeerReport.in(earlier, Standing.MEMBER))
-                .isEqualTo(new PeerReport(Phase.LEADING, false, false, true, 7, Set.of()));
+                .isEqualTo(new PeerReport(Phase.LEADING, false, false, true, 7, Set.of(), 0));
         assertThat(PeerReport.in("", Standing.NOT_YET)).isEqualTo(report("S"));
     }
 }

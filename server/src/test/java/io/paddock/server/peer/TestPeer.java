@@ -125,7 +125,7 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     /** From now on it reports that it runs Raft with entries, in an ensemble that lists the server that asks. */
     void runs(PeerReport.Phase phase, long term) {
         standing = Standing.MEMBER;
-        report = Optional.of(new PeerReport(phase, false, false, true, term, Set.of()));
+        report = Optional.of(new PeerReport(phase, false, false, true, term, Set.of(), 0));
     }
 
     IdentityMarker identity() {

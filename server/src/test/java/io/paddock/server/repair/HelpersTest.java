@@ -41,7 +41,7 @@ class HelpersTest {
                 self = id;
             } else if (!word.equals("-")) {
                 Phase phase = word.startsWith("L") ? Phase.LEADING : Phase.RUNNING;
-                reports.put(id, new PeerReport(phase, word.contains("x"), word.contains("d"), true, 1, Set.of()));
+                reports.put(id, new PeerReport(phase, word.contains("x"), word.contains("d"), true, 1, Set.of(), 0));
             }
         }
 
