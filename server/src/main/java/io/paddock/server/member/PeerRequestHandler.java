@@ -1,6 +1,7 @@
 package io.paddock.server.member;
 
 import io.paddock.raft.RaftMember;
+import io.paddock.server.admin.ProductVersion;
 import io.paddock.server.ensemble.EnsembleTime;
 import io.paddock.server.ensemble.MembersLeader;
 import io.paddock.server.overview.Figures;
@@ -13,6 +14,7 @@ import io.paddock.server.peer.Standing;
 import io.paddock.server.replica.DigestReport;
 import io.paddock.server.replica.LeaderContact;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.upgrade.Release;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -139,7 +141,7 @@ public final class PeerRequestHandler implements PeerHandler {
                         + open.ensemble().formats().line() + "\n"
                         + DigestReport.format(open.published().digestSamples())
                         + open.figures().lines())
-                .orElse("");
+                .orElseGet(() -> Release.currentLine(ProductVersion.release()));
         return (text + "\n" + report().line() + "\n" + EnsembleTime.statusLine()).getBytes(StandardCharsets.UTF_8);
     }
 

@@ -167,7 +167,7 @@ public final class Replication {
         // Clients may write before the next tick, so this is the moment to find out.
         leadsNewEnsemble = published.zxid() == 0;
         time.lead(raft, lastMs);
-        new FirstEntry(raft, membership.peers(), time.log()::nowMs).submit();
+        new FirstEntry(raft, membership.peers(), time.log()::nowMs).submit(membership.id(), published.machine());
         sessions.startLeading();
         unused.startLeading();
     }

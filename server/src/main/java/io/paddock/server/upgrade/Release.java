@@ -1,6 +1,7 @@
 package io.paddock.server.upgrade;
 
 import io.paddock.command.EnsembleFormat;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +18,18 @@ public record Release(String version, int format) {
     static final Release FIRST = new Release("0.1.0", EnsembleFormat.FIRST);
 
     private static final Pattern LINE = Pattern.compile("(?m)^release=(\\S{1,100}) format=(\\d{1,9})$");
+
+    /** Returns the line of a server that runs this version of this program. */
+    public static String currentLine(String version) {
+        return new Release(version, EnsembleFormat.CURRENT).line();
+    }
+
+    /** Returns whether the server with this status reads the newest format. Earlier releases report none while they start. */
+    public static boolean knowsCurrentFormat(byte[] status) {
+        return in(new String(status, StandardCharsets.UTF_8))
+                .filter(release -> release.format >= EnsembleFormat.CURRENT)
+                .isPresent();
+    }
 
     /** The line of this release. */
     String line() {
