@@ -120,7 +120,7 @@ public final class RaftNode implements AutoCloseable {
         this.state = state;
         this.snapshots = snapshots;
         this.fatal = (reason, cause) -> haltOnce(fatal, reason, cause);
-        this.volume = new LogVolume(settings.limits());
+        this.volume = new LogVolume(settings.limits(), snapshots::neededIndex);
         this.group = RaftGroupId.valueOf(settings.groupId());
         this.client = clientOf(settings.serverId());
         this.snapshotMaker = new SnapshotMaker(state, snapshots);

@@ -48,6 +48,9 @@ public final class SnapshotFiles {
     private long transfers;
 
     @GuardedBy("this")
+    private final SentSnapshots sent = new SentSnapshots();
+
+    @GuardedBy("this")
     private Optional<Checkpoint> received;
 
     private SnapshotFiles(Path directory, List<Checkpoint> checkpoints, Optional<Checkpoint> received) {
@@ -101,7 +104,19 @@ public final class SnapshotFiles {
     /** Like {@link #pinNewest}, for a checkpoint that another server fetches. */
     public synchronized Optional<Pin> pinToSend() {
         transfers++;
-        return pinNewest();
+        Optional<Pin> pin = pinNewest();
+        pin.ifPresent(held -> held.transfer =
+                Optional.of(sent.begin(held.checkpoint.position().index(), System.nanoTime())));
+        return pin;
+    }
+
+    /** Returns the first entry that the log must keep for servers that fetch snapshots, or a number after every entry. */
+    synchronized long neededIndex() {
+        return sent.oldestIndex(System.nanoTime());
+    }
+
+    private synchronized void ended(SentSnapshots.Transfer transfer) {
+        transfer.end(System.nanoTime());
     }
 
     /** Returns how often {@link #pinToSend} was called. */
@@ -235,6 +250,7 @@ public final class SnapshotFiles {
     public final class Pin implements AutoCloseable {
 
         private final Checkpoint checkpoint;
+        private volatile Optional<SentSnapshots.Transfer> transfer = Optional.empty();
         private boolean closed;
 
         private Pin(Checkpoint checkpoint) {
@@ -251,6 +267,7 @@ public final class SnapshotFiles {
         public synchronized void close() {
             if (!closed) {
                 closed = true;
+                transfer.ifPresent(SnapshotFiles.this::ended);
                 unpin(checkpoint);
             }
         }

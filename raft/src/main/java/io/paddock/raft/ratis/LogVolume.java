@@ -3,6 +3,7 @@ package io.paddock.raft.ratis;
 import io.paddock.raft.LogLimits;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.LongSupplier;
 
 /**
  * How much log was applied since the last snapshot, and up to where it may be purged. Owned by the apply thread; the two counters may be read
@@ -16,9 +17,13 @@ public final class LogVolume {
     private static final long SAMPLE_BYTES = 256 * 1024;
     private static final long SAMPLE_ENTRIES = 1_000;
 
+    /** The log is held for a transfer over this many snapshots at most, so that a stalled one cannot fill the disk. */
+    private static final int HELD_SNAPSHOTS_MAX = 16;
+
     private record Sample(long index, long bytes, long entries) {}
 
     private final LogLimits limits;
+    private final LongSupplier needed;
     private final Deque<Sample> samples = new ArrayDeque<>();
     private long totalBytes;
     private long totalEntries;
@@ -28,7 +33,9 @@ public final class LogVolume {
     private volatile long bytesSinceSnapshot;
     private volatile long entriesSinceSnapshot;
 
-    public LogVolume(LogLimits limits) {
+    /** @param needed returns the first entry that servers need which fetch a snapshot */
+    public LogVolume(LogLimits limits, LongSupplier needed) {
+        this.needed = needed;
         this.limits = limits;
     }
 
@@ -68,13 +75,22 @@ public final class LogVolume {
      * There is a snapshot at {@code snapshotIndex}: up to where the log is not needed any more. Never less than the last time, as Ratis demands.
      */
     long snapshotTaken(long snapshotIndex) {
-        while (!samples.isEmpty() && isBeyondRetention(samples.peekFirst())) {
+        long firstNeeded = needed.getAsLong();
+        while (!samples.isEmpty()
+                && isBeyondRetention(samples.peekFirst())
+                && !isHeld(samples.peekFirst(), firstNeeded)) {
             Sample sample = samples.removeFirst();
             floor = Math.max(floor, Math.min(sample.index(), snapshotIndex));
         }
         bytesSinceSnapshot = 0;
         entriesSinceSnapshot = 0;
         return floor;
+    }
+
+    private boolean isHeld(Sample sample, long firstNeeded) {
+        return sample.index() >= firstNeeded
+                && (totalBytes - sample.bytes()) / HELD_SNAPSHOTS_MAX < limits.snapshotBytes()
+                && (totalEntries - sample.entries()) / HELD_SNAPSHOTS_MAX < limits.snapshotEntries();
     }
 
     private boolean isBeyondRetention(Sample sample) {

@@ -11,8 +11,8 @@ class LogVolumeTest {
 
     @Test
     void aSnapshotIsDueByBytesOrByEntries() {
-        LogVolume byBytes = new LogVolume(new LogLimits(MIB, MIB, 1_000, 0, 0, MIB));
-        LogVolume byEntries = new LogVolume(new LogLimits(MIB, MIB, 3, 0, 0, MIB));
+        LogVolume byBytes = new LogVolume(new LogLimits(MIB, MIB, 1_000, 0, 0, MIB), () -> Long.MAX_VALUE);
+        LogVolume byEntries = new LogVolume(new LogLimits(MIB, MIB, 3, 0, 0, MIB), () -> Long.MAX_VALUE);
 
         byBytes.add(0, MIB - 1);
         byEntries.add(0, 1);
@@ -30,7 +30,8 @@ class LogVolumeTest {
 
     @Test
     void theNewestBytesAreKept() {
-        LogVolume volume = new LogVolume(new LogLimits(MIB, 8L * MIB, 1_000_000, 4L * MIB, 1_000_000, MIB));
+        LogVolume volume =
+                new LogVolume(new LogLimits(MIB, 8L * MIB, 1_000_000, 4L * MIB, 1_000_000, MIB), () -> Long.MAX_VALUE);
         volume.restartAfter(-1);
         for (int index = 0; index < 10; index++) {
             volume.add(index, MIB);
@@ -41,7 +42,7 @@ class LogVolumeTest {
 
     @Test
     void nothingAfterTheSnapshotIsPurgedAndThePurgeNeverGoesBack() {
-        LogVolume volume = new LogVolume(new LogLimits(MIB, MIB, 1_000_000, 0, 0, MIB));
+        LogVolume volume = new LogVolume(new LogLimits(MIB, MIB, 1_000_000, 0, 0, MIB), () -> Long.MAX_VALUE);
         volume.restartAfter(3);
         for (int index = 4; index < 10; index++) {
             volume.add(index, MIB);
@@ -53,12 +54,28 @@ class LogVolumeTest {
 
     @Test
     void manySmallEntriesAreNotKeptForTheirBytes() {
-        LogVolume volume = new LogVolume(new LogLimits(MIB, MIB, 1_000_000, 1L << 40, 2_000, MIB));
+        LogVolume volume =
+                new LogVolume(new LogLimits(MIB, MIB, 1_000_000, 1L << 40, 2_000, MIB), () -> Long.MAX_VALUE);
         volume.restartAfter(-1);
         for (int index = 0; index < 10_000; index++) {
             volume.add(index, 1);
         }
 
         assertThat(volume.snapshotTaken(9_999)).isEqualTo(7_999);
+    }
+
+    @Test
+    void theLogAfterASnapshotThatIsBeingSentIsHeldUpToALimit() {
+        LogVolume volume = new LogVolume(new LogLimits(MIB, MIB, 1_000_000, 0, 0, MIB), () -> 5);
+        for (int index = 1; index <= 15; index++) {
+            volume.add(index, MIB);
+        }
+        assertThat(volume.snapshotTaken(15)).isEqualTo(4);
+
+        for (int index = 16; index <= 40; index++) {
+            volume.add(index, MIB);
+        }
+
+        assertThat(volume.snapshotTaken(40)).isEqualTo(24);
     }
 }
