@@ -256,6 +256,11 @@ public final class RaftNode implements AutoCloseable {
                         > settings.timeouts().electionMaxMs();
     }
 
+    /** Whether Raft has started and is not closed. */
+    public boolean isRunning() {
+        return run != null && division().getInfo().isAlive();
+    }
+
     /** Whether this server follows without a vote. */
     public boolean isObserver() {
         return division().getInfo().isListener();

@@ -1,6 +1,7 @@
 package io.paddock.server.member;
 
 import io.paddock.raft.RaftMember;
+import io.paddock.raft.RaftNode;
 import io.paddock.server.admin.ProductVersion;
 import io.paddock.server.ensemble.EnsembleTime;
 import io.paddock.server.ensemble.MembersLeader;
@@ -147,8 +148,9 @@ public final class PeerRequestHandler implements PeerHandler {
 
     private PeerReport report() {
         return parts.map(open -> open.replication().raft())
+                .filter(RaftNode::isRunning)
                 .map(raft -> PeerReport.running(identity, raft.status(), raft.members(), damage))
-                .orElseGet(() -> PeerReport.starting(identity, hasHistory));
+                .orElseGet(() -> PeerReport.starting(identity, hasHistory || parts.isPresent()));
     }
 
     @Override

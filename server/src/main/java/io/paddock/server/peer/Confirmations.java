@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 
 /**
  * Keeps this server out of Raft until other servers have confirmed this start: they remember no start that this disk
@@ -19,7 +19,8 @@ final class Confirmations implements PeerGuard {
 
     private final IdentityMarker identity;
     private final History history;
-    private final BiFunction<Integer, PeerMessage.Purpose, CompletableFuture<PeerMessage.Welcome>> visits;
+    private final IntFunction<CompletableFuture<Testimony>> questions;
+    private final IntFunction<CompletableFuture<PeerMessage.Welcome>> announcements;
     private final Executor blocking;
     private final FatalHandler fatal;
     private final Set<Integer> confirmed = ConcurrentHashMap.newKeySet();
@@ -30,15 +31,22 @@ final class Confirmations implements PeerGuard {
     private volatile boolean needsMajority;
     private volatile long termMin;
 
-    /** @param fatal gets a {@link RestartException} if another server proves that this one has lost data */
+    /**
+     * @param questions asks another server, which records nothing. Fails for a server of another history, whose memory is
+     *     about another server with this id
+     * @param announcements lets another server record this start
+     * @param fatal gets a {@link RestartException} if another server proves that this one has lost data
+     */
     Confirmations(
             IdentityMarker identity,
-            BiFunction<Integer, PeerMessage.Purpose, CompletableFuture<PeerMessage.Welcome>> visits,
+            IntFunction<CompletableFuture<Testimony>> questions,
+            IntFunction<CompletableFuture<PeerMessage.Welcome>> announcements,
             Executor blocking,
             FatalHandler fatal) {
         this.identity = identity;
         this.history = new History(identity, () -> blocking.execute(this::save));
-        this.visits = visits;
+        this.questions = questions;
+        this.announcements = announcements;
         this.blocking = blocking;
         this.fatal = fatal;
     }
@@ -66,25 +74,23 @@ final class Confirmations implements PeerGuard {
      * fails unless the server has confirmed.
      */
     CompletableFuture<Void> ask(int server) {
-        if (has(server)) {
-            return visits.apply(server, PeerMessage.Purpose.JOIN).thenAccept(this::check);
-        }
-        return visits.apply(server, PeerMessage.Purpose.PROBE)
-                .thenAcceptAsync(this::prepareAnnouncement, blocking)
-                .thenCompose(prepared -> visits.apply(server, PeerMessage.Purpose.JOIN))
-                .thenAccept(this::check)
+        return questions
+                .apply(server)
+                .thenAcceptAsync(answer -> prepareAnnouncement(server, answer.lastSeen()), blocking)
+                .thenCompose(prepared -> announcements.apply(server))
+                .thenAcceptAsync(welcome -> check(server, welcome.lastSeen()), blocking)
                 .thenRun(() -> confirmed.add(server));
     }
 
-    private void prepareAnnouncement(PeerMessage.Welcome welcome) {
-        check(welcome);
-        write(() -> identity.announceTo(Set.of(welcome.server())));
+    private void prepareAnnouncement(int server, long lastSeen) {
+        check(server, lastSeen);
+        write(() -> identity.announceTo(Set.of(server)));
     }
 
     /** Throws if this or an earlier answer proves a loss. */
-    private void check(PeerMessage.Welcome welcome) {
-        if (identity.isBehind(welcome.server(), welcome.lastSeen()) && isDisproved.compareAndSet(false, true)) {
-            String evidence = "server " + welcome.server() + " has seen a later start of it";
+    private void check(int server, long lastSeen) {
+        if (identity.isBehind(server, lastSeen) && isDisproved.compareAndSet(false, true)) {
+            String evidence = "server " + server + " has seen a later start of it";
             write(() -> identity.noteLoss(evidence));
             fatal.halt("another server remembers more of this one than it does itself", new RestartException(evidence));
         }

@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +27,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
      * The parts that all connections share.
      *
      * @param refusals the refusals that were logged
-     * @param visitors gets the id of each server that is welcomed
+     * @param visitors gets the hello of each server that is welcomed
      */
     record Host(
             IdentityMarker identity,
@@ -35,7 +35,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             SeenServers seen,
             Rivals rivals,
             Set<String> refusals,
-            IntConsumer visitors,
+            Consumer<PeerMessage.Hello> visitors,
             SnapshotFiles snapshots,
             PeerHandler handler,
             Executor blocking,
@@ -99,7 +99,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 host.seen().record(hello.server(), hello.incarnation());
                 host.rivals().joined(hello.server(), hostOf(context));
             }
-            context.executor().execute(() -> welcome(context, lastSeen));
+            context.executor().execute(() -> welcome(context, hello, lastSeen));
         } catch (IOException e) {
             host.fatal().halt("could not remember which servers took part", e);
         }
@@ -111,7 +111,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 .getHostAddress();
     }
 
-    private void welcome(ChannelHandlerContext context, long lastSeen) {
+    private void welcome(ChannelHandlerContext context, PeerMessage.Hello hello, long lastSeen) {
         state = State.OPEN;
         Connections.send(
                 context.channel(),
@@ -121,7 +121,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                         lastSeen,
                         host.handler().standing(server),
                         host.roster()));
-        host.visitors().accept(server);
+        host.visitors().accept(hello);
     }
 
     private void refuse(ChannelHandlerContext context, String reason) {

@@ -4,7 +4,9 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +37,9 @@ final class Introductions {
     private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
     private boolean scheduled;
 
+    /** The servers to which this start is introduced, with the last start that each has announced, or 0. */
+    private final Map<Integer, Long> starts = new TreeMap<>();
+
     Introductions(EventLoop loop, IntFunction<CompletableFuture<Void>> visit) {
         this.loop = loop;
         this.visit = visit;
@@ -44,11 +49,22 @@ final class Introductions {
     void toAll(Set<Integer> servers) {
         pending.clear();
         pending.addAll(servers);
+        starts.keySet().retainAll(servers);
+        servers.forEach(server -> starts.putIfAbsent(server, 0L));
         CompletableFuture<?>[] visits = servers.stream().map(this::visit).toArray(CompletableFuture[]::new);
         CompletableFuture<?> unused = CompletableFuture.allOf(visits).thenRun(() -> firstRound.complete(null));
         ScheduledFuture<?> unusedLimit =
                 loop.schedule(() -> firstRound.complete(null), ANSWER_MS, TimeUnit.MILLISECONDS);
         scheduleAgain();
+    }
+
+    /** Contacts a server again after each of its starts, because it may have lost its records. */
+    void hasStarted(int server, long incarnation) {
+        Long before = starts.replace(server, incarnation);
+        if (before != null && before != incarnation) {
+            pending.add(server);
+            scheduleAgain();
+        }
     }
 
     /** Contacts a server now if it is still to be contacted, because it has just connected to this one. */

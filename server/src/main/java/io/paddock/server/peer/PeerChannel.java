@@ -84,7 +84,12 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
         this.acceptance = new Acceptance(() -> addresses.size() + 1, fatal);
         this.transport = new PeerTransport(settings, loops.first());
         this.memory = new SerialExecutor(transport::blocking);
-        this.confirmations = new Confirmations(identity, this::visit, transport::blocking, fatal);
+        this.confirmations = new Confirmations(
+                identity,
+                this::testimony,
+                server -> visit(server, PeerMessage.Purpose.JOIN),
+                transport::blocking,
+                fatal);
         confirmations.membersAre(addresses.keySet(), settings.voters());
         this.link = new LeaderLink(transport.loop(), this::dialLeader, handler);
         this.introductions = new Introductions(transport.loop(), confirmations::ask);
@@ -107,7 +112,7 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
                 seen,
                 rivals,
                 ConcurrentHashMap.newKeySet(),
-                introductions::hasAppeared,
+                this::welcomed,
                 snapshots,
                 handler,
                 transport::blocking,
@@ -129,6 +134,14 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
         CompletionStage<Void> unused = introduced().thenRun(() -> confirmations.open(decision, allowsWiped));
         transport.onLoop(() -> introductions.toAll(addresses.keySet()));
         return decision.mode();
+    }
+
+    /** The event loop. */
+    private void welcomed(PeerMessage.Hello hello) {
+        if (hello.purpose() == PeerMessage.Purpose.JOIN) {
+            introductions.hasStarted(hello.server(), hello.incarnation());
+        }
+        introductions.hasAppeared(hello.server());
     }
 
     private CompletableFuture<Testimony> testimony(int server) {

@@ -36,7 +36,7 @@ public record PeerReport(
 
     /** How far a server takes part in Raft. */
     public enum Phase {
-        /** It has not started Raft. */
+        /** It has not started Raft, or is out of service. */
         STARTING,
         /** It runs Raft and does not lead. */
         RUNNING,

@@ -55,7 +55,7 @@ public final class StoreRepair implements AutoCloseable {
 
     private void run(FatalHandler fatal) {
         Optional<String> damage = condition.damage().or(scan::awaitDamage);
-        if (damage.isEmpty()) {
+        if (damage.isEmpty() || stop.getCount() == 0) {
             return;
         }
         try {

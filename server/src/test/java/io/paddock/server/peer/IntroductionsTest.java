@@ -62,6 +62,21 @@ class IntroductionsTest {
     }
 
     @Test
+    void aServerIsContactedAgainOnceAfterEachOfItsStarts() {
+        visits.get(0).complete(null);
+        pass(1);
+
+        introductions.hasStarted(2, 5);
+        pass(3);
+        visits.get(1).complete(null);
+        pass(1);
+        introductions.hasStarted(2, 5);
+        pass(3);
+
+        assertThat(visits).hasSize(2);
+    }
+
+    @Test
     void theFirstRoundEndsOnlyAfterItsAnswersWereChecked() {
         assertThat(introductions.firstRound()).isNotCompleted();
 
