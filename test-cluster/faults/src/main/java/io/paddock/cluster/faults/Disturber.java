@@ -75,6 +75,9 @@ final class Disturber {
             case LEAVE, OBSERVE -> changeMembers(fault);
             case WIPE -> wipe(fault);
             case DAMAGE -> damage(fault);
+            case OLD_COPY -> new CarelessOperator(servers, fault).putBackOldCopy();
+            case FOREIGN_DATA -> new CarelessOperator(servers, fault).useForeignData();
+            case UNREAD_DAMAGE -> new CarelessOperator(servers, fault).ignoreDamage();
         }
     }
 

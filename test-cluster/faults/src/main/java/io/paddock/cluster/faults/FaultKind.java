@@ -35,7 +35,10 @@ enum FaultKind {
     LEAVE("one server leaves the ensemble and joins again", 1, 3_000),
     OBSERVE("one server loses its vote and gets it back", 1, 3_000),
     WIPE("one server loses its disk and comes back; always without other faults", 100, 1_000),
-    DAMAGE("a bit flips in a file of one follower, which is replaced later; also alone", 1_000, 4_000);
+    DAMAGE("a bit flips in a file of one follower, which is replaced later; also alone", 1_000, 4_000),
+    OLD_COPY("an operator puts back an old copy of one folder and restarts it; also alone", 2_000, 5_000),
+    FOREIGN_DATA("one server starts with the folder of another ensemble; also alone", 500, 3_000),
+    UNREAD_DAMAGE("a bit flips in a table of one server, which nobody replaces; also alone", 100, 1_000);
 
     private final String meaning;
     private final int shortestMs;
@@ -67,7 +70,7 @@ enum FaultKind {
 
     /** Returns whether the fault takes all data of a server. The ensemble survives that only without other faults. */
     boolean isExclusive() {
-        return this == WIPE || this == DAMAGE;
+        return this == WIPE || this == DAMAGE || this == OLD_COPY || this == FOREIGN_DATA || this == UNREAD_DAMAGE;
     }
 
     /** Returns whether the first release survives the fault. It has known bugs with wiped servers and changes of members. */

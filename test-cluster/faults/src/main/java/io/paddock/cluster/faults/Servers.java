@@ -283,6 +283,17 @@ final class Servers implements AutoCloseable {
     /** Deletes the data of a server that is down. */
     void wipe(int id) throws IOException {
         ensemble.server(id).wipe();
+        diskReplaced(id);
+    }
+
+    /** Replaces the data of a server that is down by a copy, which it deletes. */
+    void putBack(int id, Path copy) throws IOException {
+        ensemble.server(id).putBack(copy);
+        diskReplaced(id);
+    }
+
+    /** Called when a server is down and its files were changed from outside. */
+    void diskReplaced(int id) throws IOException {
         votes.get(id).forget();
         if (machines.containsKey(id)) {
             machines.get(id).flush();
@@ -320,7 +331,8 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    private synchronized void add(String check, String problem) {
+    /** Records a violation. */
+    synchronized void add(String check, String problem) {
         problems.add(new Violation(check, problem));
     }
 

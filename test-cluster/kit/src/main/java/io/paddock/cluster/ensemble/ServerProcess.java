@@ -255,10 +255,11 @@ public final class ServerProcess {
         return copy;
     }
 
-    /** Replaces the data of a server that is down by the result of {@link #copyData}. */
+    /** Replaces the data of a server that is down by the result of {@link #copyData}, which it deletes. */
     public void putBack(Path copy) throws IOException {
         wipe();
         copyInto(copy, files.data());
+        ServerFiles.deleteTree(copy);
     }
 
     private static void copyInto(Path from, Path to) throws IOException {

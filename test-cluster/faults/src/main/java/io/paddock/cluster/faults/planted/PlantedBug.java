@@ -167,6 +167,25 @@ public enum PlantedBug {
                     Paths.SERVER + "migration/RestoredTree.java",
                     "if (znode.isEphemeral()) {",
                     "if (znode.isEphemeral() && zxid < 0) {")),
+    ERASED_EVIDENCE(
+            "a server with an old copy of its data is accepted at its second start",
+            "old-copy",
+            new Edit(Paths.SERVER + "peer/IdentityMarker.java", "stored.getProperty(\"loss\", \"\")", "\"\""),
+            new Edit(
+                    Paths.SERVER + "peer/IdentityMarker.java",
+                    "announced.getOrDefault(other, announcedToAll)",
+                    "previousIncarnation && lastSeen != incarnation")),
+    MIXED_HISTORIES(
+            "servers of different histories join",
+            "foreign-data",
+            new Edit(Paths.SERVER + "peer/History.java", "if (!differ(own, other)) {", "if (true) {")),
+    HIDDEN_DAMAGE(
+            "a server does not check its store",
+            "unread-damage",
+            new Edit(
+                    Paths.MACHINE + "store/WriteBehindStore.java",
+                    "return disk.check(check);",
+                    "return Optional.empty();")),
     WRONG_POSITION(
             "the store records a position one entry too high",
             "kill,kill-all",

@@ -1,0 +1,172 @@
+package io.paddock.cluster.faults;
+
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.ensemble.TableDamage;
+import io.paddock.cluster.faults.clients.OneRequest;
+import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.Requests;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Faults in which an operator mistreats the folder of one voter, and sets nothing. No other fault may run meanwhile. */
+final class CarelessOperator {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration REQUEST = Duration.ofSeconds(10);
+    private static final int STARTS = 2;
+
+    private final Servers servers;
+    private final Fault fault;
+    private final List<Integer> order;
+    private final int id;
+    private final ServerProcess victim;
+
+    CarelessOperator(Servers servers, Fault fault) {
+        this.servers = servers;
+        this.fault = fault;
+        this.order = servers.order(fault.choice()).stream()
+                .filter(each -> each <= servers.voters())
+                .toList();
+        this.id = order.get(0);
+        this.victim = server(id);
+    }
+
+    /**
+     * Lets a bare majority acknowledge writes, and puts an old copy back on one of its servers. That one then starts again
+     * and again next to those that lack the writes.
+     */
+    void putBackOldCopy() throws IOException, InterruptedException {
+        List<Integer> majority = order.subList(0, order.size() / 2 + 1);
+        List<Integer> behind = order.subList(majority.size(), order.size());
+        servers.stop(id);
+        Path copy = victim.copyData();
+        servers.start(id, List.of());
+        awaitWrite(victim);
+        awaitWitnesses(behind);
+        for (int other : behind) {
+            servers.stop(other);
+        }
+        awaitWrite(victim);
+        TimeUnit.MILLISECONDS.sleep(fault.lastingMs());
+        for (int other : majority) {
+            servers.kill(other);
+        }
+        servers.putBack(id, copy);
+        start(behind);
+        for (int start = 0; start < STARTS; start++) {
+            startAndWatchWithoutMajority();
+        }
+        start(majority);
+        awaitWrite(victim);
+    }
+
+    /** A copy that no running server can distinguish from the original is beyond what Paddock promises. */
+    private void awaitWitnesses(List<Integer> witnesses) throws InterruptedException {
+        String incarnation =
+                read(victim.dataFolder().resolve("identity")).replaceAll("(?s).*incarnation=(\\d+).*", "$1");
+        for (int witness : witnesses) {
+            Path seen = server(witness).dataFolder().resolve("seen-servers");
+            Deadline.in(PATIENCE)
+                    .await(seen + " has this start", () -> read(seen).contains("server " + id + " " + incarnation));
+        }
+    }
+
+    private void startAndWatchWithoutMajority() throws IOException, InterruptedException {
+        int logged = read(victim.log()).length();
+        servers.start(id, List.of());
+        if (!logsBeforeServing(logged, "this server waits until the others have a leader without it")) {
+            servers.add(
+                    "operators", "server " + id + " did not wait with an old copy of its data, see " + victim.log());
+        }
+        victim.kill9();
+    }
+
+    /** Starts a server with the folder that new servers with the same ids have made while they were among themselves. */
+    void useForeignData() throws IOException, InterruptedException {
+        Path own;
+        try (LocalEnsemble foreign = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, order.size()))) {
+            for (int each : order.subList(0, order.size() / 2 + 1)) {
+                foreign.server(each).start();
+            }
+            awaitWrite(foreign.server(id));
+            foreign.server(id).stop();
+            servers.stop(id);
+            own = victim.copyData();
+            servers.putBack(id, foreign.server(id).copyData());
+        }
+        int logged = read(victim.log()).length();
+        servers.start(id, List.of());
+        if (!logsBeforeServing(logged, "has the data of another ensemble")) {
+            servers.add("operators", "server " + id + " did not refuse to join another history, see " + victim.log());
+        }
+        TimeUnit.MILLISECONDS.sleep(fault.lastingMs());
+        victim.kill9();
+        servers.putBack(id, own);
+        servers.start(id, List.of());
+        awaitWrite(victim);
+    }
+
+    /** Flips a bit in a table, and leaves the rest to the server. */
+    void ignoreDamage() throws IOException, InterruptedException {
+        servers.stop(id);
+        boolean isDamaged = TableDamage.in(victim).isPresent();
+        servers.diskReplaced(id);
+        TimeUnit.MILLISECONDS.sleep(fault.lastingMs());
+        int logged = read(victim.log()).length();
+        servers.start(id, List.of());
+        if (isDamaged && !logsBeforeServing(logged, "the store of this server is damaged")) {
+            servers.add("operators", "server " + id + " did not notice a damaged table, see " + victim.log());
+        } else if (isDamaged) {
+            Deadline.in(PATIENCE).await(victim + " is repaired", () -> hasLogged(logged, "it votes again"));
+        }
+        awaitWrite(victim);
+    }
+
+    private boolean logsBeforeServing(int logged, String text) throws InterruptedException {
+        Deadline.in(PATIENCE)
+                .await(
+                        victim + " logs '" + text + "', serves or stops",
+                        () -> hasLogged(logged, text)
+                                || !victim.isAlive()
+                                || victim.words().role().isPresent());
+        return hasLogged(logged, text);
+    }
+
+    private boolean hasLogged(int logged, String text) {
+        return read(victim.log()).indexOf(text, logged) >= 0;
+    }
+
+    private static void awaitWrite(ServerProcess server) throws InterruptedException {
+        Deadline deadline = Deadline.in(PATIENCE);
+        deadline.await(
+                server + " accepts a write",
+                () -> OneRequest.succeeds(server.address(), Requests.setData(1, "/", ""), Deadline.in(REQUEST)));
+    }
+
+    private void start(List<Integer> ids) throws IOException {
+        for (int each : ids) {
+            servers.start(each, List.of());
+        }
+    }
+
+    private ServerProcess server(int number) {
+        return servers.all().get(number - 1);
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}
