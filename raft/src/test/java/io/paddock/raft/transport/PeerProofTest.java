@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.raft.PeerProof;
 import io.paddock.raft.ProofExchange;
+import io.paddock.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import io.paddock.ratis.protocol.RaftPeerId;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,6 +30,11 @@ class PeerProofTest {
     private static final int BODY_MAX = 1_000;
     /** The reply of a server that accepts the connection but has not started. */
     private static final String SERVED = "this server does not vote yet";
+
+    private static final RequestVoteRequestProto VOTE_FOR_2 = RequestVoteRequestProto.newBuilder()
+            .setServerRequest(RaftRpcRequestProto.newBuilder()
+                    .setRequestorId(RaftPeerId.valueOf("2").toByteString()))
+            .build();
 
     /** Sends a password, or expects the right one. */
     private record Password(String own, boolean isOffered, boolean isRequired, List<String> refusals)
@@ -120,7 +127,7 @@ class PeerProofTest {
                         "peer", "127.0.0.1:" + socket.getLocalPort(), sockets(connecting), ANSWER_MS, BODY_MAX)) {
             listener.start();
             try {
-                link.call(Frame.Kind.VOTE, RequestVoteRequestProto.getDefaultInstance());
+                link.call(Frame.Kind.VOTE, VOTE_FOR_2);
             } catch (IOException failed) {
                 return String.valueOf(failed.getMessage());
             }

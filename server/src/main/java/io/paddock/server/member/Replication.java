@@ -134,7 +134,11 @@ public final class Replication {
                 changes,
                 membership.formats(),
                 fatalEntries);
-        raft = new RaftNode(
+        raft = newRaft(fatal);
+    }
+
+    private RaftNode newRaft(FatalHandler fatal) {
+        return new RaftNode(
                 membership.raft(),
                 replica,
                 membership.snapshots(),
