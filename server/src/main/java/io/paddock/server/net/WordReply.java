@@ -25,7 +25,6 @@ final class WordReply extends OutputStream {
     private final Runnable end;
     private final ByteArrayOutputStream portion = new ByteArrayOutputStream();
     private Optional<ChannelFuture> previous = Optional.empty();
-    private boolean isGone;
 
     /**
      * @param patienceMs how long a client may take for a portion
@@ -42,15 +41,14 @@ final class WordReply extends OutputStream {
         write(new byte[] {(byte) next}, 0, 1);
     }
 
-    /** Does nothing once the client is gone. */
+    /** @throws ClientGoneException so that the caller computes no more of a reply that nobody reads */
     @Override
     public void write(byte[] bytes, int offset, int length) {
-        if (isGone) {
-            return;
-        }
         portion.write(bytes, offset, length);
         if (portion.size() >= PORTION_BYTES) {
-            isGone = !hasTakenPrevious();
+            if (!hasTakenPrevious()) {
+                throw new ClientGoneException();
+            }
             previous = Optional.of(send());
         }
     }

@@ -10,6 +10,7 @@ import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.net.ClientConnection;
 import io.paddock.server.net.ClientGate;
+import io.paddock.server.net.ClientGoneException;
 import io.paddock.server.net.ConnectionLimits;
 import io.paddock.server.net.ConnectionTable;
 import io.paddock.server.net.ConnectionTokens;
@@ -24,6 +25,8 @@ import io.paddock.server.replica.Leadership;
 import io.paddock.server.request.pipeline.RequestPath;
 import io.paddock.server.session.SessionIds;
 import io.paddock.session.Owner;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -242,10 +245,13 @@ public final class ServerGate implements ClientGate {
 
     /** A failure here must not stop the server: only this answer is lost. */
     private void answer(FourLetterCommand word, long argument, ClientConnection asking) {
-        try (PrintWriter out =
-                new PrintWriter(new OutputStreamWriter(asking.openReply(), StandardCharsets.UTF_8), false)) {
+        try (OutputStream reply = asking.openReply()) {
+            PrintWriter out = new PrintWriter(new OutputStreamWriter(reply, StandardCharsets.UTF_8), false);
             words.answer(word, argument, out);
-        } catch (RuntimeException fault) {
+            out.flush();
+        } catch (ClientGoneException gone) {
+            LOG.debug("stopped answering {}: {}", word, gone.getMessage());
+        } catch (IOException | RuntimeException fault) {
             LOG.error("{} could not be answered", word, fault);
         }
     }

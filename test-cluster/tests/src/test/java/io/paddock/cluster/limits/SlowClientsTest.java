@@ -211,6 +211,9 @@ final class SlowClientsTest {
             for (Socket socket : silent) {
                 socket.close();
             }
+            // The session, and with it the watches, must outlive the list.
+            watching.send(List.of(Requests.exists(1, "/")));
+            assertThat(watching.read().error()).isZero();
             String list = new FourLetterWords(server, Duration.ofSeconds(60)).answer("wchc");
             assertThat(list.lines().filter(line -> line.startsWith("\t" + folder)))
                     .hasSize(WATCHES);
