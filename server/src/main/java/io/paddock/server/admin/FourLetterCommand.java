@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The four-letter commands, which operators send instead of a handshake. To add one, answer it in {@link FourLetterCommands}. */
+/** The four-letter commands, which operators send instead of a handshake. To add one, answer it in {@code FourLetterCommands}. */
 public enum FourLetterCommand {
     /** Settings. */
     CONF,

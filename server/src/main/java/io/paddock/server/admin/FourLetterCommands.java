@@ -2,13 +2,14 @@ package io.paddock.server.admin;
 
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Summary;
+import io.paddock.server.net.FourLetterAnswers;
 import java.io.PrintWriter;
 
 /**
  * Answers four-letter words with the texts of ZooKeeper 3.9.5. The connection is closed after the answer, whatever it
  * is. Any thread may ask; {@code dirs} and {@code conf} may touch the disk, so event loops had better not.
  */
-public final class FourLetterCommands {
+public final class FourLetterCommands implements FourLetterAnswers {
     private final ProcessWords process;
     private final ServerStatus status;
     private final ServerStatistics statistics;
@@ -20,12 +21,7 @@ public final class FourLetterCommands {
         this.statistics = statistics;
     }
 
-    /**
-     * Writes the answer to a command; if the configuration does not allow it, only that.
-     *
-     * @param argument the eight bytes that follow {@code stmk}, as a number; not looked at with other commands
-     * @param out gets long answers in pieces, so that they take little memory
-     */
+    @Override
     public void answer(FourLetterCommand word, long argument, PrintWriter out) {
         if (!process.isAllowed(word)) {
             out.print(process.answer(word, argument));

@@ -2,6 +2,8 @@ package io.paddock.server.admin;
 
 import io.paddock.server.config.AdminSettings;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.net.FourLetterAnswers;
+import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Answers four-letter commands before the server serves clients: those about the process itself, and all others with ZooKeeper 3.9.5's message. Any
  * thread, without waiting.
  */
-public final class ProcessWords {
+public final class ProcessWords implements FourLetterAnswers {
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
     private static final String NOT_ALLOWED = " is not executed because it is not in the whitelist.\n";
     private static final long TRACE_MASK = 306;
@@ -67,6 +69,11 @@ public final class ProcessWords {
     /** Whether the configuration allows the command. */
     public boolean isAllowed(FourLetterCommand word) {
         return allowed.contains(word);
+    }
+
+    @Override
+    public void answer(FourLetterCommand word, long argument, PrintWriter out) {
+        out.print(answer(word, argument));
     }
 
     /**

@@ -10,7 +10,6 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.ListedServers;
 import io.paddock.server.files.DataDirectory;
 import io.paddock.server.io.EventLoops;
-import io.paddock.server.net.StartupPorts;
 import io.paddock.server.peer.IdentityMarker;
 import io.paddock.server.peer.PeerChannel;
 import io.paddock.server.plan.MembershipPlan;
@@ -44,6 +43,16 @@ public record Membership(
     public interface OwnData {
         /** If so, records the loss in {@code identity}. May ask the other servers. */
         boolean givesUpData(IdentityMarker identity, PeerChannel peers) throws IOException, InterruptedException;
+    }
+
+    /** The ports that answer health probes while this server waits for its ensemble. */
+    public interface ProbePorts extends AutoCloseable {
+        /** Opens the ports. Call at most once. */
+        void open();
+
+        /** Closes the ports if they are open. */
+        @Override
+        void close();
     }
 
     /** This server's id. */
@@ -99,7 +108,7 @@ public record Membership(
             PeerRequestHandler requests,
             EventLoops loops,
             FatalHandler fatal,
-            StartupPorts startupPorts)
+            ProbePorts startupPorts)
             throws IOException {
         ListedServers listed = ListedServers.open(
                 data.root(), config.ensemble().members(), config.ensemble().reconfigEnabled());

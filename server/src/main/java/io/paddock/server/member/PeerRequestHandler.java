@@ -5,8 +5,6 @@ import io.paddock.raft.RaftNode;
 import io.paddock.server.admin.ProductVersion;
 import io.paddock.server.ensemble.EnsembleTime;
 import io.paddock.server.ensemble.MembersLeader;
-import io.paddock.server.overview.Figures;
-import io.paddock.server.overview.Inquiries;
 import io.paddock.server.peer.IdentityMarker;
 import io.paddock.server.peer.PeerHandler;
 import io.paddock.server.peer.PeerReport;
@@ -19,6 +17,8 @@ import io.paddock.server.upgrade.Release;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,8 +32,8 @@ public final class PeerRequestHandler implements PeerHandler {
             Replication replication,
             PublishedState published,
             EnsembleDuties ensemble,
-            Figures figures,
-            Inquiries inquiries) {}
+            Supplier<String> figures,
+            UnaryOperator<byte[]> inquiries) {}
 
     private final int batchBytesMax;
     private final Runnable onWaiting;
@@ -63,13 +63,18 @@ public final class PeerRequestHandler implements PeerHandler {
         damage = Optional.of(found);
     }
 
-    /** This server has started. */
+    /**
+     * This server has started.
+     *
+     * @param figures the figures that operators see about this server
+     * @param inquiries answers what another server asks for an operator
+     */
     public void open(
             Replication replication,
             PublishedState published,
             EnsembleDuties ensemble,
-            Figures figures,
-            Inquiries inquiries) {
+            Supplier<String> figures,
+            UnaryOperator<byte[]> inquiries) {
         parts = Optional.of(new Parts(replication, published, ensemble, figures, inquiries));
         contact.reportTo(replication.leadership());
     }
@@ -141,7 +146,7 @@ public final class PeerRequestHandler implements PeerHandler {
         String text = parts.map(open -> open.replication().raft().status() + "\n"
                         + open.ensemble().formats().line() + "\n"
                         + DigestReport.format(open.published().digestSamples())
-                        + open.figures().lines())
+                        + open.figures().get())
                 .orElseGet(() -> Release.currentLine(ProductVersion.release()));
         return (text + "\n" + report().line() + "\n" + EnsembleTime.statusLine()).getBytes(StandardCharsets.UTF_8);
     }
@@ -155,6 +160,6 @@ public final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public byte[] answer(byte[] question) {
-        return parts.map(open -> open.inquiries().answer(question)).orElse(new byte[0]);
+        return parts.map(open -> open.inquiries().apply(question)).orElse(new byte[0]);
     }
 }

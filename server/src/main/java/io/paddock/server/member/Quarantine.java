@@ -3,7 +3,7 @@ package io.paddock.server.member;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.files.DataDirectory;
-import io.paddock.server.net.ConnectionTable;
+import io.paddock.server.replica.ConnectedClients;
 import io.paddock.server.replica.Replica;
 import java.io.IOException;
 import java.util.OptionalInt;
@@ -21,12 +21,12 @@ public final class Quarantine {
     private final DataDirectory data;
     private final RaftNode raft;
     private final Replica replica;
-    private final ConnectionTable connections;
+    private final ConnectedClients connections;
     private final FatalHandler fatal;
     private volatile boolean isActive;
 
     /** Creates a quarantine that is not active. */
-    public Quarantine(DataDirectory data, Replication replication, ConnectionTable connections, FatalHandler fatal) {
+    public Quarantine(DataDirectory data, Replication replication, ConnectedClients connections, FatalHandler fatal) {
         this.data = data;
         this.raft = replication.raft();
         this.replica = replication.replica();

@@ -14,10 +14,10 @@ import io.paddock.server.files.DataDirectory;
 import io.paddock.server.io.NamedThreads;
 import io.paddock.server.io.ServerTimer;
 import io.paddock.server.metrics.ServerStatistics;
-import io.paddock.server.net.ConnectionTable;
 import io.paddock.server.overview.Elections;
 import io.paddock.server.plan.BatchPlan;
 import io.paddock.server.replica.BatchProposer;
+import io.paddock.server.replica.ConnectedClients;
 import io.paddock.server.replica.FatalEntries;
 import io.paddock.server.replica.Leadership;
 import io.paddock.server.replica.PublishedTree;
@@ -83,7 +83,7 @@ public final class Replication {
             DataDirectory data,
             StateOpener opener,
             PublishedState published,
-            ConnectionTable connections,
+            ConnectedClients connections,
             ServerTimer timer,
             ServerStatistics statistics,
             AuditLog audit,

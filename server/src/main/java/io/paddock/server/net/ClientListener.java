@@ -9,7 +9,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.paddock.server.admin.ProcessWords;
 import io.paddock.server.io.EventLoops;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -58,7 +57,7 @@ public final class ClientListener implements AutoCloseable {
      * @param patienceMs how long a connection may take to send one
      */
     public static ClientListener openForWords(
-            List<ClientPort> ports, EventLoops loops, int backlog, ProcessWords words, int patienceMs)
+            List<ClientPort> ports, EventLoops loops, int backlog, FourLetterAnswers words, int patienceMs)
             throws IOException {
         return open(ports, loops, backlog, () -> new WordConnection(words, patienceMs), WORD_CONNECTIONS_MAX);
     }

@@ -1,6 +1,7 @@
 package io.paddock.server.net;
 
 import io.paddock.server.limits.SocketBudget;
+import io.paddock.server.replica.ConnectedClients;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** All connections of clients to this server, counted by address. Any thread. */
-public final class ConnectionTable {
+public final class ConnectionTable implements ConnectedClients {
 
     private final ConnectionLimits limits;
     private final SocketBudget sockets;
@@ -64,7 +65,7 @@ public final class ConnectionTable {
         }
     }
 
-    /** Whether no client is connected. */
+    @Override
     public boolean isEmpty() {
         return count.get() == 0;
     }
@@ -87,7 +88,7 @@ public final class ConnectionTable {
         }
     }
 
-    /** Asks all clients to connect to another server. */
+    @Override
     public void sendAllAway(String reason) {
         connections.forEach(connection -> connection.sendAway(reason));
     }

@@ -1,8 +1,8 @@
 package io.paddock.server.net;
 
-import io.paddock.server.admin.ProcessWords;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.io.EventLoops;
+import io.paddock.server.member.Membership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -13,22 +13,22 @@ import java.util.List;
  *
  * <p>Owned by the thread that starts the server.
  */
-public final class StartupPorts implements AutoCloseable {
+public final class StartupPorts implements Membership.ProbePorts {
 
     private final ServerConfig config;
     private final List<ClientPort> ports;
     private final EventLoops loops;
-    private final ProcessWords words;
+    private final FourLetterAnswers words;
     private Runnable closing = () -> {};
 
-    public StartupPorts(ServerConfig config, List<ClientPort> ports, EventLoops loops, ProcessWords words) {
+    public StartupPorts(ServerConfig config, List<ClientPort> ports, EventLoops loops, FourLetterAnswers words) {
         this.config = config;
         this.ports = ports;
         this.loops = loops;
         this.words = words;
     }
 
-    /** Opens the ports. Call at most once. */
+    @Override
     public void open() {
         try {
             ClientListener listener = ClientListener.openForWords(
@@ -43,7 +43,6 @@ public final class StartupPorts implements AutoCloseable {
         }
     }
 
-    /** Closes the ports if they are open. */
     @Override
     public void close() {
         closing.run();

@@ -7,7 +7,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.paddock.server.admin.FourLetterCommand;
-import io.paddock.server.admin.ProcessWords;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +22,11 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("FutureReturnValueIgnored") // a failure closes the connection
 final class WordConnection extends ByteToMessageDecoder {
 
-    private final ProcessWords words;
+    private final FourLetterAnswers words;
     private final int patienceMs;
     private boolean isAnswered;
 
-    WordConnection(ProcessWords words, int patienceMs) {
+    WordConnection(FourLetterAnswers words, int patienceMs) {
         this.words = words;
         this.patienceMs = patienceMs;
     }
@@ -53,8 +54,9 @@ final class WordConnection extends ByteToMessageDecoder {
         long argument = hasArgument ? in.getLong(in.readerIndex() + Integer.BYTES) : 0;
         in.skipBytes(in.readableBytes());
         isAnswered = true;
-        String answer = word.map(known -> words.answer(known, argument)).orElse("");
-        context.writeAndFlush(Unpooled.wrappedBuffer(answer.getBytes(StandardCharsets.UTF_8)))
+        StringWriter answer = new StringWriter();
+        word.ifPresent(known -> words.answer(known, argument, new PrintWriter(answer)));
+        context.writeAndFlush(Unpooled.wrappedBuffer(answer.toString().getBytes(StandardCharsets.UTF_8)))
                 .addListener(ChannelFutureListener.CLOSE);
     }
 

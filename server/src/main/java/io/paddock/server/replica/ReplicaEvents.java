@@ -2,7 +2,6 @@ package io.paddock.server.replica;
 
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
-import io.paddock.server.net.ConnectionTable;
 import io.paddock.server.overview.Elections;
 import io.paddock.server.peer.PeerChannel;
 import java.util.OptionalInt;
@@ -16,7 +15,7 @@ import java.util.function.LongConsumer;
 public record ReplicaEvents(
         LongConsumer onLeading,
         PeerChannel peers,
-        ConnectionTable connections,
+        ConnectedClients connections,
         ServerStatistics statistics,
         Elections elections)
         implements Replica.Listener {

@@ -2,7 +2,6 @@ package io.paddock.server.serving;
 
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.admin.FourLetterCommand;
-import io.paddock.server.admin.FourLetterCommands;
 import io.paddock.server.auth.AccessPolicy;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.limits.RefusalLog;
@@ -14,6 +13,7 @@ import io.paddock.server.net.ClientGoneException;
 import io.paddock.server.net.ConnectionLimits;
 import io.paddock.server.net.ConnectionTable;
 import io.paddock.server.net.ConnectionTokens;
+import io.paddock.server.net.FourLetterAnswers;
 import io.paddock.server.net.LargeRequests;
 import io.paddock.server.net.Refusal;
 import io.paddock.server.net.RefusedClients;
@@ -65,7 +65,7 @@ public final class ServerGate implements ClientGate {
     private final WordThreads wordThreads;
     private final RefusalLog memoryRefusals;
     private final RefusedClients refusals = new RefusedClients(System::nanoTime);
-    private volatile FourLetterCommands words;
+    private volatile FourLetterAnswers words;
     private volatile boolean isReadOnly;
 
     /**
@@ -232,7 +232,7 @@ public final class ServerGate implements ClientGate {
     }
 
     /** Sets the answers to four-letter commands. Call before the client ports open. */
-    public void answerWordsWith(FourLetterCommands fourLetterWords) {
+    public void answerWordsWith(FourLetterAnswers fourLetterWords) {
         words = fourLetterWords;
     }
 
