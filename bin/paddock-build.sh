@@ -117,7 +117,7 @@ archive_classes() {
   done
   if [ -f "$work/data/paddock.status" ] && read -r status <"$work/data/paddock.status"; then
     (exec 3<>"/dev/tcp/127.0.0.1/${status##*:}" && printf srvr >&3 && cat <&3) >/dev/null 2>&1 || true
-    "$JAVA" -cp "$(server_class_path)" io.paddock.server.wire.Rehearsal "${status##*:}" >/dev/null 2>&1 || true
+    "$JAVA" -cp "$(server_class_path)" io.paddock.server.request.wire.Rehearsal "${status##*:}" >/dev/null 2>&1 || true
   fi
   kill "$pid" 2>/dev/null || true
   wait "$pid" 2>/dev/null || true

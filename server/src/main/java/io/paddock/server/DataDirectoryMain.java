@@ -2,8 +2,8 @@ package io.paddock.server;
 
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
-import io.paddock.server.files.DirectoryCheck;
-import io.paddock.server.report.SystemErrors;
+import io.paddock.server.process.SystemErrors;
+import io.paddock.server.storage.DirectoryCheck;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

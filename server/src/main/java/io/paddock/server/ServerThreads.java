@@ -1,10 +1,10 @@
 package io.paddock.server;
 
 import io.paddock.raft.FatalHandler;
-import io.paddock.server.audit.AuditThread;
-import io.paddock.server.io.EventLoops;
-import io.paddock.server.io.NamedThreads;
-import io.paddock.server.io.PassingThreads;
+import io.paddock.server.process.EventLoops;
+import io.paddock.server.process.NamedThreads;
+import io.paddock.server.process.PassingThreads;
+import io.paddock.server.request.audit.AuditThread;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 

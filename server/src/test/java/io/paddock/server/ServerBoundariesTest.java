@@ -3,17 +3,45 @@ package io.paddock.server;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.List;
 
 @AnalyzeClasses(packages = "io.paddock.server", importOptions = ImportOption.DoNotIncludeTests.class)
 class ServerBoundariesTest {
 
+    private static final String SERVER = "io.paddock.server.";
+
+    /** The top-level packages. Each may use only those after it. */
+    private static final List<String> ORDER = List.of(
+            "http", "admin", "client", "ensemble", "request", "storage", "security", "config", "process", "metrics");
+
     @ArchTest
-    static final ArchRule PACKAGES_HAVE_NO_CYCLES =
-            slices().matching("io.paddock.server.(*)..").should().beFreeOfCycles();
+    static void eachPackageUsesOnlyThoseBelowIt(JavaClasses classes) {
+        for (int level = 1; level < ORDER.size(); level++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(SERVER + ORDER.get(level) + "..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(withSubpackages(ORDER.subList(0, level)))
+                    .check(classes);
+        }
+    }
+
+    @ArchTest
+    static final ArchRule EVERY_PACKAGE_HAS_ITS_PLACE_IN_THE_ORDER = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.paddock.server")
+            .should()
+            .resideOutsideOfPackages(withSubpackages(ORDER));
+
+    @ArchTest
+    static final ArchRule SUBPACKAGES_HAVE_NO_CYCLES =
+            slices().matching(SERVER + "(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule NO_CLASS_OF_A_ZOOKEEPER_SERVER = noClasses()
@@ -25,9 +53,9 @@ class ServerBoundariesTest {
             .haveFullyQualifiedName("org.apache.zookeeper.ZooKeeper");
 
     @ArchTest
-    static final ArchRule ONLY_WIRE_AND_MIGRATION_SEE_THE_RECORDS_OF_ZOOKEEPER = noClasses()
+    static final ArchRule ONLY_WIRE_AND_BACKUP_SEE_THE_RECORDS_OF_ZOOKEEPER = noClasses()
             .that()
-            .resideOutsideOfPackages("io.paddock.server.wire", "io.paddock.server.migration")
+            .resideOutsideOfPackages(SERVER + "request.wire", SERVER + "storage.backup")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.zookeeper..", "org.apache.jute..");
@@ -43,4 +71,8 @@ class ServerBoundariesTest {
     @ArchTest
     static final ArchRule ONLY_THE_RAFT_MODULE_SEES_RATIS =
             noClasses().should().dependOnClassesThat().resideInAnyPackage("io.paddock.ratis..", "org.apache.ratis..");
+
+    private static String[] withSubpackages(List<String> packages) {
+        return packages.stream().map(name -> SERVER + name + "..").toArray(String[]::new);
+    }
 }

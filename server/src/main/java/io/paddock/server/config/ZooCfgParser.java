@@ -1,7 +1,7 @@
 package io.paddock.server.config;
 
 import io.paddock.server.config.SettingSource.Setting;
-import io.paddock.server.report.StartReport;
+import io.paddock.server.process.StartReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,5 @@
 /**
- * Changes of the ensemble's members: the meaning of a client's reconfig, the steps by which the leader changes Raft's
- * members, and their copy in {@code /zookeeper/config}. Uses neither sockets nor Ratis.
+ * This server as a member of its ensemble: how it joins, replicates, answers other servers, does the work of a leader,
+ * and leaves if its state is wrong.
  */
 package io.paddock.server.ensemble;

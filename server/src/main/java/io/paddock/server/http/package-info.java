@@ -1,5 +1,5 @@
 /**
- * Serves pages for operators over HTTP. Knows requests, replies and their limits; {@link io.paddock.server.admin}
- * creates the contents.
+ * Everything that is served over HTTP. This package opens the ports; {@code transport} handles connections, {@code
+ * api} is the HTTP API, and {@code console} serves the web console.
  */
 package io.paddock.server.http;

@@ -1,7 +1,7 @@
 package io.paddock.server.request;
 
 import io.paddock.outcome.Change;
-import io.paddock.server.wire.Outbox;
+import io.paddock.server.request.wire.Outbox;
 import java.util.concurrent.Executor;
 
 /**

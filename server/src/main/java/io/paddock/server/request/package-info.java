@@ -5,5 +5,7 @@
  * write} (batches for the log), {@code read} (replies from the published state), {@code apply} (applied entries:
  * changes, events, replies), {@code pipeline} (the order of requests on a connection). None of them uses Netty or
  * Ratis: connections, the log and the channel to the leader are interfaces here.
+ *
+ * <p>Below them all, {@code wire} has the client protocol, and {@code audit} the audit log.
  */
 package io.paddock.server.request;

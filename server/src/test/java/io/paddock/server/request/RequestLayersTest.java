@@ -1,10 +1,12 @@
 package io.paddock.server.request;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -18,6 +20,8 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 class RequestLayersTest {
 
     private static final String REQUEST = "io.paddock.server.request";
+    private static final DescribedPredicate<JavaClass> LAYERS =
+            resideInAPackage(REQUEST + "..").and(resideOutsideOfPackages(REQUEST + ".wire", REQUEST + ".audit"));
 
     @ArchTest
     static final ArchRule FILES_HAVE_NO_CYCLES =
@@ -25,7 +29,7 @@ class RequestLayersTest {
 
     @ArchTest
     static final ArchRule EACH_LAYER_KNOWS_ONLY_THOSE_BELOW = layeredArchitecture()
-            .consideringOnlyDependenciesInAnyPackage(REQUEST + "..")
+            .consideringOnlyDependenciesInLayers()
             .layer("values")
             .definedBy(REQUEST)
             .layer("state")
@@ -53,16 +57,16 @@ class RequestLayersTest {
 
     @ArchTest
     static final ArchRule KNOWS_NEITHER_NETTY_NOR_RAFT = noClasses()
-            .that(resideInAPackage(REQUEST + ".."))
+            .that(LAYERS)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.netty..", "io.paddock.raft..", "io.paddock.server.net..");
+            .resideInAnyPackage("io.netty..", "io.paddock.raft..", "io.paddock.server.client..");
 
     /** One slice for each source file. */
     private static final class Files implements SliceAssignment {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            if (!resideInAPackage(REQUEST + "..").test(type)) {
+            if (!LAYERS.test(type)) {
                 return SliceIdentifier.ignore();
             }
             JavaClass outermost = type;

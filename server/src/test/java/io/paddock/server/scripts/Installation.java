@@ -26,7 +26,7 @@ final class Installation implements AutoCloseable {
             package io.paddock.server;
 
             import io.paddock.server.config.*;
-            import io.paddock.server.report.StartReport;
+            import io.paddock.server.process.StartReport;
             import java.lang.management.ManagementFactory;
             import java.util.*;
 

@@ -6,8 +6,8 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.state.ClientWakeups;
-import io.paddock.server.wire.Outbox;
-import io.paddock.server.wire.ReplyWriter;
+import io.paddock.server.request.wire.Outbox;
+import io.paddock.server.request.wire.ReplyWriter;
 import io.paddock.watch.WatchTable;
 import java.util.function.Consumer;
 

@@ -2,7 +2,7 @@ package io.paddock.server.request.pipeline;
 
 import io.paddock.acl.Identity;
 import io.paddock.command.Command;
-import io.paddock.server.wire.Call;
+import io.paddock.server.request.wire.Call;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -6,7 +6,7 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.PendingRequest;
-import io.paddock.server.wire.Call;
+import io.paddock.server.request.wire.Call;
 import io.paddock.session.SessionTable;
 import io.paddock.tree.CreateMode;
 import io.paddock.watch.WatchTable;

@@ -3,7 +3,7 @@ package io.paddock.server.request.pipeline;
 import io.paddock.acl.Identity;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
-import io.paddock.server.wire.Call;
+import io.paddock.server.request.wire.Call;
 import io.paddock.tree.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -2,16 +2,16 @@ package io.paddock.server.request.pipeline;
 
 import io.paddock.acl.Identity;
 import io.paddock.budget.MemoryBudget;
-import io.paddock.server.audit.AuditLog;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.read.LongReplies;
 import io.paddock.server.request.read.ReadMarks;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.ClientWakeups;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.wire.Outbox;
 import io.paddock.server.request.write.WriteBatcher;
-import io.paddock.server.wire.Outbox;
 import io.paddock.session.Owner;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.paddock.server.request.pipeline;
 
 import io.paddock.budget.MemoryBudget;
-import io.paddock.server.audit.AuditLog;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.read.LongReplies;
 import io.paddock.server.request.read.ReadMarks;
 import io.paddock.server.request.read.RecordLoader;

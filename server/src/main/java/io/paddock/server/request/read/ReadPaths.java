@@ -1,6 +1,6 @@
 package io.paddock.server.request.read;
 
-import io.paddock.server.wire.Call;
+import io.paddock.server.request.wire.Call;
 import io.paddock.store.ColdKey;
 import io.paddock.store.ReadView;
 import io.paddock.tree.Znode;

@@ -1,7 +1,7 @@
 package io.paddock.server.request.read;
 
 import io.paddock.acl.Acl;
-import io.paddock.server.wire.OperatorPaths;
+import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;

@@ -5,11 +5,11 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.outcome.Result;
 import io.paddock.server.request.PendingRequest;
-import io.paddock.server.wire.BodyWriter;
-import io.paddock.server.wire.Call;
-import io.paddock.server.wire.OpCode;
-import io.paddock.server.wire.Outbox;
-import io.paddock.server.wire.ReplyWriter;
+import io.paddock.server.request.wire.BodyWriter;
+import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.OpCode;
+import io.paddock.server.request.wire.Outbox;
+import io.paddock.server.request.wire.ReplyWriter;
 import java.util.List;
 
 /** Encodes the replies to writes. */

@@ -8,7 +8,7 @@ import io.paddock.command.Command;
 import io.paddock.command.Command.CreateForm;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.pipeline.OneServer.Client;
-import io.paddock.server.wire.Call;
+import io.paddock.server.request.wire.Call;
 import io.paddock.tree.Bytes;
 import java.nio.file.Path;
 import java.util.Collections;

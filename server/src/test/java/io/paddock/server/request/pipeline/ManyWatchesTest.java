@@ -6,7 +6,7 @@ import io.paddock.acl.Identity;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.pipeline.OneServer.Client;
 import io.paddock.server.request.pipeline.OneServer.Frame;
-import io.paddock.server.wire.Call;
+import io.paddock.server.request.wire.Call;
 import io.paddock.tree.CreateMode;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import io.paddock.acl.AclEntry;
 import io.paddock.command.Command;
 import io.paddock.server.request.pipeline.OneServer.Client;
 import io.paddock.server.request.pipeline.OneServer.Frame;
-import io.paddock.server.wire.Call;
+import io.paddock.server.request.wire.Call;
 import io.paddock.tree.Bytes;
 import java.nio.file.Path;
 import java.util.List;

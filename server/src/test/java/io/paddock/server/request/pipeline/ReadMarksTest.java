@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.request.pipeline.OneServer.Client;
 import io.paddock.server.request.pipeline.OneServer.Frame;
-import io.paddock.server.wire.Call;
+import io.paddock.server.request.wire.Call;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

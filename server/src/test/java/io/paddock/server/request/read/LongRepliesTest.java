@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
-import io.paddock.server.report.LogRecorder;
+import io.paddock.server.process.LogRecorder;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.workload.OfficialClient;
-import io.paddock.server.wire.Rehearsal;
+import io.paddock.server.request.wire.Rehearsal;
 import org.junit.jupiter.api.Test;
 
 final class RehearsalTest {

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.paddock.outcome.Change;
 import io.paddock.outcome.ErrorCode;
-import io.paddock.server.wire.ReplyWriter;
+import io.paddock.server.request.wire.ReplyWriter;
 import io.paddock.tree.ZnodeStat;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

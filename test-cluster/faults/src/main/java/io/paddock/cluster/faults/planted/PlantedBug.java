@@ -88,7 +88,7 @@ public enum PlantedBug {
     STALE_SYNC(
             "a server answers sync at once, without the leader",
             "delay,isolate",
-            new Edit(Paths.SERVER + "wire/Call.java", """
+            new Edit(Paths.SERVER + "request/wire/Call.java", """
                                 return Kind.SYNC;
                             }
 
@@ -112,12 +112,12 @@ public enum PlantedBug {
     STALE_READ(
             "a server answers linearizable reads without the leader",
             "delay,isolate",
-            new Edit(Paths.SERVER + "member/Replication.java", "return isLinearizable ?", "return false ?")),
+            new Edit(Paths.SERVER + "ensemble/Replication.java", "return isLinearizable ?", "return false ?")),
     LOST_CHANGE(
             "the change feed resumes at its end, not where the reader left",
             "kill,restart",
             new Edit(
-                    Paths.SERVER + "changes/ChangeDelivery.java",
+                    Paths.SERVER + "storage/changes/ChangeDelivery.java",
                     "if (!reader.cursor().isBefore(group.cursor())) {",
                     "if (true) {")),
     LOST_EVENT(
@@ -131,17 +131,17 @@ public enum PlantedBug {
             "a new leader does not give sessions their time-out again",
             "kill,transfer",
             new Edit(
-                    Paths.SERVER + "session/SessionClock.java",
+                    Paths.SERVER + "ensemble/leader/SessionClock.java",
                     "heardMs.computeIfAbsent(session.id(), id -> nowMs)",
                     "heardMs.computeIfAbsent(session.id(), id -> nowMs - 50_000)")),
     EXPIRY_BY_DATE(
             "sessions expire when the leader's clock jumps",
             "clock",
             new Edit(
-                    Paths.SERVER + "session/SessionDuties.java",
+                    Paths.SERVER + "ensemble/leader/SessionDuties.java",
                     "return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());",
                     "return System.currentTimeMillis();"),
-            new Edit(Paths.SERVER + "session/SessionClock.java", "nowMs - askedMs > pauseMs", "false")),
+            new Edit(Paths.SERVER + "ensemble/leader/SessionClock.java", "nowMs - askedMs > pauseMs", "false")),
     REUSED_NUMBER(
             "a restarted server continues sequential znodes with an earlier number",
             "restart,kill",
@@ -164,21 +164,21 @@ public enum PlantedBug {
             "a restore brings back the ephemerals of the snapshot",
             "kill",
             new Edit(
-                    Paths.SERVER + "migration/RestoredTree.java",
+                    Paths.SERVER + "storage/backup/RestoredTree.java",
                     "if (znode.isEphemeral()) {",
                     "if (znode.isEphemeral() && zxid < 0) {")),
     ERASED_EVIDENCE(
             "a server with an old copy of its data is accepted at its second start",
             "old-copy",
-            new Edit(Paths.SERVER + "peer/IdentityMarker.java", "stored.getProperty(\"loss\", \"\")", "\"\""),
+            new Edit(Paths.SERVER + "ensemble/peer/IdentityMarker.java", "stored.getProperty(\"loss\", \"\")", "\"\""),
             new Edit(
-                    Paths.SERVER + "peer/IdentityMarker.java",
+                    Paths.SERVER + "ensemble/peer/IdentityMarker.java",
                     "announced.getOrDefault(other, announcedToAll)",
                     "previousIncarnation && lastSeen != incarnation")),
     MIXED_HISTORIES(
             "servers of different histories join",
             "foreign-data",
-            new Edit(Paths.SERVER + "peer/History.java", "if (!differ(own, other)) {", "if (true) {")),
+            new Edit(Paths.SERVER + "ensemble/peer/History.java", "if (!differ(own, other)) {", "if (true) {")),
     HIDDEN_DAMAGE(
             "a server does not check its store",
             "unread-damage",

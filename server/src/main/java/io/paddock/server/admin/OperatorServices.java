@@ -1,0 +1,225 @@
+package io.paddock.server.admin;
+
+import io.paddock.outcome.ErrorCode;
+import io.paddock.path.ZnodePath;
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.admin.monitor.ServerStatus;
+import io.paddock.server.admin.operations.ChangeReading;
+import io.paddock.server.admin.operations.ChildPages;
+import io.paddock.server.admin.operations.LeadershipMove;
+import io.paddock.server.admin.operations.Operations;
+import io.paddock.server.admin.operations.Operations.Handler;
+import io.paddock.server.admin.operations.OperatorRights;
+import io.paddock.server.admin.operations.RestoreCoordinator;
+import io.paddock.server.admin.operations.RestoreRequest;
+import io.paddock.server.admin.operations.SnapshotReading;
+import io.paddock.server.admin.operations.SubtreeDeletion;
+import io.paddock.server.admin.operations.SystemZnodes;
+import io.paddock.server.admin.operations.Upload;
+import io.paddock.server.admin.status.ClientAddresses;
+import io.paddock.server.admin.status.Figures;
+import io.paddock.server.admin.status.Inquiries;
+import io.paddock.server.admin.status.Members;
+import io.paddock.server.admin.status.Overview;
+import io.paddock.server.admin.status.SessionOverview;
+import io.paddock.server.client.ClientConnection;
+import io.paddock.server.client.ConnectionTable;
+import io.paddock.server.config.BackupSettings;
+import io.paddock.server.config.OperatorSettings;
+import io.paddock.server.ensemble.EnsembleDuties;
+import io.paddock.server.ensemble.Membership;
+import io.paddock.server.ensemble.Replication;
+import io.paddock.server.ensemble.peer.PeerChannel;
+import io.paddock.server.ensemble.replica.Leadership;
+import io.paddock.server.ensemble.replica.PublishedTree;
+import io.paddock.server.process.NamedThreads;
+import io.paddock.server.process.ProductVersion;
+import io.paddock.server.process.ServerTimer;
+import io.paddock.server.request.audit.AuditLog;
+import io.paddock.server.request.pipeline.OperatorActions.Answer;
+import io.paddock.server.request.pipeline.OperatorActions.Write;
+import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.wire.ReservedRequest;
+import io.paddock.server.storage.backup.Backups;
+import io.paddock.server.storage.backup.Series;
+import io.paddock.server.storage.changes.ChangeFeed;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Creates what operators use in a running server: backups, their own requests, and the overview of the ensemble. Any thread. */
+public final class OperatorServices implements AutoCloseable {
+
+    private static final long IDLE_SNAPSHOTS_MS = 30_000;
+    private static final long STOP_SECONDS = 10;
+
+    private final int id;
+    private final PeerChannel peers;
+    private final Replication replication;
+    private final PublishedState published;
+    private final ConnectionTable connections;
+    private final Backups backups;
+    /** The members of the ensemble, once this server can ask them. */
+    private volatile Optional<Members> members = Optional.empty();
+
+    private volatile Optional<Inquiries> inquiries = Optional.empty();
+    /** Has threads only during a restore: for the trial of this server, and to coordinate. */
+    private final ThreadPoolExecutor restores;
+
+    /**
+     * The threads for requests on reserved paths.
+     *
+     * @param worker a single thread that runs them
+     * @param rights a single thread that scans the tree for the permissions of their clients
+     */
+    public record Threads(Executor worker, Executor rights, ServerTimer timer) {}
+
+    /** Creates the services of a server that has joined its ensemble. */
+    public OperatorServices(
+            BackupSettings settings,
+            Membership membership,
+            Replication replication,
+            PublishedState published,
+            ConnectionTable connections,
+            FatalHandler fatal) {
+        this.id = membership.id();
+        this.peers = membership.peers();
+        this.replication = replication;
+        this.published = published;
+        this.connections = connections;
+        // Discards the requests that arrive while this server stops.
+        this.restores = new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                1,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                new NamedThreads("restore", fatal),
+                new ThreadPoolExecutor.DiscardPolicy());
+        this.backups = Backups.schedule(
+                settings,
+                id,
+                () -> published.store().freeze(),
+                ProductVersion.release(),
+                // A new server has no znodes until it has applied the first entry.
+                () -> replication.leadership().standing() != Leadership.Standing.ALONE && published.zxid() > 0,
+                Executors.newSingleThreadExecutor(new NamedThreads("backup", fatal)));
+    }
+
+    /** Returns the backups of this server. */
+    public Backups backups() {
+        return backups;
+    }
+
+    /**
+     * Creates the requests on reserved paths.
+     *
+     * @param changes the recorded changes, if there are any
+     */
+    public Operations requests(
+            OperatorSettings settings,
+            EnsembleDuties ensemble,
+            Optional<ChangeFeed> changes,
+            Threads threads,
+            AuditLog audit) {
+        SnapshotReading snapshots = new SnapshotReading(
+                () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
+        threads.timer().every(IDLE_SNAPSHOTS_MS, () -> threads.worker().execute(snapshots::closeIdle));
+        OperatorRights rights = new OperatorRights(settings.listed(), published, threads.rights());
+        return new Operations(
+                rights::check, settings, threads.worker(), handlers(settings, ensemble, changes, snapshots), audit);
+    }
+
+    private Function<ReservedRequest, Handler> handlers(
+            OperatorSettings settings,
+            EnsembleDuties ensemble,
+            Optional<ChangeFeed> changes,
+            SnapshotReading snapshots) {
+        Upload upload = new Upload(() -> published.znode(ZnodePath.UPLOAD), new SystemZnodes(published)::areOpenTo);
+        RestoreCoordinator coordinator = new RestoreCoordinator(
+                new PublishedTree(published),
+                published::machine,
+                version -> inquiries.map(all -> all.verdictsOn(version)).orElseGet(TreeMap::new),
+                replication.proposer(),
+                restores);
+        RestoreRequest restore =
+                new RestoreRequest(published::machine, coordinator, replication.restorer()::refusal, upload);
+        LeadershipMove leadership = new LeadershipMove(id, replication.raft());
+        ChildPages children = new ChildPages(new ChildNames(published));
+        ClientAddresses servers =
+                new ClientAddresses(() -> members.map(Members::collect).orElse(List.of()));
+        return request -> switch (request) {
+            case FINALIZE_UPGRADE ->
+                (wanted, sender) -> Answer.of(ensemble.formats().finalizeUpgrade(wanted.argument()));
+            case EXPIRE_SESSION ->
+                (wanted, sender) -> Answer.of(replication.sessions().expire(wanted.argument()));
+            case MOVE_LEADER -> (wanted, sender) -> Answer.of(leadership.run(wanted.argument()));
+            case BACKUP ->
+                (wanted, sender) -> {
+                    backups.begin(sender.isNamed() ? Series.MAIN : Series.UNLISTED);
+                    return Answer.of(ErrorCode.OK);
+                };
+            case SNAPSHOT -> (wanted, sender) -> snapshots.read(wanted.argument(), sender);
+            case UPLOAD -> upload;
+            case RESTORE -> (wanted, sender) -> Answer.of(restore.begin(wanted.argument(), sender));
+            case DESCRIBE_TREE -> (wanted, sender) -> restore.describe(wanted.argument());
+            case REMOVE_RESERVED -> (wanted, sender) -> new Write(wanted.write(), sender.identities());
+            case LAST_RESTORE -> (wanted, sender) -> restore.describeLast();
+            case RIGHTS -> Operations.describingRights(settings);
+            case SERVERS -> (wanted, sender) -> servers.read();
+            case CHILDREN -> (wanted, sender) -> children.read(wanted.argument(), sender.identities());
+            case CHANGES ->
+                (wanted, sender) -> changes.map(feed ->
+                                new ChangeReading(feed, published::zxid).read(wanted.argument(), sender.identities()))
+                        .orElse(Answer.of(ErrorCode.NO_NODE));
+            case DELETE_TREE -> new SubtreeDeletion(published::znode);
+        };
+    }
+
+    /** Creates the overview. From now on, the requests can name the other servers. */
+    public Overview overview(ServerStatus status, Figures figures) {
+        SessionOverview sessions = new SessionOverview(published, this::addressOf);
+        Overview overview = new Overview(
+                new Members(id, status, figures, peers::status),
+                sessions,
+                replication.elections(),
+                backups,
+                new Inquiries(
+                        id,
+                        status,
+                        sessions,
+                        backups,
+                        version -> replication.trial().verdictOn(version, restores),
+                        peers::ask));
+        inquiries = Optional.of(overview.inquiries());
+        members = Optional.of(overview.members());
+        return overview;
+    }
+
+    /** Gives up an unfinished backup and the verification of a restore, and waits until their files are deleted. */
+    @Override
+    public void close() {
+        restores.shutdownNow();
+        backups.close();
+        try {
+            boolean unused = restores.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private String addressOf(long session) {
+        return connections.all().stream()
+                .filter(connection -> connection.pipeline().sessionId() == session)
+                .map(ClientConnection::address)
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,61 @@
+package io.paddock.server.admin.monitor;
+
+import io.paddock.server.admin.monitor.AdminCommands.Answer;
+import io.paddock.server.metrics.ServerStatistics;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The pages of the HTTP server for operators: one for each command, as ZooKeeper 3.9.5 has them, and one that lists them. Not for event
+ * loops, because some answers read from disk.
+ */
+public final class AdminPages {
+    private final String path;
+    private final ProcessCommands process;
+    private volatile AdminCommands commands;
+
+    /**
+     * The pages before the server serves clients.
+     *
+     * @param path what their paths begin with, without a slash at its end
+     */
+    public AdminPages(String path, ProcessWords words) {
+        this.path = path;
+        this.process = new ProcessCommands(words);
+        this.commands = process;
+    }
+
+    /** The pages report on this server from here on. */
+    public void serve(ServerStatus status, ServerStatistics statistics) {
+        commands = new ServerCommands(process, status, statistics);
+    }
+
+    /** The page at a path, with the first value of each parameter. */
+    public Page page(String asked, Map<String, String> parameters) {
+        if (asked.equals(path) || asked.equals(path + "/")) {
+            return Page.links(
+                    path,
+                    Arrays.stream(AdminCommand.values()).map(AdminCommand::text).toList());
+        }
+        return asked.startsWith(path + "/") ? answer(asked.substring(path.length() + 1), parameters) : Page.notFound();
+    }
+
+    private Page answer(String name, Map<String, String> parameters) {
+        Answer answer = AdminCommand.of(name)
+                .map(command -> commands.answer(command, parameters))
+                .orElseGet(() -> Answer.error("Unknown command: " + name));
+        Optional<String> text = answer.equals(Answer.TOO_LONG) ? Optional.empty() : json(name, answer);
+        return text.map(whole -> Page.json(200, whole))
+                .orElseGet(() -> Page.json(507, json(name, Answer.TOO_LONG).orElseThrow()));
+    }
+
+    private static Optional<String> json(String name, Answer answer) {
+        Optional<AdminCommand> command = answer.equals(Answer.NOT_SERVING) ? Optional.empty() : AdminCommand.of(name);
+        Map<String, Object> fields = new LinkedHashMap<>(answer.fields());
+        fields.put("command", command.map(AdminCommand::text).orElse(name));
+        fields.put("error", answer.error().isEmpty() ? null : answer.error());
+        return JsonText.of(fields);
+    }
+}

@@ -1,0 +1,44 @@
+package io.paddock.server.admin.monitor;
+
+import io.paddock.server.metrics.RecentQuantiles;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.metrics.Timing;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The page for Prometheus, at the path of ZooKeeper 3.9.5. Not for event loops, because it reads from disk. */
+public final class MetricsPage {
+    private static final String PATH = "/metrics";
+    private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+    private final boolean tellsOfJvm;
+    private volatile Supplier<Page> page = Page::notYet;
+
+    /** The page before the server serves clients. */
+    public MetricsPage(boolean tellsOfJvm) {
+        this.tellsOfJvm = tellsOfJvm;
+    }
+
+    /** The page reports on this server from here on. */
+    public void serve(ServerStatus status, ServerStatistics statistics) {
+        Map<Timing, RecentQuantiles> recent = new EnumMap<>(Timing.class);
+        for (Timing timing : Timing.values()) {
+            if (timing.hasQuantiles()) {
+                recent.put(timing, new RecentQuantiles(statistics.quantiles(timing)));
+            }
+        }
+        long startNanos = System.nanoTime();
+        page = () -> {
+            long nowNanos = System.nanoTime() - startNanos;
+            Map<Timing, long[]> counts = new EnumMap<>(Timing.class);
+            recent.forEach((timing, quantiles) -> counts.put(timing, quantiles.counts(nowNanos)));
+            return new Page(200, CONTENT_TYPE, PrometheusText.of(status, statistics, counts, tellsOfJvm));
+        };
+    }
+
+    /** The page at a path. Parameters are ignored. */
+    public Page page(String asked, Map<String, String> parameters) {
+        return asked.equals(PATH) ? page.get() : Page.notFound();
+    }
+}

@@ -1,0 +1,99 @@
+package io.paddock.server.admin.monitor;
+
+import io.paddock.server.metrics.Counter;
+import io.paddock.server.metrics.Quantiles;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.metrics.Summary;
+import io.paddock.server.metrics.Timing;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.StringJoiner;
+
+/**
+ * Metrics in the text format that Prometheus reads (0.0.4). Their names are those of ZooKeeper 3.9.5's provider, which are the keys of {@code mntr}
+ * without {@code zk_}. Latencies are summaries instead of several keys.
+ */
+final class PrometheusText {
+    private static final double[] QUANTILES = {0.5, 0.9, 0.99};
+    private static final long[] NONE = {};
+
+    private final StringBuilder text = new StringBuilder();
+
+    /**
+     * The metrics of a server and, optionally, of its process.
+     *
+     * @param recent the recent values of each timing that has quantiles
+     */
+    static String of(ServerStatus status, ServerStatistics statistics, Map<Timing, long[]> recent, boolean tellsOfJvm) {
+        PrometheusText metrics = new PrometheusText();
+        MntrFields.forEachFigure(status, statistics, (name, value) -> {
+            if (value instanceof Number number) {
+                metrics.gauge(name, number);
+            }
+        });
+        for (Counter counter : Counter.values()) {
+            metrics.counter(counter.key(), statistics.counted(counter));
+        }
+        for (Timing timing : Timing.values()) {
+            metrics.timing(timing, statistics.summary(timing), recent.getOrDefault(timing, NONE));
+        }
+        if (tellsOfJvm) {
+            JvmMetrics.tell(metrics);
+        }
+        return metrics.text.toString();
+    }
+
+    private void timing(Timing timing, Summary summary, long[] recent) {
+        type(timing.key(), "summary");
+        if (timing.hasQuantiles()) {
+            boolean isAny = Arrays.stream(recent).anyMatch(count -> count > 0);
+            for (double part : QUANTILES) {
+                sample(
+                        timing.key(),
+                        "quantile",
+                        Double.toString(part),
+                        isAny ? (double) Quantiles.at(part, recent) : Double.NaN);
+            }
+        }
+        sample(timing.key() + "_count", summary.count());
+        sample(timing.key() + "_sum", summary.sum());
+    }
+
+    void gauge(String name, Number value) {
+        type(name, "gauge");
+        sample(name, value);
+    }
+
+    /** A gauge with a value for each value of a label. */
+    void gauges(String name, String label, Map<String, ? extends Number> values) {
+        type(name, "gauge");
+        values.forEach((of, value) -> sample(name, label, of, value));
+    }
+
+    void counter(String name, Number value) {
+        type(name, "counter");
+        sample(name, value);
+    }
+
+    void type(String name, String type) {
+        text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
+    }
+
+    private void sample(String name, Number value) {
+        text.append(name).append(' ').append(value).append('\n');
+    }
+
+    void sample(String name, String label, String of, Number value) {
+        sample(name, Map.of(label, of), value);
+    }
+
+    /** With the value of each label. */
+    void sample(String name, Map<String, String> labels, Number value) {
+        StringJoiner all = new StringJoiner(",", name + "{", "}");
+        labels.forEach((label, of) -> {
+            String escaped = of.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+            all.add(label + "=\"" + escaped + "\"");
+        });
+        sample(all.toString(), value);
+    }
+}

@@ -1,0 +1,39 @@
+package io.paddock.server.admin.operations;
+
+import io.paddock.command.EnsembleFormat;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.process.ProductVersion;
+import io.paddock.server.request.read.ServerFeatures;
+import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.wire.OperatorPaths;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The features of a server that clients can read, see {@link ServerFeatures}. */
+public final class Features {
+
+    private Features() {}
+
+    /**
+     * Returns the current features by name. Any thread.
+     *
+     * @param hasChanges whether the server records changes
+     */
+    public static SortedMap<String, String> of(ServerConfig config, int id, PublishedState state, boolean hasChanges) {
+        SortedMap<String, String> features = new TreeMap<>();
+        features.put("changes", String.valueOf(hasChanges));
+        features.put("children.page.bytes", String.valueOf(ChildPages.BYTES_MAX));
+        if (state.machine().format() >= OperatorPaths.TREE_FORMAT) {
+            features.put(ServerFeatures.TREE_ZNODES, String.valueOf(OperatorPaths.TREE_LIMIT));
+        }
+        features.put("format", String.valueOf(state.machine().format()));
+        features.put("format.supported", String.valueOf(EnsembleFormat.CURRENT));
+        features.put("linearizable.reads", String.valueOf(config.requests().linearizableReads()));
+        features.put("linearizable.sync", "true");
+        features.put("product", "paddock");
+        features.put("release", ProductVersion.release());
+        features.put("server.id", String.valueOf(id));
+        features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));
+        return features;
+    }
+}

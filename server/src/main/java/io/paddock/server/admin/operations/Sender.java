@@ -1,0 +1,50 @@
+package io.paddock.server.admin.operations;
+
+import io.paddock.acl.Identity;
+import io.paddock.server.request.state.TreeGrants.Grant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The client that has sent a request, and whether it is an operator.
+ *
+ * @param grant present if that depends on the ACLs in the tree, which may change
+ */
+public record Sender(List<Identity> identities, Rights rights, Optional<Grant> grant) {
+
+    /** The reason for which a client is an operator, with its name in the audit log. */
+    public enum Rights {
+        NONE("none"),
+        /** It has all permissions on every znode. */
+        ACLS("acls"),
+        /** {@code paddock.operators} lists it. */
+        LISTED("listed"),
+        SUPER("super");
+
+        private final String word;
+
+        Rights(String word) {
+            this.word = word;
+        }
+
+        /** Returns the name in the audit log. */
+        public String word() {
+            return word;
+        }
+    }
+
+    /** Returns a client whose rights do not depend on the tree. */
+    static Sender of(List<Identity> identities, Rights rights) {
+        return new Sender(identities, rights, Optional.empty());
+    }
+
+    /** Returns whether the client is an operator. */
+    public boolean isOperator() {
+        return rights != Rights.NONE;
+    }
+
+    /** Returns whether the configuration names the client. Other operators cannot disturb its work. */
+    public boolean isNamed() {
+        return rights == Rights.LISTED || rights == Rights.SUPER;
+    }
+}

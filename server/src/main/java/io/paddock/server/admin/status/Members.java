@@ -1,0 +1,123 @@
+package io.paddock.server.admin.status;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.server.admin.monitor.ServerStatus;
+import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.config.HostPort;
+import io.paddock.server.config.Role;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+/**
+ * Collects the figures of all members of the ensemble. Answers all requests within a second together, so that many
+ * consoles cost no more than one. Thread-safe.
+ */
+public final class Members {
+
+    private static final int PATIENCE_MS = 2000;
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final int self;
+    private final ServerStatus status;
+    private final Figures own;
+    private final IntFunction<CompletionStage<byte[]>> others;
+
+    @GuardedBy("this")
+    private List<Member> last = List.of();
+
+    @GuardedBy("this")
+    private long collectedNanos;
+
+    /**
+     * A member of the ensemble.
+     *
+     * @param address the address for clients, empty if only that server knows it
+     * @param figures see {@link Figures#collect}. Nothing if the server does not answer, and no figures if it is starting
+     *     or runs an older release
+     */
+    public record Member(int id, String address, boolean isVoter, Optional<SortedMap<String, Object>> figures) {
+        private Member withLag(List<Member> all) {
+            String name = Figures.LAG_OF + id;
+            figures.ifPresent(own -> all.stream()
+                    .flatMap(other -> other.figures().stream())
+                    .filter(other -> other.containsKey(name))
+                    .forEach(leader -> own.put("lag", leader.get(name))));
+            return this;
+        }
+    }
+
+    /**
+     * @param self the id of this server
+     * @param others requests the status of another member
+     */
+    public Members(int self, ServerStatus status, Figures own, IntFunction<CompletionStage<byte[]>> others) {
+        this.self = self;
+        this.status = status;
+        this.own = own;
+        this.others = others;
+    }
+
+    /** Returns the id of this server. */
+    public int self() {
+        return self;
+    }
+
+    /** Returns all members, ordered by id. May wait for two seconds. */
+    public synchronized List<Member> collect() {
+        if (last.isEmpty() || System.nanoTime() - collectedNanos > FRESH_NANOS) {
+            List<CompletableFuture<Member>> asked = new ArrayList<>();
+            if (status.members().isEmpty()) {
+                asked.add(CompletableFuture.completedFuture(
+                        new Member(self, ownAddress(), true, Optional.of(own.collect()))));
+            }
+            status.members().forEach(member -> asked.add(ask(member)));
+            List<Member> all = asked.stream().map(CompletableFuture::join).toList();
+            last = all.stream().map(member -> member.withLag(all)).toList();
+            collectedNanos = System.nanoTime();
+        }
+        return last;
+    }
+
+    private CompletableFuture<Member> ask(EnsembleMember member) {
+        if (member.id() == self) {
+            return CompletableFuture.completedFuture(member(member, Optional.of(own.collect())));
+        }
+        return others.apply(member.id())
+                .thenApply(Members::parse)
+                .toCompletableFuture()
+                .copy()
+                .completeOnTimeout(Optional.empty(), PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(unreachable -> Optional.empty())
+                .thenApply(figures -> member(member, figures));
+    }
+
+    /** A server that accepts clients at all its addresses is shown with the one for other servers. */
+    private static Member member(EnsembleMember member, Optional<SortedMap<String, Object>> figures) {
+        HostPort address = member.clientAddress();
+        if (address.isNone()) {
+            address = figures.map(found -> found.get(Figures.CLIENT_ADDRESS))
+                    .map(found -> HostPort.parse(found.toString()))
+                    .orElse(HostPort.NONE);
+        }
+        if (address.isAnyHost()) {
+            address = new HostPort(member.raftAddress().host(), address.port());
+        }
+        return new Member(
+                member.id(), address.isNone() ? "" : address.toString(), member.role() == Role.PARTICIPANT, figures);
+    }
+
+    private static Optional<SortedMap<String, Object>> parse(byte[] status) {
+        return Optional.of(Figures.parse(new String(status, StandardCharsets.UTF_8)));
+    }
+
+    private String ownAddress() {
+        return status.config().clientPort().listen().toString();
+    }
+}

@@ -1,0 +1,131 @@
+package io.paddock.server.admin.status;
+
+import io.paddock.compact.Texts;
+import io.paddock.server.request.ConnectedClient;
+import io.paddock.server.request.state.PublishedState;
+import io.paddock.session.Session;
+import io.paddock.session.SessionTable;
+import io.paddock.watch.WatchedPaths;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/**
+ * The sessions of the ensemble with their ephemerals, and the clients of this server with their watches. Holds the publish
+ * lock only for moments, also if there are a million of them. Thread-safe.
+ */
+public final class SessionOverview {
+
+    private final PublishedState state;
+    private final LongFunction<String> addresses;
+
+    /**
+     * A session.
+     *
+     * @param server the server to which its client is or was connected
+     */
+    public record Summary(long id, int timeoutMs, int server, int ephemerals) {}
+
+    /**
+     * A session with its paths.
+     *
+     * @param ephemerals the first of them
+     */
+    public record Details(Summary summary, List<String> ephemerals) {
+        /** Copies the paths. */
+        public Details {
+            ephemerals = List.copyOf(ephemerals);
+        }
+    }
+
+    /** @param addresses returns the address of the client with a session, or an empty text if it is not connected here */
+    public SessionOverview(PublishedState state, LongFunction<String> addresses) {
+        this.state = state;
+        this.addresses = addresses;
+    }
+
+    private <T> T read(Function<SessionTable, T> reader) {
+        state.lock().lockShared();
+        try {
+            return reader.apply(state.machine().sessions());
+        } finally {
+            state.lock().unlockShared();
+        }
+    }
+
+    /** Returns at most {@code limit} sessions with higher ids than {@code after}, ordered by id. */
+    public List<Summary> after(long after, int limit) {
+        long[] ids = Arrays.stream(read(SessionTable::ids))
+                .filter(id -> id > after)
+                .sorted()
+                .toArray();
+        return read(sessions -> {
+            List<Summary> page = new ArrayList<>();
+            for (int i = 0; i < ids.length && page.size() < limit; i++) {
+                // It may have ended since the first look.
+                sessions.session(ids[i]).ifPresent(session -> page.add(summary(session, sessions)));
+            }
+            return page;
+        });
+    }
+
+    private static Summary summary(Session session, SessionTable sessions) {
+        return new Summary(
+                session.id(), session.timeoutMs(), session.owner().server(), sessions.ephemeralCount(session.id()));
+    }
+
+    /** Returns a session with its paths, if it exists. */
+    public Optional<Details> find(long id) {
+        Optional<Summary> found = read(sessions -> sessions.session(id).map(session -> summary(session, sessions)));
+        Texts ephemerals = read(sessions -> sessions.ephemeralPaths(id));
+        return found.map(summary -> new Details(summary, first(List.of(ephemerals))));
+    }
+
+    /** Returns the first paths in alphabetical order, without sorting a million of them. */
+    private static List<String> first(List<? extends Iterable<String>> all) {
+        PriorityQueue<String> first = new PriorityQueue<>(Comparator.reverseOrder());
+        for (Iterable<String> paths : all) {
+            for (String path : paths) {
+                if (first.size() < Answer.ITEMS_MAX) {
+                    first.add(path);
+                } else if (path.compareTo(first.element()) < 0) {
+                    first.remove();
+                    first.add(path);
+                }
+            }
+        }
+        return first.stream().sorted().toList();
+    }
+
+    /** Returns the sessions whose clients watch this path itself on this server, ordered by id. */
+    Answer watchersOf(String path) {
+        List<ConnectedClient> watchers = read(sessions -> state.watches().watchersOf(path));
+        return Answer.of(
+                Map.of(),
+                watchers.size(),
+                () -> watchers.stream()
+                        .map(ConnectedClient::sessionId)
+                        .sorted()
+                        .map(id -> "0x" + Long.toHexString(id))
+                        .iterator());
+    }
+
+    /** Returns the address of a client and the paths that it watches, if it is connected to this server. */
+    Answer client(long session) {
+        ConnectedClient client = state.attached().get(session);
+        if (client == null) {
+            return Answer.of(Map.of(), 0, List.of());
+        }
+        Map<String, String> fields = Map.of("address", addresses.apply(session));
+        WatchedPaths<ConnectedClient> watches = read(sessions -> state.watches().allPathsOf(client));
+        List<Iterable<String>> paths = new ArrayList<>(watches.own());
+        paths.add(watches.shared());
+        return Answer.of(fields, watches.size(), first(paths));
+    }
+}

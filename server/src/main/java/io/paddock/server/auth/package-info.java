@@ -1,5 +1,0 @@
-/**
- * Authentication: one file for each scheme by which a client can prove its identity. Only {@link io.paddock.server.auth.JaasFile} reads a file; nothing here
- * knows a connection.
- */
-package io.paddock.server.auth;

@@ -1,5 +1,0 @@
-/**
- * The change feed: keeps recent changes of the tree on disk, and streams them to readers. Knows neither HTTP nor the
- * format of events; {@link io.paddock.server.api} provides both.
- */
-package io.paddock.server.changes;

@@ -1,0 +1,599 @@
+package io.paddock.server.client;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.paddock.budget.MemoryBudget;
+import io.paddock.server.metrics.Counter;
+import io.paddock.server.request.PendingRequest;
+import io.paddock.server.request.pipeline.ClientLink;
+import io.paddock.server.request.pipeline.RequestPipeline;
+import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.FourLetterCommand;
+import io.paddock.server.request.wire.OpCode;
+import io.paddock.server.request.wire.Outbox;
+import io.paddock.server.request.wire.RequestReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connection of a client. Its state is FRESH until the first frame, WAITING while its session is created or
+ * resumed, OPEN, and then CLOSING. A reconfig or a request of an operator makes it WAITING until the reply.
+ *
+ * <p>It works in turns of limited size, so that the other connections of its event loop have theirs in between. It
+ * takes no requests while the client does not read its replies.
+ *
+ * <p>Owned by its event loop, except for the methods of {@link ClientLink}.
+ */
+public final class ClientConnection extends ChannelInboundHandlerAdapter implements ClientLink {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
+    private static final int HEADER_BYTES = 8;
+    private static final int RETRY_MS = 5;
+    /** The amount that is taken from one client before others have their turn. */
+    private static final int TURN_BYTES = 256 << 10;
+    /** While no requests are taken, this much is still read, so that the server notices pings. */
+    private static final int UNREAD_BYTES_MAX = 64 << 10;
+
+    private static final int SHARE_STEP_BYTES = 16 << 10;
+
+    private enum State {
+        FRESH,
+        WAITING,
+        OPEN,
+        CLOSING
+    }
+
+    private final ClientGate gate;
+    private final Traffic traffic;
+    private final ClientLargeRequests large;
+    private final RequestFrames frames = new RequestFrames();
+    /** Decoded requests that the pipeline has not taken yet. */
+    private final List<PendingRequest> arrived = new ArrayList<>();
+
+    private final MemoryBudget.Share share;
+    private final long establishedMs = System.currentTimeMillis();
+
+    private State state = State.FRESH;
+    private ChannelHandlerContext context;
+    private RequestPipeline pipeline;
+    private ClientProof proof;
+    private Outbox outbox;
+    private AnswerSender sender;
+    private Optional<SessionHandshake> handshake = Optional.empty();
+    private ClientOrigin origin;
+    private String address = "";
+    private ClientRefusals refusals;
+    private RequestMemory memory;
+    private boolean isPaused;
+    private boolean isReading = true;
+    private boolean isWorking;
+    private boolean isTurnDue;
+    /** Whether received requests were left for the next turn, perhaps because the client still reads earlier replies. */
+    private boolean hasMore;
+    /** Whether the connection closes after everything was sent. */
+    private boolean isEnding;
+
+    private volatile boolean isWord;
+    private volatile boolean isSecure;
+
+    /** Creates an accepted connection. */
+    public ClientConnection(ClientGate gate) {
+        this.gate = gate;
+        this.traffic = gate.traffic();
+        this.large = new ClientLargeRequests(traffic.largeRequests());
+        this.share = new MemoryBudget.Share(gate.budget(), SHARE_STEP_BYTES);
+    }
+
+    /** Returns the pipeline with the requests. Thread-safe. */
+    public RequestPipeline pipeline() {
+        return pipeline;
+    }
+
+    /** Returns when the connection was accepted, in ms since 1970. Thread-safe. */
+    public long establishedMs() {
+        return establishedMs;
+    }
+
+    /** Returns whether the client sent a four-letter command instead of a handshake. Thread-safe. */
+    public boolean isWord() {
+        return isWord;
+    }
+
+    /** Returns the client's address. Thread-safe. */
+    public SocketAddress remoteAddress() {
+        return origin.address();
+    }
+
+    /** Returns the client's IP address as text. Thread-safe. */
+    public String address() {
+        return address;
+    }
+
+    /** Returns whether the connection uses TLS. Thread-safe. */
+    public boolean isSecure() {
+        return isSecure;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        context = ctx;
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext ctx) {
+        origin = ClientOrigin.of(ctx.channel());
+        address = origin.ip();
+        isSecure = origin.isSecure();
+        refusals = new ClientRefusals(gate, address, this::close);
+        outbox = new Outbox(ctx.alloc(), gate.budget());
+        pipeline = gate.path().open(this, outbox, gate.nextOwner(), origin.identities());
+        sender = new AnswerSender(ctx, outbox, pipeline, gate, reason -> refusals.refuse(Refusal.SLOW_READER, reason));
+        memory = RequestMemory.of(gate, ctx.executor(), this::readLong);
+        proof = new ClientProof(gate.access(), pipeline, address);
+        Optional<Refusal> refusal = gate.admit(this);
+        if (refusal.isPresent()) {
+            gate.statistics().count(Counter.CONNECTION_REJECTED);
+            refusals.refuse(refusal.get(), gate.limits().connectionsMax(refusal.get()));
+            return;
+        }
+        later(gate.limits().handshakeMs(), this::giveUpFresh);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a failure there closes the connection
+    private void later(long delayMs, Runnable task) {
+        context.executor().schedule(task, delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    private void giveUpFresh() {
+        if (state == State.FRESH) {
+            gate.statistics().count(Counter.SESSIONLESS_CONNECTIONS_EXPIRED);
+            refusals.refuse(Refusal.NO_HANDSHAKE, gate.limits().handshakeMs());
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event == ChannelInputShutdownEvent.INSTANCE && !isWord) {
+            countDrop();
+            close("the client ended its side");
+        }
+        if (event instanceof SslHandshakeCompletionEvent tls) {
+            if (tls.isSuccess()) {
+                isSecure = true;
+                proof.takeCertificate(ctx.pipeline().get(SslHandler.class).engine());
+            } else {
+                gate.statistics().count(Counter.UNSUCCESSFUL_HANDSHAKE);
+            }
+        }
+        ctx.fireUserEventTriggered(event);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        ByteBuf in = (ByteBuf) message;
+        if (state == State.CLOSING) {
+            in.release();
+            return;
+        }
+        pipeline.heard();
+        frames.add(ctx.alloc(), in);
+        hasMore = true;
+        work();
+    }
+
+    /** One turn: answers a portion of earlier requests, or takes new ones and answers them. */
+    private void work() {
+        if (isWorking) {
+            return;
+        }
+        isWorking = true;
+        boolean isBehind = pipeline.isBehind();
+        if (state != State.CLOSING && !isPaused && isTaking() && dispatch() && !isBehind) {
+            takeFrames();
+            dispatch();
+        }
+        frames.trim();
+        isWorking = false;
+        send();
+    }
+
+    private void takeFrames() {
+        int begin = frames.bytes();
+        int taken = 0;
+        hasMore = isQueueFull();
+        while (!hasMore && state != State.CLOSING && takeFrame()) {
+            hasMore = arrived.size() >= gate.limits().queuedMax() || begin - frames.bytes() >= TURN_BYTES;
+            taken++;
+        }
+        pipeline.countReceived(taken, begin - frames.bytes() - taken * Integer.BYTES);
+    }
+
+    private boolean isQueueFull() {
+        return gate.limits().isQueueFull(pipeline.waiting(), pipeline.waitingBytes());
+    }
+
+    /** Passes requests to the pipeline, and answers those that need not wait. Returns false if some must still wait. */
+    private boolean dispatch() {
+        if (state == State.CLOSING || (arrived.isEmpty() && !pipeline.isBehind())) {
+            return true;
+        }
+        if (traffic.throttler().mustWait(gate.path().outstandingWrites())) {
+            pause(traffic.throttler().waitMs());
+            return false;
+        }
+        int taken = pipeline.take(traffic.throttler().isEnabled() ? throttled() : arrived);
+        arrived.subList(0, taken).clear();
+        if (isServerFull()) {
+            pause(RETRY_MS);
+        }
+        return arrived.isEmpty() && !isPaused;
+    }
+
+    private List<PendingRequest> throttled() {
+        List<PendingRequest> requests = new ArrayList<>(arrived.size());
+        long now = System.nanoTime();
+        for (PendingRequest request : arrived) {
+            Call call = traffic.throttler().callOf(request, now);
+            requests.add(call.equals(request.call()) ? request : request.withCall(call));
+        }
+        return requests;
+    }
+
+    /**
+     * Like ZooKeeper 3.9.5, reads a client without waiting requests regardless of how much the others have in progress.
+     */
+    private boolean isServerFull() {
+        return pipeline.waiting() > 0
+                && gate.path().outstandingWrites() > gate.limits().outstandingMax();
+    }
+
+    private void pause(int retryMs) {
+        isPaused = true;
+        later(retryMs, this::resume);
+    }
+
+    private void resume() {
+        if (state == State.CLOSING) {
+            return;
+        }
+        if (traffic.throttler().isAnyStale(arrived, pipeline.timeoutMs(), System.nanoTime())) {
+            refusals.refuse(Refusal.STALE_REQUESTS);
+            return;
+        }
+        if (isServerFull()) {
+            later(RETRY_MS, this::resume);
+            return;
+        }
+        isPaused = false;
+        work();
+    }
+
+    /** Sends what the client reads, and schedules another turn if there is more. */
+    private void send() {
+        sender.send();
+        if (state == State.CLOSING) {
+            endIfSent();
+        } else if (sender.isTaking() && !isPaused && mayGoOn()) {
+            nextTurn();
+        }
+        adjust();
+    }
+
+    /** Returns whether there is more to do without waiting. */
+    private boolean mayGoOn() {
+        // A refused write may have waited for reads that have been answered since.
+        boolean isNextFree = arrived.isEmpty() ? hasMore && !isQueueFull() : pipeline.waiting() == 0;
+        return sender.isBehind() || pipeline.isBehind() || isNextFree;
+    }
+
+    private void endIfSent() {
+        if (isEnding && sender.isBehind() && sender.isTaking()) {
+            nextTurn();
+        } else if (isEnding && sender.isTaking()) {
+            isEnding = false;
+            sender.afterLast(this::end);
+        }
+    }
+
+    /** Netty 4.2 would repeat an executed task for up to a second before it looks at other connections. */
+    @Override
+    public void inNextTurn(Runnable task) {
+        later(0, task);
+    }
+
+    private void nextTurn() {
+        if (!isTurnDue) {
+            isTurnDue = true;
+            inNextTurn(() -> {
+                isTurnDue = false;
+                work();
+            });
+        }
+    }
+
+    /** Starts or stops reading, and reports how much memory the connection holds. */
+    private void adjust() {
+        boolean isHeldBack = isPaused || memory.isAwaited();
+        boolean mayRead = !isHeldBack && (memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
+        pipeline.setReadingPaused(isHeldBack);
+        if (mayRead != isReading) {
+            isReading = mayRead;
+            context.channel().config().setAutoRead(mayRead);
+        }
+        share.set(frames.bytes() + pipeline.waitingBytes() + sender.waitingBytes());
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (ctx.channel().isWritable() && sender.unblock()) {
+            pipeline.heard();
+            nextTurn();
+        }
+        ctx.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public boolean isTaking() {
+        return sender.isTaking() && !sender.isBehind();
+    }
+
+    @Override
+    public void flush() {
+        if (hasMore || !arrived.isEmpty() || pipeline.isBehind()) {
+            work();
+        } else {
+            send();
+        }
+    }
+
+    private boolean takeFrame() {
+        if (state == State.WAITING || !frames.hasLength()) {
+            return false;
+        }
+        int length = frames.length();
+        if (state == State.FRESH && answerWord(length)) {
+            return false;
+        }
+        if (length < 0 || length > gate.limits().frameBytesMax()) {
+            refusals.refuseFrame(length, state == State.FRESH);
+            return false;
+        }
+        if (state == State.OPEN && !large.hasRoom(length)) {
+            refusals.refuse(Refusal.LARGE_REQUESTS, length);
+            return false;
+        }
+        if (!memory.isHeldFor(length) || !frames.hasFrame(length)) {
+            return false;
+        }
+        ByteBuf frame = frames.next();
+        if (state == State.FRESH) {
+            shakeHands(frame);
+        } else {
+            take(frame);
+        }
+        memory.take().release();
+        return true;
+    }
+
+    /** Called when there is memory for a long request that is arriving. */
+    private void readLong(int length) {
+        frames.expect(context.alloc(), length);
+        hasMore = true;
+        work();
+    }
+
+    /** Checks whether the first bytes are a four-letter command. If so, nothing but its argument is read after it. */
+    private boolean answerWord(int first) {
+        Optional<FourLetterCommand> word = FourLetterCommand.of(first);
+        if (word.isEmpty()) {
+            return false;
+        }
+        isWord = true;
+        boolean hasArgument = word.get() == FourLetterCommand.STMK;
+        if (hasArgument && !frames.hasFrame(FourLetterCommand.STMK_ARGUMENT_BYTES)) {
+            return true;
+        }
+        long argument = hasArgument ? frames.argument() : 0;
+        state = State.CLOSING;
+        pipeline.countReceived(1, Integer.BYTES);
+        gate.statistics().packetSent();
+        gate.answerWord(word.get(), argument, this);
+        return true;
+    }
+
+    /** Returns a stream for the reply to a four-letter command. Closing it closes the connection. Thread-safe. */
+    public OutputStream openReply() {
+        return new WordReply(context, gate.limits().handshakeMs(), this::end);
+    }
+
+    private void shakeHands(ByteBuf frame) {
+        try {
+            handshake = Optional.of(new SessionHandshake(gate, pipeline, frame));
+        } catch (IOException malformed) {
+            refusals.refuse(Refusal.MALFORMED, malformed.getMessage());
+            return;
+        }
+        state = State.WAITING;
+        tryHandshake();
+    }
+
+    private void tryHandshake() {
+        if (state != State.WAITING || handshake.isEmpty()) {
+            return;
+        }
+        SessionHandshake trying = handshake.get();
+        switch (trying.proceed(this::tryHandshake)) {
+            case NOT_YET -> later(RETRY_MS, this::tryHandshake);
+            case REFUSED -> refusals.endFor(trying.cause(), trying.refusal());
+            case ASKED -> {
+                handshake = Optional.empty();
+                trying.countPlain(isSecure, remoteAddress());
+            }
+            case OPEN -> {
+                handshake = Optional.empty();
+                trying.countPlain(isSecure, remoteAddress());
+                opened();
+            }
+        }
+    }
+
+    @Override
+    public void opened() {
+        if (state == State.WAITING) {
+            state = State.OPEN;
+            work();
+        }
+    }
+
+    private void take(ByteBuf frame) {
+        if (frame.readableBytes() < HEADER_BYTES) {
+            close("a request of " + frame.readableBytes() + " bytes");
+            return;
+        }
+        int bytes = frame.readableBytes();
+        int xid = frame.readInt();
+        OpCode code = OpCode.of(frame.readInt());
+        Call call = gate.rules().applyTo(RequestReader.read(code, frame));
+        boolean isProof = code == OpCode.AUTH || code == OpCode.SASL;
+        if (isProof && call.kind() == Call.Kind.REFUSED) {
+            close("a record of opcode " + code.number() + " that is none");
+            return;
+        }
+        switch (call.kind()) {
+            case AUTHENTICATE -> conclude(proof.authenticate((Call.Authenticate) call, xid));
+            case SASL -> conclude(proof.converse((Call.Sasl) call, xid));
+            default -> takeRequest(new PendingRequest(pipeline, xid, code, call, pipeline.identities(), bytes));
+        }
+    }
+
+    private void takeRequest(PendingRequest request) {
+        if (!proof.suffices()) {
+            conclude(proof.refusal(request));
+        } else if (large.admit(request.bytes())) {
+            arrive(request);
+        } else {
+            refusals.refuse(Refusal.LARGE_REQUESTS, request.bytes());
+        }
+    }
+
+    /** An operator's request is completed before the next request is processed. */
+    private void arrive(PendingRequest request) {
+        request.hold(memory.take());
+        arrived.add(request);
+        Call.Kind kind = request.call().kind();
+        if (kind == Call.Kind.RECONFIG || kind == Call.Kind.OPERATE) {
+            state = State.WAITING;
+        }
+    }
+
+    /** Like ZooKeeper 3.9.5, replies to an authentication at once, before earlier requests are answered. */
+    private void conclude(ClientProof.Conclusion conclusion) {
+        dispatch();
+        conclusion.answer().ifPresent(pipeline::tell);
+        if (!conclusion.goesOn()) {
+            gate.statistics().count(Counter.AUTH_FAILED_COUNT);
+            refusals.log(Refusal.AUTHENTICATION, Refusal.AUTHENTICATION.text(conclusion.reason()));
+            state = State.CLOSING;
+            isEnding = true;
+        }
+    }
+
+    @Override
+    public void answered(int requestBytes) {
+        large.answered(requestBytes);
+    }
+
+    @Override
+    public Executor loop() {
+        return context.executor();
+    }
+
+    @Override
+    public void closeAfterFlush(String reason) {
+        context.executor().execute(() -> endAfterFlush(reason));
+    }
+
+    /**
+     * Closes the connection because this server no longer serves it. A client without a handshake is checked when it
+     * sends one. Thread-safe.
+     */
+    public void sendAway(String reason) {
+        context.executor().execute(() -> {
+            if (state != State.FRESH) {
+                endAfterFlush(reason);
+            }
+        });
+    }
+
+    private void endAfterFlush(String reason) {
+        if (state != State.CLOSING) {
+            LOG.debug("closing {}: {}", context.channel(), reason);
+            state = State.CLOSING;
+            isEnding = true;
+            send();
+        }
+    }
+
+    @Override
+    public void closeNow(String reason) {
+        context.executor().execute(() -> close(reason));
+    }
+
+    private void close(String reason) {
+        LOG.debug("closing {}: {}", context.channel(), reason);
+        state = State.CLOSING;
+        isEnding = false;
+        end();
+    }
+
+    /** Deregisters before closing: a client that reconnects at once must not count against its own limit. */
+    @SuppressWarnings("FutureReturnValueIgnored") // it is closed in any case
+    private void end() {
+        gate.leave(this);
+        context.close();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        countDrop();
+        state = State.CLOSING;
+        frames.close();
+        memory.close();
+        gate.leave(this);
+        pipeline.close(traffic.throttler().outliving(arrived));
+        arrived.clear();
+        share.close();
+        large.close();
+    }
+
+    private void countDrop() {
+        if (state != State.CLOSING) {
+            gate.statistics().count(Counter.CONNECTION_DROP_COUNT);
+            pipeline.lost(address);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (cause instanceof IOException || cause.getCause() instanceof SSLException) {
+            countDrop();
+            refusals.connectionFailed(cause, isSecure);
+            return;
+        }
+        LOG.error("a request of {} could not be handled, its connection ends", ctx.channel(), cause);
+        close("an error here");
+    }
+}

@@ -1,0 +1,71 @@
+package io.paddock.server.client;
+
+import io.paddock.budget.MemoryBudget;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.request.pipeline.RequestPath;
+import io.paddock.server.request.wire.FourLetterCommand;
+import io.paddock.server.security.auth.AccessPolicy;
+import io.paddock.session.Owner;
+import java.util.Optional;
+
+/** The parts of the server that client connections need. Thread-safe. */
+public interface ClientGate {
+
+    /** Returns the request path. */
+    RequestPath path();
+
+    /** Returns the limits of connections. */
+    ConnectionLimits limits();
+
+    /** Returns the number for a new connection. */
+    Owner nextOwner();
+
+    /** Returns the id for a new session. */
+    long nextSessionId();
+
+    /** Returns whether clients are served: there is a leader, and this server is not too far behind. */
+    boolean isServing();
+
+    /** Returns whether this server has just lost its leader and will probably have a new one in a moment. */
+    boolean servesSoon();
+
+    /**
+     * Returns whether only clients that accept a read-only server are served, because the other servers cannot be
+     * reached.
+     */
+    boolean isReadOnly();
+
+    /** Returns which requests this server's settings refuse. */
+    RequestRules rules();
+
+    /** Returns whether ACLs are off. */
+    boolean skipsAcl();
+
+    /** Returns how clients can and must authenticate. */
+    AccessPolicy access();
+
+    /** Returns the throttles. */
+    Traffic traffic();
+
+    /**
+     * Replies to a four-letter command through {@link ClientConnection#openReply}.
+     *
+     * @param argument the argument of {@code stmk}
+     */
+    void answerWord(FourLetterCommand word, long argument, ClientConnection asking);
+
+    /** Returns the limit for the memory that clients make this server hold. */
+    MemoryBudget budget();
+
+    /** Returns the counters. */
+    ServerStatistics statistics();
+
+    /** Returns the log of refused clients. */
+    RefusedClients refusals();
+
+    /** Adds an accepted connection, or returns why there are too many. */
+    Optional<Refusal> admit(ClientConnection connection);
+
+    /** Removes a connection. */
+    void leave(ClientConnection connection);
+}

@@ -1,0 +1,44 @@
+package io.paddock.server.client;
+
+/**
+ * Bounds of one connection and of all.
+ *
+ * @param frameBytesMax a request's length ({@code jute.maxbuffer})
+ * @param connectionsPerAddressMax {@code maxClientCnxns}; 0 for no bound
+ * @param connectionsMax {@code maxCnxns}; 0 for no bound
+ * @param queuedMax requests of one connection that wait, before it is read no further
+ * @param outstandingMax writes of this server on their way, before no connection is read further
+ * @param outboxBytesMax what waits to be sent to one client, before it is cut off
+ * @param handshakeMs how long a fresh connection may take to send its handshake
+ * @param timeoutMsMin least session time-out
+ * @param timeoutMsMax largest session time-out
+ */
+public record ConnectionLimits(
+        int frameBytesMax,
+        int connectionsPerAddressMax,
+        int connectionsMax,
+        int queuedMax,
+        int outstandingMax,
+        int outboxBytesMax,
+        int handshakeMs,
+        int timeoutMsMin,
+        int timeoutMsMax) {
+
+    /** The writes of other clients wait in the log behind those of a connection, and long ones take longer to apply. */
+    private static final long QUEUED_BYTES_MAX = 1 << 20;
+
+    /** Returns whether a connection with these waiting requests must not be read further. */
+    boolean isQueueFull(int requests, long bytes) {
+        return requests >= queuedMax || bytes > QUEUED_BYTES_MAX;
+    }
+
+    /** Returns the limit that a refusal because of too many connections refers to. */
+    int connectionsMax(Refusal refusal) {
+        return refusal == Refusal.CONNECTIONS_OF_ADDRESS ? connectionsPerAddressMax : connectionsMax;
+    }
+
+    /** Returns the session timeout for a client that requests {@code wishedMs}. */
+    int timeoutMs(int wishedMs) {
+        return Math.max(timeoutMsMin, Math.min(timeoutMsMax, wishedMs));
+    }
+}

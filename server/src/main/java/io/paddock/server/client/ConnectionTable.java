@@ -1,0 +1,95 @@
+package io.paddock.server.client;
+
+import io.paddock.server.ensemble.replica.ConnectedClients;
+import io.paddock.server.process.SocketBudget;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** All connections of clients to this server, counted by address. Any thread. */
+public final class ConnectionTable implements ConnectedClients {
+
+    private final ConnectionLimits limits;
+    private final SocketBudget sockets;
+    private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger count = new AtomicInteger();
+    private final Map<String, Integer> byAddress = new ConcurrentHashMap<>();
+
+    /** An empty table that admits as many connections as {@code limits} and {@code sockets} allow. */
+    public ConnectionTable(ConnectionLimits limits, SocketBudget sockets) {
+        this.sockets = sockets;
+        this.limits = limits;
+    }
+
+    /** The limits of all connections and of each. */
+    public ConnectionLimits limits() {
+        return limits;
+    }
+
+    /** Adds a connection, or returns the reason why it is refused. */
+    public Optional<Refusal> add(ClientConnection connection) {
+        int max = limits.connectionsMax();
+        int perAddressMax = limits.connectionsPerAddressMax();
+        if ((count.incrementAndGet() > max && max > 0) || !sockets.takeForClient()) {
+            count.decrementAndGet();
+            return Optional.of(Refusal.CONNECTIONS);
+        }
+        boolean[] isAdmitted = new boolean[1];
+        byAddress.compute(connection.address(), (address, known) -> {
+            int before = known == null ? 0 : known;
+            isAdmitted[0] = perAddressMax == 0 || before < perAddressMax;
+            if (isAdmitted[0]) {
+                connections.add(connection);
+                return before + 1;
+            }
+            return known;
+        });
+        if (!isAdmitted[0]) {
+            sockets.releaseOfClient();
+            count.decrementAndGet();
+            return Optional.of(Refusal.CONNECTIONS_OF_ADDRESS);
+        }
+        return Optional.empty();
+    }
+
+    /** Removes a connection, if it was added. */
+    public void remove(ClientConnection connection) {
+        if (connections.remove(connection)) {
+            sockets.releaseOfClient();
+            count.decrementAndGet();
+            byAddress.computeIfPresent(connection.address(), (address, known) -> known == 1 ? null : known - 1);
+        }
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return count.get() == 0;
+    }
+
+    /** A live view of all connections. */
+    public Collection<ClientConnection> all() {
+        return connections;
+    }
+
+    /** Closes connections that were silent for their session time-out: without a leader, their sessions do not expire. */
+    public void closeSilent() {
+        long now = System.nanoTime();
+        for (ClientConnection connection : connections) {
+            long silentMs =
+                    TimeUnit.NANOSECONDS.toMillis(now - connection.pipeline().lastHeardNanos());
+            if (connection.pipeline().timeoutMs() > 0
+                    && silentMs > connection.pipeline().timeoutMs()) {
+                connection.closeAfterFlush("nothing was heard of it for " + silentMs + " ms");
+            }
+        }
+    }
+
+    @Override
+    public void sendAllAway(String reason) {
+        connections.forEach(connection -> connection.sendAway(reason));
+    }
+}

@@ -1,0 +1,83 @@
+package io.paddock.server.client;
+
+import java.util.Locale;
+
+/**
+ * The reasons for refusing or disconnecting a client, each with a remedy for the operator. {@code docs/monitor.md}
+ * lists these texts.
+ */
+public enum Refusal {
+    CONNECTIONS_OF_ADDRESS(
+            "it has %d connections already, as many as maxClientCnxns allows",
+            "Close connections that the application does not need, or raise maxClientCnxns"),
+    CONNECTIONS(
+            "this server has %d connections already, as many as maxCnxns and the limit on open files allow",
+            "Move clients to other servers, or raise maxCnxns and the limit on open files (ulimit -n)"),
+    CONNECTION_RATE(
+            "too many clients connect at once for connection_throttle_tokens",
+            "Clients retry by themselves; if this lasts, raise connection_throttle_tokens"),
+    REQUEST_LENGTH(
+            "its request has %d bytes, and jute.maxbuffer allows %d",
+            "Store less data in one znode or transaction, or raise jute.maxbuffer on all servers and clients"),
+    LARGE_REQUESTS(
+            "its request of %d bytes exceeds what largeRequestMaxBytes allows for all large requests together",
+            "Send fewer large requests at once, or raise largeRequestMaxBytes"),
+    STALE_REQUESTS(
+            "its requests waited longer than its session timeout",
+            "Reduce the load, or raise request_throttle_max_requests"),
+    SLOW_READER(
+            "it does not read its replies and events: %s",
+            "Check whether the client is paused or its network is slow, or raise paddock.outboxBytesMax"),
+    NO_HANDSHAKE(
+            "it sent nothing for %d ms after it connected",
+            "Have health checks send ruok; otherwise check the network between the client and this server"),
+    NOT_ZOOKEEPER(
+            "it sent %s instead of ZooKeeper's protocol",
+            "Correct the port or the protocol of that client; clients with TLS need secureClientPort"),
+    MALFORMED("its handshake is malformed: %s", "Check which program connects from there"),
+    AHEAD(
+            "it has seen transaction 0x%x, and this server is at 0x%x",
+            "It connects once this server has caught up. On new servers, it connects once you have restored a backup. If the data was replaced in another way, restart the client"),
+    READ_ONLY(
+            "this server has lost the others and serves reads only, and the client may want to write",
+            "Restore the connection to the other servers, or let the client accept read-only servers"),
+    AUTHENTICATION(
+            "its authentication failed: %s", "Correct its credentials, or the authentication settings of this server"),
+    TLS_PLAIN_TEXT(
+            "it sent plain text to a port that expects TLS",
+            "Set zookeeper.client.secure=true in the client, or have it use clientPort"),
+    TLS_NO_CERTIFICATE(
+            "it shows no certificate, and this server requires one",
+            "Set ssl.keyStore.location in the client to a certificate of an authority in this server's"
+                    + " ssl.trustStore.location, or ssl.clientAuth=want in this server"),
+    TLS_UNTRUSTED_CLIENT(
+            "this server does not trust its certificate: %s",
+            "Add the client's certificate authority to ssl.trustStore.location"),
+    TLS_UNTRUSTED_SERVER(
+            "the client does not trust this server's certificate: %s",
+            "Add this server's certificate authority to the client's ssl.trustStore.location, and check that the"
+                    + " certificate names this host"),
+    TLS_FAILED("the TLS handshake failed: %s", "Compare ssl.enabledProtocols and ssl.ciphersuites of both sides");
+
+    private final String reason;
+    private final String remedy;
+
+    Refusal(String reason, String remedy) {
+        this.reason = reason;
+        this.remedy = remedy;
+    }
+
+    /** Returns the reason, with {@code %} in the place of values. */
+    public String reason() {
+        return reason;
+    }
+
+    /** Returns what the operator can do. */
+    public String remedy() {
+        return remedy;
+    }
+
+    String text(Object... values) {
+        return String.format(Locale.ROOT, reason, values);
+    }
+}

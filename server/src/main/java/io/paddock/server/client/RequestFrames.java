@@ -1,0 +1,84 @@
+package io.paddock.server.client;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.ByteToMessageDecoder;
+
+/**
+ * The received bytes of a client, split into frames: a length of four bytes, followed by that many bytes. Owned by the
+ * event loop.
+ */
+final class RequestFrames {
+
+    private ByteBuf unread = Unpooled.EMPTY_BUFFER;
+
+    /** Adds received bytes and takes over the buffer. */
+    void add(ByteBufAllocator allocator, ByteBuf in) {
+        if (unread.isReadable()) {
+            if (unread.readerIndex() >= unread.readableBytes()) {
+                // Otherwise, a client that never pauses would make the buffer grow forever. This copies fewer bytes
+                // than were taken.
+                unread.discardReadBytes();
+            }
+            unread = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, unread, in);
+        } else {
+            unread.release();
+            unread = in;
+        }
+    }
+
+    /** Returns the number of bytes. */
+    int bytes() {
+        return unread.readableBytes();
+    }
+
+    /** Returns whether the length of the next frame has arrived. */
+    boolean hasLength() {
+        return unread.readableBytes() >= Integer.BYTES;
+    }
+
+    /** Returns the length of the next frame, which must have arrived. */
+    int length() {
+        return unread.getInt(unread.readerIndex());
+    }
+
+    /** Returns the number after the length. */
+    long argument() {
+        return unread.getLong(unread.readerIndex() + Integer.BYTES);
+    }
+
+    /** Returns whether a whole frame of this length has arrived. */
+    boolean hasFrame(int length) {
+        return unread.readableBytes() >= Integer.BYTES + length;
+    }
+
+    /** Allocates the buffer for a long frame at once after its first bytes have arrived. */
+    void expect(ByteBufAllocator allocator, int length) {
+        int whole = Integer.BYTES + length;
+        if (unread.readableBytes() < whole) {
+            ByteBuf begun = unread;
+            unread = allocator.directBuffer(whole).writeBytes(begun);
+            begun.release();
+        }
+    }
+
+    /** Returns the next frame, which is valid until the next call. */
+    ByteBuf next() {
+        int length = unread.readInt();
+        return unread.readSlice(length);
+    }
+
+    /** Releases memory that is not needed. */
+    void trim() {
+        if (!unread.isReadable()) {
+            close();
+        }
+    }
+
+    /** Releases everything. */
+    void close() {
+        unread.release();
+        unread = Unpooled.EMPTY_BUFFER;
+    }
+}

@@ -1,0 +1,265 @@
+package io.paddock.server.client;
+
+import io.paddock.budget.MemoryBudget;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.leader.SessionIds;
+import io.paddock.server.ensemble.replica.Leadership;
+import io.paddock.server.metrics.Counter;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.RefusalLog;
+import io.paddock.server.request.pipeline.RequestPath;
+import io.paddock.server.request.wire.FourLetterCommand;
+import io.paddock.server.security.auth.AccessPlan;
+import io.paddock.server.security.auth.AccessPolicy;
+import io.paddock.session.Owner;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects the client ports with the rest of this server: it admits connections and hands out limits and rules. Any thread. */
+public final class ServerGate implements ClientGate {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServerGate.class);
+    /** After this time without a leader, clients are asked to connect to another server. */
+    private static final long LOOKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    /** Leaves 2^20 connection numbers for each ms of the incarnation, so that those of two starts never overlap. */
+    private static final int NUMBERS_SHIFT = 20;
+
+    private final ServerConfig config;
+    private final RequestPath path;
+    private final ServerStatistics statistics;
+    private final MemoryBudget budget;
+    private final Leadership leadership;
+    private final SessionIds sessionIds;
+    private final int server;
+    private final AtomicLong lastConnection;
+    private final ConnectionTable connections;
+    private final AccessPolicy access;
+    private final Traffic traffic;
+    private final RequestRules rules;
+    private final RequestRules readOnlyRules;
+    private final WordThreads wordThreads;
+    private final RefusalLog memoryRefusals;
+    private final RefusedClients refusals = new RefusedClients(System::nanoTime);
+    private volatile FourLetterAnswers words;
+    private volatile boolean isReadOnly;
+
+    /**
+     * The threads that answer four-letter commands.
+     *
+     * @param listings for long lists, so that short answers need not wait for them
+     * @param others for all other answers
+     */
+    public record WordThreads(Executor listings, Executor others) {}
+
+    /** Creates the gate of a server that is not read-only. */
+    public ServerGate(
+            ServerConfig config,
+            ConnectionTable connections,
+            RequestPath path,
+            Leadership leadership,
+            int server,
+            long incarnation,
+            AccessPolicy access,
+            ServerStatistics statistics,
+            MemoryBudget budget,
+            WordThreads wordThreads) {
+        this.access = access;
+        this.wordThreads = wordThreads;
+        this.config = config;
+        this.path = path;
+        this.statistics = statistics;
+        this.budget = budget;
+        this.leadership = leadership;
+        this.sessionIds = new SessionIds(server, incarnation);
+        this.server = server;
+        this.lastConnection = new AtomicLong(incarnation << NUMBERS_SHIFT);
+        this.memoryRefusals = newRefusalLog();
+        this.connections = connections;
+        this.rules = new RequestRules(
+                config.znodes().extendedTypesEnabled(),
+                config.ensemble().reconfigEnabled(),
+                !config.ensemble().isStandalone(),
+                false,
+                AccessPlan.aclSchemes(config, access),
+                path::format);
+        this.readOnlyRules = rules.withReadsOnly();
+        this.traffic = new Traffic(
+                new ConnectionTokens(
+                        config.connectionThrottle(),
+                        TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                        () -> ThreadLocalRandom.current().nextDouble()),
+                new RequestThrottler(config.requestThrottle(), statistics),
+                new LargeRequests(
+                        config.limits().largeRequestThresholdBytes(),
+                        config.limits().largeRequestBytesMax(),
+                        statistics));
+    }
+
+    private RefusalLog newRefusalLog() {
+        return new RefusalLog(
+                statistics::counted,
+                Map.of(
+                        Counter.WATCHES_REJECTED,
+                        () -> "refused %d new watches, because clients hold " + heldByClients(),
+                        Counter.EPHEMERALS_REJECTED,
+                        () -> "refused %d new ephemerals, because clients hold " + heldByClients(),
+                        Counter.CONTAINERS_REJECTED,
+                        () -> "refused %d new containers, TTL znodes or quotas, because clients hold "
+                                + heldByClients(),
+                        Counter.LONG_REQUESTS_DELAYED,
+                        () -> "delayed %d long requests, because clients hold " + heldByClients()),
+                LOG::warn);
+    }
+
+    private String heldByClients() {
+        return (budget.bytes() >> 20) + " MB of memory, and paddock.clientBytesMax allows " + (budget.bytesMax() >> 20)
+                + " MB. Find them with 'cons', or raise PADDOCK_HEAP";
+    }
+
+    /** Logs recent refusals and delays. The timer's thread. */
+    public void logRefusals() {
+        memoryRefusals.run(System.nanoTime());
+    }
+
+    /** The clients that are connected. */
+    public ConnectionTable connections() {
+        return connections;
+    }
+
+    @Override
+    public RequestPath path() {
+        return path;
+    }
+
+    @Override
+    public ConnectionLimits limits() {
+        return connections.limits();
+    }
+
+    @Override
+    public Owner nextOwner() {
+        return new Owner(server, lastConnection.incrementAndGet());
+    }
+
+    @Override
+    public long nextSessionId() {
+        return sessionIds.next();
+    }
+
+    @Override
+    public boolean isServing() {
+        return leadership.standing() != Leadership.Standing.ALONE;
+    }
+
+    /** Becomes read-only. Returns false if it is already, or if it has just found a leader. The timer's thread. */
+    boolean beginReadOnly() {
+        if (isReadOnly) {
+            return false;
+        }
+        isReadOnly = true;
+        // A leader may have been found between the check and the line above.
+        if (isServing()) {
+            isReadOnly = false;
+        }
+        return isReadOnly;
+    }
+
+    /** Serves everybody again. Returns false if it was not read-only. */
+    public boolean endReadOnly() {
+        boolean ends = isReadOnly;
+        isReadOnly = false;
+        return ends;
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return isReadOnly;
+    }
+
+    @Override
+    public boolean servesSoon() {
+        return System.nanoTime() - leadership.sinceNanos() < LOOKING_NANOS_MAX;
+    }
+
+    @Override
+    public MemoryBudget budget() {
+        return budget;
+    }
+
+    @Override
+    public RequestRules rules() {
+        return isReadOnly ? readOnlyRules : rules;
+    }
+
+    @Override
+    public boolean skipsAcl() {
+        return config.auth().skipsAcl();
+    }
+
+    @Override
+    public AccessPolicy access() {
+        return access;
+    }
+
+    @Override
+    public Traffic traffic() {
+        return traffic;
+    }
+
+    /** Sets the answers to four-letter commands. Call before the client ports open. */
+    public void answerWordsWith(FourLetterAnswers fourLetterWords) {
+        words = fourLetterWords;
+    }
+
+    /** Answers outside the event loop, because some answers read from disk or list very much. */
+    @Override
+    public void answerWord(FourLetterCommand word, long argument, ClientConnection asking) {
+        Executor thread = word.isListing() ? wordThreads.listings() : wordThreads.others();
+        thread.execute(() -> answer(word, argument, asking));
+    }
+
+    /** A failure here must not stop the server: only this answer is lost. */
+    private void answer(FourLetterCommand word, long argument, ClientConnection asking) {
+        try (OutputStream reply = asking.openReply()) {
+            PrintWriter out = new PrintWriter(new OutputStreamWriter(reply, StandardCharsets.UTF_8), false);
+            words.answer(word, argument, out);
+            out.flush();
+        } catch (ClientGoneException gone) {
+            LOG.debug("stopped answering {}: {}", word, gone.getMessage());
+        } catch (IOException | RuntimeException fault) {
+            LOG.error("{} could not be answered", word, fault);
+        }
+    }
+
+    @Override
+    public ServerStatistics statistics() {
+        return statistics;
+    }
+
+    @Override
+    public RefusedClients refusals() {
+        return refusals;
+    }
+
+    @Override
+    public Optional<Refusal> admit(ClientConnection connection) {
+        return connections.add(connection);
+    }
+
+    @Override
+    public void leave(ClientConnection connection) {
+        connections.remove(connection);
+    }
+}

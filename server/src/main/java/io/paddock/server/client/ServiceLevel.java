@@ -1,0 +1,60 @@
+package io.paddock.server.client;
+
+import io.paddock.raft.RaftNode;
+import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.ensemble.Quarantine;
+import io.paddock.server.ensemble.replica.Leadership;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides whom this server serves while it has no leader: only clients that read, or nobody. Owned by the timer's thread. */
+public final class ServiceLevel {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceLevel.class);
+    /** ZooKeeper 3.9.5 waits as long until it becomes read-only, or one tick if that is longer. */
+    private static final long READ_ONLY_AFTER_MS = 2_000;
+
+    private final EnsembleSettings settings;
+    private final Leadership leadership;
+    private final RaftNode raft;
+    private final Quarantine quarantine;
+    private final ServerGate gate;
+
+    /** Creates the decision, which {@link #check} applies. */
+    public ServiceLevel(
+            EnsembleSettings settings, Leadership leadership, RaftNode raft, Quarantine quarantine, ServerGate gate) {
+        this.settings = settings;
+        this.leadership = leadership;
+        this.raft = raft;
+        this.quarantine = quarantine;
+        this.gate = gate;
+    }
+
+    /** If this server has had no leader for long, asks its clients to connect to another server. */
+    public void check() {
+        if (leadership.standing() != Leadership.Standing.ALONE) {
+            return;
+        }
+        long aloneMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - leadership.sinceNanos());
+        if (quarantine.isActive()) {
+            gate.connections().sendAllAway("this server is out of service");
+        } else if (!raft.isMember()) {
+            gate.connections().sendAllAway("this server is no member of the ensemble");
+        } else if (settings.readOnlyModeEnabled()) {
+            serveReaders(aloneMs);
+        } else if (aloneMs > settings.syncLimitMs()) {
+            gate.connections().sendAllAway("no leader for " + aloneMs + " ms");
+        }
+    }
+
+    private void serveReaders(long aloneMs) {
+        if (aloneMs > Math.max(READ_ONLY_AFTER_MS, settings.tickTimeMs()) && gate.beginReadOnly()) {
+            LOG.info("no leader for {} ms: this server is read-only until it finds one", aloneMs);
+            gate.connections().sendAllAway("this server serves reads only");
+        }
+        if (gate.isReadOnly()) {
+            gate.connections().closeSilent();
+        }
+    }
+}

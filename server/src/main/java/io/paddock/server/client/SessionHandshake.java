@@ -1,0 +1,198 @@
+package io.paddock.server.client;
+
+import io.netty.buffer.ByteBuf;
+import io.paddock.command.Command;
+import io.paddock.server.metrics.Counter;
+import io.paddock.server.request.PendingRequest;
+import io.paddock.server.request.pipeline.RequestPipeline;
+import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.Handshake;
+import io.paddock.server.request.wire.OpCode;
+import io.paddock.server.security.auth.AccessPolicy;
+import io.paddock.tree.Bytes;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A client's first frame, up to the moment when its session is being made or found.
+ *
+ * <p>A client that has lost its server comes to the next one at once. That server may not know yet who leads, nor the last change that the client
+ * saw. It finds out within moments, so the client waits that long: if it were refused, it would try the others and then pause.
+ *
+ * <p>Owned by the connection's event loop.
+ */
+final class SessionHandshake {
+
+    /** How long a client waits until this server has applied what the client has seen. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ClientGate gate;
+    private final RequestPipeline pipeline;
+    private final Handshake hello;
+    private final long beganNanos = System.nanoTime();
+    private boolean isCounted;
+    private boolean isCatchingUp;
+    private boolean isCaughtUp;
+    private String refusal = "";
+    private Optional<Refusal> cause = Optional.empty();
+
+    /** The result of a handshake. */
+    enum Outcome {
+        /** This server is not ready. The caller must try again soon. */
+        NOT_YET,
+        /** The session is being created or resumed. */
+        ASKED,
+        /** There is a session that exists on this connection only. */
+        OPEN,
+        /** The connection closes. */
+        REFUSED
+    }
+
+    /**
+     * Decodes the first frame.
+     *
+     * @throws IOException if it is not a handshake
+     */
+    SessionHandshake(ClientGate gate, RequestPipeline pipeline, ByteBuf frame) throws IOException {
+        this.gate = gate;
+        this.pipeline = pipeline;
+        this.hello = Handshake.read(frame);
+    }
+
+    /** Returns why the connection closes. */
+    String refusal() {
+        return refusal;
+    }
+
+    /** Returns the cause, if operators should know it. */
+    Optional<Refusal> cause() {
+        return cause;
+    }
+
+    /**
+     * Continues as far as this server is ready.
+     *
+     * @param retry calls this method again; it runs when there is no reason to wait any longer
+     */
+    Outcome proceed(Runnable retry) {
+        boolean isReadOnly = gate.isReadOnly();
+        if (!gate.isServing() && !isReadOnly) {
+            return awaitLeader();
+        }
+        if (!isCounted && !isAdmitted()) {
+            return refuse(Refusal.CONNECTION_RATE);
+        }
+        if (isReadOnly && !hello.mayReadOnly()) {
+            return refuse(Refusal.READ_ONLY);
+        }
+        // This check comes before the session moves, so a refused client keeps its old connection.
+        if (hello.lastZxidSeen() > gate.path().zxid() && !movesWithWhatItSaw(isReadOnly)) {
+            return catchUp(isReadOnly, retry);
+        }
+        if (gate.skipsAcl()) {
+            pipeline.addIdentity(AccessPolicy.UNCHECKED);
+        }
+        int timeoutMs = gate.limits().timeoutMs(hello.timeoutMs());
+        return isReadOnly ? openReadOnly(timeoutMs) : ask(timeoutMs);
+    }
+
+    /**
+     * Returns whether the client can attach its session although this server is behind. Attaching goes through the log,
+     * so this server catches up with what the client saw on the way. A zxid of a later term is not of this ensemble.
+     */
+    private boolean movesWithWhatItSaw(boolean isReadOnly) {
+        long termSeen = hello.lastZxidSeen() >>> Integer.SIZE;
+        return !isReadOnly && !isNew() && termSeen <= gate.path().zxid() >>> Integer.SIZE;
+    }
+
+    private Outcome awaitLeader() {
+        if (gate.servesSoon()) {
+            return Outcome.NOT_YET;
+        }
+        gate.statistics().count(Counter.CNXN_CLOSED_WITHOUT_ZK_SERVER_RUNNING);
+        return refuse("not serving");
+    }
+
+    private boolean isPatient() {
+        return System.nanoTime() - beganNanos < PATIENCE_NANOS;
+    }
+
+    private boolean isAdmitted() {
+        isCounted = true;
+        if (!gate.traffic().tokens().take(isNew(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
+            gate.statistics().count(Counter.CONNECTION_REJECTED);
+            return false;
+        }
+        gate.statistics().count(Counter.CONNECTION_REQUEST_COUNT);
+        return true;
+    }
+
+    private boolean isNew() {
+        return hello.sessionId() == 0;
+    }
+
+    /**
+     * Applies everything that is committed. This includes what the client has seen, unless the client comes from
+     * another ensemble.
+     */
+    private Outcome catchUp(boolean isReadOnly, Runnable retry) {
+        if (isReadOnly || isCaughtUp || !isPatient()) {
+            return refuse(Refusal.AHEAD, hello.lastZxidSeen(), gate.path().zxid());
+        }
+        if (!isCatchingUp) {
+            isCatchingUp = true;
+            pipeline.catchUp(() -> {
+                isCaughtUp = true;
+                retry.run();
+            });
+        }
+        return Outcome.NOT_YET;
+    }
+
+    private Outcome ask(int timeoutMs) {
+        Command command = isNew()
+                ? new Command.CreateSession(SessionPasswords.next(), timeoutMs)
+                : new Command.AttachSession(hello.password(), timeoutMs);
+        if (!isNew()) {
+            gate.statistics().count(Counter.CONNECTION_REVALIDATE_COUNT);
+        }
+        PendingRequest request = new PendingRequest(
+                pipeline, 0, OpCode.CREATE_SESSION, new Call.Write(command), pipeline.identities(), 0);
+        pipeline.connect(
+                request, isNew() ? gate.nextSessionId() : hello.sessionId(), hello.hasReadOnly(), hello.lastZxidSeen());
+        return Outcome.ASKED;
+    }
+
+    /**
+     * Serves a session of the ensemble too, even if this server does not know it: it may have been created after this
+     * server lost the others. The ensemble decides later whether the session is still alive.
+     */
+    private Outcome openReadOnly(int timeoutMs) {
+        long session = isNew() ? gate.nextSessionId() : hello.sessionId();
+        Bytes password = isNew() ? SessionPasswords.next() : hello.password();
+        pipeline.openReadOnly(session, password, timeoutMs, hello.hasReadOnly());
+        return Outcome.OPEN;
+    }
+
+    /** Counts a client without TLS. */
+    void countPlain(boolean isSecure, SocketAddress client) {
+        if (!isSecure) {
+            boolean isLocal = client instanceof InetSocketAddress inet
+                    && inet.getAddress().isLoopbackAddress();
+            gate.statistics().count(isLocal ? Counter.NON_MTLS_LOCAL_CONN_COUNT : Counter.NON_MTLS_REMOTE_CONN_COUNT);
+        }
+    }
+
+    private Outcome refuse(Refusal why, Object... values) {
+        cause = Optional.of(why);
+        return refuse(why.text(values));
+    }
+
+    private Outcome refuse(String reason) {
+        refusal = reason;
+        return Outcome.REFUSED;
+    }
+}

@@ -1,0 +1,58 @@
+package io.paddock.server.ensemble;
+
+import io.paddock.command.EnsembleFormat;
+import io.paddock.command.EntryCodec;
+import io.paddock.machine.CoordinationMachine;
+import io.paddock.raft.RaftNode;
+import io.paddock.server.ensemble.peer.PeerChannel;
+import io.paddock.server.ensemble.replica.Release;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The entry that a new leader puts into the log before it takes writes: the identity of the history, if the state lacks it, and
+ * the newest format for a new ensemble. So both precede the first session. The entry does not pass the batcher, so it is never sent again in a later term. If it is lost, so is the leadership, and the
+ * next leader decides anew.
+ *
+ * @param clockMs the time of the log
+ */
+record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FirstEntry.class);
+
+    /**
+     * Submits the entry if there is anything to do. The role thread, after all earlier entries are applied.
+     *
+     * @param state the state of this server
+     */
+    void submit(int self, CoordinationMachine state) {
+        List<byte[]> batches = new ArrayList<>();
+        if (state.position().zxid() == 0 && state.format() < EnsembleFormat.CURRENT && othersKnowFormat(self)) {
+            for (int format = EnsembleFormat.FIRST + 1; format <= EnsembleFormat.CURRENT; format++) {
+                batches.add(EnsembleFormat.batchAskingFor(format));
+                batches.add(EnsembleFormat.batchTo(format));
+            }
+        }
+        peers.history().missingBatch().ifPresent(batches::add);
+        if (!batches.isEmpty()) {
+            raft.submit(
+                    EntryCodec.encodeEntry(clockMs.getAsLong(), batches),
+                    outcome -> LOG.debug("the first entry of this leader: {}", outcome));
+        }
+    }
+
+    /** A new ensemble does not wait for a member that is down. If that one has an earlier release, it must exit later. */
+    private boolean othersKnowFormat(int self) {
+        List<CompletableFuture<Boolean>> answers = raft.members().stream()
+                .filter(member -> member.id() != self)
+                .map(member -> peers.status(member.id())
+                        .handle((status, failure) -> failure != null || Release.knowsCurrentFormat(status))
+                        .toCompletableFuture())
+                .toList();
+        return answers.stream().allMatch(CompletableFuture::join);
+    }
+}

@@ -1,0 +1,153 @@
+package io.paddock.server.ensemble;
+
+import io.paddock.raft.LogLimits;
+import io.paddock.raft.MovedAddresses;
+import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerTls;
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.RaftSettings;
+import io.paddock.raft.RaftTimeouts;
+import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.peer.PeerAddress;
+import io.paddock.server.ensemble.peer.PeerSettings;
+import io.paddock.server.ensemble.reconfig.Members;
+import io.paddock.server.security.auth.PeerSasl;
+import io.paddock.server.security.tls.CurrentTls;
+import io.paddock.server.security.tls.KeyFiles;
+import io.paddock.server.security.tls.TlsMaterial;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+
+/** The settings of replication that follow from the configuration: members, addresses, and limits of the log. */
+public final class MembershipPlan {
+
+    private static final int STANDALONE_ID = 1;
+    private static final String LOOPBACK = "127.0.0.1";
+    /** The time that a new server waits for the others after a majority confirmed that it is new. */
+    private static final long PATIENCE_MS = 5_000;
+
+    /** Room for the session and the identities of the client, which the log stores with each request. */
+    private static final int ENVELOPE_BYTES = 1 << 20;
+
+    private static final int ENTRY_HEADER_BYTES = 1 << 10;
+
+    private MembershipPlan() {}
+
+    /**
+     * For {@link io.paddock.raft.RaftNode}.
+     *
+     * @param storedId the id in this server's data, if it has any. A standalone server takes it before the one in myid and ZooKeeper 3.9.5's default
+     */
+    public static RaftSettings raft(
+            ServerConfig config, OptionalInt storedId, Path logDirectory, KeyFiles keys, MovedAddresses moved)
+            throws IOException {
+        EnsembleSettings ensemble = config.ensemble();
+        RaftTimeouts timeouts = RaftTimeouts.ofTicks(ensemble.tickTimeMs(), ensemble.syncLimitTicks());
+        int given = ensemble.serverId() == EnsembleSettings.NO_ID ? STANDALONE_ID : ensemble.serverId();
+        int id = ensemble.isStandalone() ? storedId.orElse(given) : given;
+        List<RaftMember> members = ensemble.isStandalone()
+                ? List.of(new RaftMember(id, LOOPBACK, RaftMember.NO_PORT, RaftMember.NO_PORT, false, ""))
+                : ensemble.members().stream().map(Members::raft).toList();
+        String host = self(members, id).host();
+        return new RaftSettings(
+                id,
+                ensemble.clusterName(),
+                members,
+                isReconfigurable(ensemble),
+                logDirectory,
+                ensemble.quorumListenOnAllIps() ? "" : host,
+                ensemble.isStandalone() ? timeouts.alone() : timeouts,
+                logLimits(config),
+                peerTls(config, keys),
+                peerProof(config, members),
+                moved);
+    }
+
+    private static PeerProof peerProof(ServerConfig config, List<RaftMember> members) throws IOException {
+        return config.ensemble().isStandalone()
+                ? PeerProof.NONE
+                : PeerSasl.open(
+                        config.peerAuth(),
+                        config.auth().jaasFile(),
+                        members.stream().map(RaftMember::host).toList());
+    }
+
+    private static Optional<PeerTls> peerTls(ServerConfig config, KeyFiles keys) throws IOException {
+        if (config.peerTls().isNone()) {
+            return Optional.empty();
+        }
+        CurrentTls tls = keys.load(config.peerTls());
+        return Optional.of(new PeerTls(
+                () -> keysOf(tls.get()),
+                config.peerTls().protocols(),
+                config.peerTls().ciphers()));
+    }
+
+    private static PeerTls.Keys keysOf(TlsMaterial material) {
+        return new PeerTls.Keys(material.key(), material.trust());
+    }
+
+    private static boolean isReconfigurable(EnsembleSettings ensemble) {
+        return ensemble.reconfigEnabled() && !ensemble.isStandalone();
+    }
+
+    private static LogLimits logLimits(ServerConfig config) {
+        LogLimits usual = LogLimits.USUAL;
+        long snapshotBytes = config.storage().snapshotLogBytes();
+        return new LogLimits(
+                Math.max(usual.entryBytesMax(), entryBytesMax(config)),
+                snapshotBytes,
+                usual.snapshotEntries(),
+                Math.min(usual.retainedBytes(), snapshotBytes),
+                config.storage().logEntriesKept(),
+                (int) Math.min(usual.segmentBytes(), snapshotBytes));
+    }
+
+    /**
+     * The longest possible entry. The last request of a batch and the last batch of an entry may exceed the limit, and texts may take twice as many
+     * bytes as on the wire.
+     */
+    static int entryBytesMax(ServerConfig config) {
+        return ENVELOPE_BYTES
+                + 2 * config.requests().batchBytesMax()
+                + 2 * config.limits().frameBytesMax();
+    }
+
+    /** The longest batch of another server that fits into an entry together with one of this server. */
+    public static int forwardedBytesMax(ServerConfig config) {
+        return entryBytesMax(config) - config.requests().batchBytesMax() - ENTRY_HEADER_BYTES;
+    }
+
+    private static RaftMember self(List<RaftMember> members, int id) {
+        return members.stream().filter(member -> member.id() == id).findFirst().orElseThrow();
+    }
+
+    /** For {@link io.paddock.server.ensemble.peer.PeerChannel}. */
+    public static PeerSettings peers(ServerConfig config, RaftSettings raft) {
+        RaftMember self = self(raft.members(), raft.serverId());
+        Map<Integer, PeerAddress> others = raft.members().stream()
+                .filter(member -> member.id() != self.id())
+                .collect(Collectors.toMap(RaftMember::id, member -> new PeerAddress(member.host(), member.peerPort())));
+        return new PeerSettings(
+                self.id(),
+                raft.cluster(),
+                raft.bindHost(),
+                self.peerPort(),
+                others,
+                RaftMember.voters(raft.members()),
+                raft.reconfigurable(),
+                raft.reconfigurable() ? "" : RaftMember.roster(raft.members()),
+                Math.max(PeerSettings.FRAME_BYTES_MAX, entryBytesMax(config)),
+                config.ensemble().syncLimitMs(),
+                PATIENCE_MS,
+                raft.tls(),
+                raft.proof(),
+                raft.moved());
+    }
+}

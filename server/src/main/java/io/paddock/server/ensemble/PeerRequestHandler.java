@@ -1,0 +1,165 @@
+package io.paddock.server.ensemble;
+
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.RaftNode;
+import io.paddock.server.ensemble.leader.EnsembleTime;
+import io.paddock.server.ensemble.peer.IdentityMarker;
+import io.paddock.server.ensemble.peer.PeerHandler;
+import io.paddock.server.ensemble.peer.PeerReport;
+import io.paddock.server.ensemble.peer.SessionReport;
+import io.paddock.server.ensemble.peer.Standing;
+import io.paddock.server.ensemble.reconfig.MembersLeader;
+import io.paddock.server.ensemble.replica.DigestReport;
+import io.paddock.server.ensemble.replica.LeaderContact;
+import io.paddock.server.ensemble.replica.Release;
+import io.paddock.server.process.ProductVersion;
+import io.paddock.server.request.state.PublishedState;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Handles requests from other servers. Until this server has started, it answers "not ready". Any thread. */
+public final class PeerRequestHandler implements PeerHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerRequestHandler.class);
+
+    /** The parts of a started server that answer. */
+    private record Parts(
+            Replication replication,
+            PublishedState published,
+            EnsembleDuties ensemble,
+            Supplier<String> figures,
+            UnaryOperator<byte[]> inquiries) {}
+
+    private final int batchBytesMax;
+    private final Runnable onWaiting;
+    private final LeaderContact contact = new LeaderContact();
+    private volatile Optional<Parts> parts = Optional.empty();
+    private volatile boolean hasHistory;
+    private volatile Optional<String> damage = Optional.empty();
+    private volatile IdentityMarker identity;
+
+    /**
+     * @param batchBytesMax the longest batch that fits into an entry together with one of this server
+     * @param onWaiting runs when this server has had no leader for some seconds
+     */
+    public PeerRequestHandler(int batchBytesMax, Runnable onWaiting) {
+        this.batchBytesMax = batchBytesMax;
+        this.onWaiting = onWaiting;
+    }
+
+    /** Sets who this server is, and whether it has a log already. Call before other servers connect. */
+    public void begin(IdentityMarker marker, boolean isOldServer) {
+        identity = marker;
+        hasHistory = isOldServer;
+    }
+
+    /** From now on, reports to the other servers that the store is damaged. */
+    public void reportDamage(String found) {
+        damage = Optional.of(found);
+    }
+
+    /**
+     * This server has started.
+     *
+     * @param figures the figures that operators see about this server
+     * @param inquiries answers what another server asks for an operator
+     */
+    public void open(
+            Replication replication,
+            PublishedState published,
+            EnsembleDuties ensemble,
+            Supplier<String> figures,
+            UnaryOperator<byte[]> inquiries) {
+        parts = Optional.of(new Parts(replication, published, ensemble, figures, inquiries));
+        contact.reportTo(replication.leadership());
+    }
+
+    @Override
+    public boolean onBatch(int server, byte[] batch) {
+        if (batch.length > batchBytesMax) {
+            LOG.error(
+                    "server {} sent a batch of {} bytes, more than {}: all servers need the same jute.maxbuffer",
+                    server,
+                    batch.length,
+                    batchBytesMax);
+            return false;
+        }
+        if (parts.isEmpty() || !parts.get().replication().batcher().addForwarded(batch)) {
+            return false;
+        }
+        parts.get().replication().batcher().move();
+        return true;
+    }
+
+    @Override
+    public void onSessionReport(int server, SessionReport report) {
+        parts.ifPresent(open -> open.replication().sessions().heard(report.sessions()));
+    }
+
+    @Override
+    public void onChannelUp(int leader) {
+        contact.up(leader);
+    }
+
+    @Override
+    public void onChannelDown(int leader) {
+        contact.down(leader);
+    }
+
+    /** Usually that server was just elected and is not ready yet. */
+    @Override
+    public void onNotLeader(int server) {
+        LOG.debug("server {} does not lead", server);
+        parts.ifPresent(open -> open.replication().batcher().refusedByLeader());
+    }
+
+    @Override
+    public byte[] onChangeRequest(int server, byte[] request) {
+        return parts.map(open -> open.ensemble().members().change(request)).orElseGet(MembersLeader::notYet);
+    }
+
+    @Override
+    public Standing standing(int server) {
+        if (hasHistory && parts.isEmpty()) {
+            return Standing.NOT_YET;
+        }
+        List<RaftMember> members =
+                parts.map(open -> open.replication().raft().members()).orElse(List.of());
+        if (members.isEmpty()) {
+            return Standing.UNDECIDED;
+        }
+        return members.stream().anyMatch(member -> member.id() == server) ? Standing.MEMBER : Standing.STRANGER;
+    }
+
+    @Override
+    public void onWaiting() {
+        onWaiting.run();
+    }
+
+    @Override
+    public byte[] status() {
+        String text = parts.map(open -> open.replication().raft().status() + "\n"
+                        + open.ensemble().formats().line() + "\n"
+                        + DigestReport.format(open.published().digestSamples())
+                        + open.figures().get())
+                .orElseGet(() -> Release.currentLine(ProductVersion.release()));
+        return (text + "\n" + report().line() + "\n" + EnsembleTime.statusLine()).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private PeerReport report() {
+        return parts.map(open -> open.replication().raft())
+                .filter(RaftNode::isRunning)
+                .map(raft -> PeerReport.running(identity, raft.status(), raft.members(), damage))
+                .orElseGet(() -> PeerReport.starting(identity, hasHistory || parts.isPresent()));
+    }
+
+    @Override
+    public byte[] answer(byte[] question) {
+        return parts.map(open -> open.inquiries().apply(question)).orElse(new byte[0]);
+    }
+}

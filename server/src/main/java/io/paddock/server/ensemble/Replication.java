@@ -1,0 +1,291 @@
+package io.paddock.server.ensemble;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.raft.RaftNode;
+import io.paddock.raft.StartMode;
+import io.paddock.raft.SubmitOutcome;
+import io.paddock.server.config.LimitSettings;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.leader.EnsembleTime;
+import io.paddock.server.ensemble.leader.SessionDuties;
+import io.paddock.server.ensemble.leader.UnusedZnodes;
+import io.paddock.server.ensemble.replica.BatchProposer;
+import io.paddock.server.ensemble.replica.ConnectedClients;
+import io.paddock.server.ensemble.replica.Elections;
+import io.paddock.server.ensemble.replica.FatalEntries;
+import io.paddock.server.ensemble.replica.Leadership;
+import io.paddock.server.ensemble.replica.PublishedTree;
+import io.paddock.server.ensemble.replica.Replica;
+import io.paddock.server.ensemble.replica.ReplicaEvents;
+import io.paddock.server.ensemble.replica.RestoreTrial;
+import io.paddock.server.ensemble.replica.StateOpener;
+import io.paddock.server.ensemble.replica.StateRestorer;
+import io.paddock.server.ensemble.replica.VerifiedSnapshots;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.NamedThreads;
+import io.paddock.server.process.ServerTimer;
+import io.paddock.server.request.apply.EntryApplier;
+import io.paddock.server.request.audit.AuditLog;
+import io.paddock.server.request.read.ReadMarks;
+import io.paddock.server.request.state.ClientWakeups;
+import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.write.EntryLog;
+import io.paddock.server.request.write.WriteBatcher;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.changes.ChangeFeed;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The way of a write through the Raft log: the batcher packs writes into entries, Raft replicates them, and the replica applies them.
+ *
+ * <p>These parts need each other, so this class creates them together. Any thread may use them once {@link #start} has returned.
+ */
+public final class Replication {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
+    private static final int TRANSFER_PATIENCE_S = 3;
+
+    private final Membership membership;
+    private final PublishedState published;
+    private final ServerStatistics statistics;
+    private final EnsembleTime time;
+    private final WriteBatcher batcher;
+    private final ClientWakeups wakeups;
+    private final Leadership leadership;
+    private final Elections elections = new Elections();
+    private final SessionDuties sessions;
+    private final UnusedZnodes unused;
+    private final StateRestorer restorer;
+    private final RestoreTrial trial;
+    private final Replica replica;
+    private final RaftNode raft;
+    private volatile boolean leadsNewEnsemble;
+
+    /**
+     * Creates the parts.
+     *
+     * @param opener opens the store of a snapshot from another server
+     * @param connections the clients of this server
+     * @param changes records what is applied, if the HTTP API is on
+     * @param onStanding runs after each change of {@link Leadership#standing}
+     * @throws IOException if the files about fatal entries cannot be used
+     */
+    public Replication(
+            ServerConfig config,
+            Membership membership,
+            DataDirectory data,
+            StateOpener opener,
+            PublishedState published,
+            ConnectedClients connections,
+            ServerTimer timer,
+            ServerStatistics statistics,
+            AuditLog audit,
+            Optional<ChangeFeed> changes,
+            Runnable onStanding,
+            FatalHandler fatal)
+            throws IOException {
+        this.membership = membership;
+        this.published = published;
+        this.statistics = statistics;
+        int tickMs = config.ensemble().tickTimeMs();
+        time = new EnsembleTime(membership.id(), tickMs, membership.peers());
+        batcher = new WriteBatcher(
+                BatchPlan.settings(config, membership.id(), membership.incarnation()),
+                this::submit,
+                membership.peers()::send,
+                published::costOf,
+                time.log()::nowMs,
+                timer::later,
+                fault -> fatal.halt("writes cannot be sent any more", fault));
+        wakeups = new ClientWakeups(published.lock());
+        leadership = new Leadership(membership.id(), batcher, statistics, onStanding);
+        sessions = new SessionDuties(
+                published, batcher, membership.owner(), membership.peers()::report, statistics, tickMs);
+        unused = new UnusedZnodes(published, batcher, membership.owner(), config.znodes(), time.log());
+        restorer = new StateRestorer(data.unfinishedStore(), opener::openToFill);
+        FatalEntries fatalEntries = FatalEntries.open(
+                data.root(),
+                config.storage().skippedEntries(),
+                published.machine().position().index(),
+                published::costOf);
+        trial = trial(config.limits(), data, opener);
+        replica = new Replica(
+                data,
+                opener::open,
+                restorer,
+                published,
+                new EntryApplier(
+                        published,
+                        batcher,
+                        wakeups,
+                        sessions,
+                        statistics,
+                        audit,
+                        newer -> membership.stopOutdated(newer, fatal)),
+                leadership,
+                new ReplicaEvents(this::startLeading, membership.peers(), connections, statistics, elections),
+                changes,
+                membership.formats(),
+                fatalEntries);
+        raft = newRaft(fatal);
+    }
+
+    private RaftNode newRaft(FatalHandler fatal) {
+        return new RaftNode(
+                membership.raft(),
+                replica,
+                membership.snapshots(),
+                new VerifiedSnapshots(membership.peers(), new NamedThreads("snapshot-check", fatal)),
+                membership.peers(),
+                fatal);
+    }
+
+    private RestoreTrial trial(LimitSettings limits, DataDirectory data, StateOpener opener) {
+        return new RestoreTrial(
+                new PublishedTree(published),
+                () -> published.machine().position(),
+                data.trialStore(),
+                opener::openToFill,
+                new RestoreTrial.Limits(limits.frameBytesMax(), limits.clientBytesMax()));
+    }
+
+    private void submit(byte[] entry, EntryLog.Done done) {
+        long begin = System.nanoTime();
+        statistics.proposalMade(entry.length);
+        raft.submit(entry, outcome -> {
+            if (outcome == SubmitOutcome.APPLIED) {
+                statistics.proposalApplied(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+            }
+            done.done(outcome == SubmitOutcome.APPLIED);
+        });
+    }
+
+    private void startLeading(long lastMs) {
+        // Clients may write before the next tick, so this is the moment to find out.
+        leadsNewEnsemble = published.zxid() == 0;
+        time.lead(raft, lastMs);
+        new FirstEntry(raft, membership.peers(), time.log()::nowMs).submit(membership.id(), published.machine());
+        sessions.startLeading();
+        unused.startLeading();
+    }
+
+    /**
+     * Starts Raft.
+     *
+     * @throws IOException if its files are missing or damaged
+     */
+    public void start() throws IOException {
+        membership.peers().history().follow(published::machine);
+        if (membership.mode() == StartMode.ALONE) {
+            membership.peers().leaveEnsemble();
+        }
+        raft.start(membership.mode());
+    }
+
+    /** Does the work of each tick. The timer's thread. */
+    public void tick() {
+        time.compare(raft);
+        sessions.run(leadership.standing(), raft.term());
+    }
+
+    /** Whether the ensemble had no transaction yet when this server last became its leader. */
+    boolean leadsNewEnsemble() {
+        return leadsNewEnsemble;
+    }
+
+    /** Proposes writes. */
+    public WriteBatcher batcher() {
+        return batcher;
+    }
+
+    /** Proposes batches that belong to no server's own sequence. */
+    public BatchProposer proposer() {
+        return new BatchProposer(leadership, batcher, membership.peers());
+    }
+
+    /** Restores snapshots. */
+    public StateRestorer restorer() {
+        return restorer;
+    }
+
+    /** Verifies snapshots. */
+    public RestoreTrial trial() {
+        return trial;
+    }
+
+    /** Wakes clients whose writes were answered. */
+    public ClientWakeups wakeups() {
+        return wakeups;
+    }
+
+    /** Lets reads wait for a marker in the log if they are linearizable. */
+    public ReadMarks readMarks(boolean isLinearizable) {
+        return isLinearizable ? ReadMarks.through(batcher, membership.owner(), wakeups) : ReadMarks.off();
+    }
+
+    /** Whether this server leads or follows. */
+    public Leadership leadership() {
+        return leadership;
+    }
+
+    /** The clock of this server and those of the others. */
+    public EnsembleTime time() {
+        return time;
+    }
+
+    /** The elections that this server has noticed. */
+    public Elections elections() {
+        return elections;
+    }
+
+    /** Expires sessions. */
+    public SessionDuties sessions() {
+        return sessions;
+    }
+
+    /** Removes containers and TTL znodes. */
+    public UnusedZnodes unused() {
+        return unused;
+    }
+
+    /** Applies entries. */
+    public Replica replica() {
+        return replica;
+    }
+
+    /** This server's part in Raft. */
+    public RaftNode raft() {
+        return raft;
+    }
+
+    /** If this server leads, transfers the leadership, so that clients find a leader when they reconnect. */
+    public void transferLeadership() {
+        try {
+            if (raft.handOver().toCompletableFuture().get(TRANSFER_PATIENCE_S, TimeUnit.SECONDS)) {
+                LOG.info("transferred the leadership to another server");
+            }
+        } catch (ExecutionException | TimeoutException failed) {
+            LOG.warn("could not transfer the leadership; the other servers will elect a leader", failed);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Stops. Returns false if Raft may still use the store. */
+    public boolean stop() {
+        batcher.stop();
+        try {
+            raft.close();
+            return true;
+        } catch (IOException failed) {
+            LOG.error("Raft did not stop cleanly; the next start repairs the store", failed);
+            return false;
+        }
+    }
+}

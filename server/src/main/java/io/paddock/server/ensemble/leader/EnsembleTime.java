@@ -1,0 +1,79 @@
+package io.paddock.server.ensemble.leader;
+
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.RaftNode;
+import io.paddock.server.ensemble.peer.PeerChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The time that this server writes into the log as the leader, based on its clock and those of the other servers. Any thread. */
+public final class EnsembleTime {
+
+    private static final String CLOCK = "clock ";
+    /** The time that a new leader waits for the clocks of the others. */
+    private static final long PATIENCE_MS = 200;
+
+    private final int self;
+    private final ServerClocks clocks;
+    private final LogClock log;
+
+    /**
+     * @param self this server's id
+     * @param tickMs {@code tickTime}: clocks that differ by less are the same
+     * @param peers asks the other servers for theirs
+     */
+    public EnsembleTime(int self, int tickMs, PeerChannel peers) {
+        this.self = self;
+        this.clocks = new ServerClocks(
+                self,
+                System::currentTimeMillis,
+                System::nanoTime,
+                tickMs,
+                server -> peers.status(server).thenApply(EnsembleTime::clockMs));
+        this.log = new LogClock(clocks::nowMs, System::nanoTime, tickMs);
+    }
+
+    /** See {@link LogClock}. */
+    public LogClock log() {
+        return log;
+    }
+
+    /** This server becomes the leader. {@code lastMs} is the latest time in the log. May wait for the clocks of the others. */
+    public void lead(RaftNode raft, long lastMs) {
+        clocks.awaitFirst(others(raft), PATIENCE_MS);
+        log.lead(lastMs);
+    }
+
+    /** Compares the servers' clocks from time to time. The timer's thread. */
+    public void compare(RaftNode raft) {
+        clocks.look(others(raft), raft.leader());
+    }
+
+    /** See {@link ServerClocks#aheadMs}. */
+    public long aheadMs() {
+        return clocks.aheadMs();
+    }
+
+    private Set<Integer> others(RaftNode raft) {
+        return raft.members().stream()
+                .map(RaftMember::id)
+                .filter(id -> id != self)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the line with this server's clock, for the status that other servers request. */
+    public static String statusLine() {
+        return CLOCK + System.currentTimeMillis() + "\n";
+    }
+
+    /** The clock of the server that gave this status, in ms since 1970; servers of the first release do not report it. */
+    private static OptionalLong clockMs(byte[] status) {
+        return new String(status, StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.matches(CLOCK + "[0-9]{1,18}"))
+                .mapToLong(line -> Long.parseLong(line.substring(CLOCK.length())))
+                .findFirst();
+    }
+}

@@ -1,0 +1,211 @@
+package io.paddock.server.ensemble.leader;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the clocks of all servers. The median counts as the correct time, so a leader with a wrong clock does no
+ * harm. Reports clocks that differ. Thread-safe.
+ */
+public final class ServerClocks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServerClocks.class);
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** Used until every other server has answered once. It doubles after each reading with a slow answer. */
+    private static final long SHORT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** With two clocks, it is unknown which one is correct. */
+    private static final int CLOCKS_MIN = 3;
+
+    private final int self;
+    private final LongSupplier clockMs;
+    private final LongSupplier nanos;
+    private final long toleranceMs;
+    private final IntFunction<CompletionStage<OptionalLong>> reader;
+
+    /**
+     * For each server, the difference between its clock and this server's monotonic clock. So a jump of this server's
+     * clock does not affect the others.
+     */
+    private final Map<Integer, Long> offsets = new ConcurrentHashMap<>();
+
+    @GuardedBy("this")
+    private final Set<Integer> differing = new TreeSet<>();
+
+    @GuardedBy("this")
+    private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
+
+    @GuardedBy("this")
+    private long readNanos;
+
+    @GuardedBy("this")
+    private long retryNanos = SHORT_PAUSE_NANOS;
+
+    /** Whether a server was slow in the last reading. Frequent TLS handshakes would keep a busy server slow. */
+    private volatile boolean wasSlow;
+
+    /**
+     * Creates an object that knows this server's clock only.
+     *
+     * @param self this server's id
+     * @param clockMs its wall clock, in ms since 1970
+     * @param nanos a monotonic clock, such as {@link System#nanoTime}
+     * @param toleranceMs smaller differences are ignored
+     * @param reader reads the clock of another server, which may not report it
+     */
+    public ServerClocks(
+            int self,
+            LongSupplier clockMs,
+            LongSupplier nanos,
+            long toleranceMs,
+            IntFunction<CompletionStage<OptionalLong>> reader) {
+        this.self = self;
+        this.clockMs = clockMs;
+        this.nanos = nanos;
+        this.toleranceMs = toleranceMs;
+        this.reader = reader;
+        this.readNanos = nanos.getAsLong() - PAUSE_NANOS;
+    }
+
+    /**
+     * Reads the clocks of the other servers if that is due, and logs the result.
+     *
+     * @param others the ids of the other members
+     * @param leader for the log message
+     */
+    public synchronized void look(Set<Integer> others, OptionalInt leader) {
+        boolean isComplete = offsets.keySet().containsAll(others);
+        long pause = isComplete ? PAUSE_NANOS : retryNanos;
+        if (reading.isDone() && nanos.getAsLong() - readNanos >= pause) {
+            offsets.keySet().retainAll(others);
+            report(leader);
+            retryNanos = wasSlow ? Math.min(PAUSE_NANOS, 2 * retryNanos) : SHORT_PAUSE_NANOS;
+            readAll(others);
+        }
+    }
+
+    @GuardedBy("this")
+    private void readAll(Set<Integer> others) {
+        readNanos = nanos.getAsLong();
+        wasSlow = false;
+        reading = CompletableFuture.allOf(others.stream().map(this::read).toArray(CompletableFuture[]::new));
+    }
+
+    private CompletableFuture<Void> read(int server) {
+        long begin = nanos.getAsLong();
+        return reader.apply(server).toCompletableFuture().handle((clock, failure) -> {
+            long tookMs = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - begin);
+            if (tookMs > toleranceMs / 2) {
+                // A slow answer is useless, because the clock may have been read at any moment in between.
+                wasSlow = true;
+            } else if (failure == null && clock.isPresent()) {
+                offsets.put(server, clock.getAsLong() - TimeUnit.NANOSECONDS.toMillis(begin) - tookMs / 2);
+            }
+            return null;
+        });
+    }
+
+    /** Reads the clocks of the other servers unless some are known. Waits for the answers up to {@code patienceMs}. */
+    public void awaitFirst(Set<Integer> others, long patienceMs) {
+        CompletableFuture<Void> first;
+        synchronized (this) {
+            if (!offsets.isEmpty() || others.isEmpty()) {
+                return;
+            }
+            readAll(others);
+            first = reading;
+        }
+        try {
+            first.get(patienceMs, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException silent) {
+            LOG.debug("the clocks of the other servers are not known yet", silent);
+        }
+    }
+
+    /** Returns this server's time, or the median if most other servers differ from it. */
+    public long nowMs() {
+        long own = clockMs.getAsLong();
+        List<Long> clocks = new ArrayList<>(clocks(own).values());
+        if (clocks.size() < CLOCKS_MIN) {
+            return own;
+        }
+        long middle = middle(clocks, own);
+        return Math.abs(middle - own) <= toleranceMs ? own : middle;
+    }
+
+    /** Returns by how much this server's clock is ahead of the median of the others; 0 if none is known. */
+    public long aheadMs() {
+        long own = clockMs.getAsLong();
+        Map<Integer, Long> others = clocks(own);
+        others.remove(self);
+        return others.isEmpty() ? 0 : own - middle(new ArrayList<>(others.values()), own);
+    }
+
+    private Map<Integer, Long> clocks(long own) {
+        long steadyMs = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
+        Map<Integer, Long> clocks = new TreeMap<>();
+        offsets.forEach((server, offset) -> clocks.put(server, steadyMs + offset));
+        clocks.put(self, own);
+        return clocks;
+    }
+
+    /** If the number of clocks is even, returns the middle one that is closer to this server's. */
+    private static long middle(List<Long> clocks, long own) {
+        clocks.sort(null);
+        long high = clocks.get(clocks.size() / 2);
+        long low = clocks.get((clocks.size() - 1) / 2);
+        return Math.abs(high - own) < Math.abs(low - own) ? high : low;
+    }
+
+    @GuardedBy("this")
+    private void report(OptionalInt leader) {
+        long own = clockMs.getAsLong();
+        Map<Integer, Long> clocks = clocks(own);
+        long right = clocks.size() < CLOCKS_MIN ? own : middle(new ArrayList<>(clocks.values()), own);
+        Map<Integer, Long> wrong = new HashMap<>();
+        clocks.forEach((server, clock) -> {
+            if (Math.abs(clock - right) > toleranceMs) {
+                wrong.put(server, clock - right);
+            }
+        });
+        wrong.forEach((server, byMs) -> {
+            if (differing.add(server)) {
+                LOG.warn(
+                        "the clock of server {}{} is {} s {} {}: set it right",
+                        server,
+                        leader.equals(OptionalInt.of(server)) ? ", which leads," : "",
+                        TimeUnit.MILLISECONDS.toSeconds(Math.abs(byMs)),
+                        byMs > 0 ? "ahead of" : "behind",
+                        clocks.size() < CLOCKS_MIN
+                                ? "that of this server, or this one is wrong"
+                                : "those of the others");
+            }
+        });
+        differing.removeIf(server -> {
+            boolean isRight = clocks.containsKey(server) && !wrong.containsKey(server);
+            if (isRight) {
+                LOG.info("the clock of server {} is right again", server);
+            }
+            return isRight;
+        });
+    }
+}

@@ -1,0 +1,214 @@
+package io.paddock.server.ensemble.peer;
+
+import io.paddock.command.HistoryBatch;
+import io.paddock.raft.StartMode;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides how this server starts Raft. A server with its log starts at once, and {@link Confirmations} holds it back. A
+ * server without one asks the others whether it is new. A server that has lost data waits until it can heal. See
+ * docs/decisions/0001-wiped-servers.md. Only for the thread that starts the server.
+ */
+final class Admission {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+    private static final long ROUND_MS = 200;
+    private static final long ANSWER_MS = 4_000;
+
+    /** Servers that start together need a moment for their election, which is no reason for a warning. */
+    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /**
+     * The decision.
+     *
+     * @param termMin this server must not follow a leader of an earlier term
+     */
+    record Decision(StartMode mode, long termMin) {}
+
+    private final IdentityMarker identity;
+    private final PeerSettings settings;
+    private final IntFunction<CompletableFuture<Testimony>> questions;
+    private final Set<String> refusals = new TreeSet<>();
+
+    /** @param questions asks another server, which records nothing */
+    Admission(IdentityMarker identity, PeerSettings settings, IntFunction<CompletableFuture<Testimony>> questions) {
+        this.identity = identity;
+        this.settings = settings;
+        this.questions = questions;
+    }
+
+    /**
+     * Blocks until the decision, without a limit. After it returns, the incarnation of this start is on disk.
+     *
+     * @throws WipedServerException if this server has lost data that no other voter can have
+     */
+    Decision admit(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
+        if (allowsWiped) {
+            LOG.warn(
+                    "starting as server {} whatever was lost, because paddock.allowWipedServer is set; unset it now",
+                    identity.server());
+        }
+        if (hasHistory && identity.previousIncarnation() == 0) {
+            identity.suspectLoss("it has a log but no identity file");
+        } else if (!hasHistory && identity.hadHistory()) {
+            identity.suspectLoss("its identity file records that it had a log, and there is none");
+        }
+        Map<Integer, Testimony> answers = hasHistory || identity.loss().isPresent() ? Map.of() : askWhetherNew();
+        if (identity.loss().isPresent()) {
+            return awaitHealing(hasHistory, allowsWiped);
+        }
+        identity.write();
+        if (hasHistory) {
+            identity.noteHistory();
+        }
+        return new Decision(isStranger(answers) ? StartMode.JOINING : StartMode.FOUNDING, 0);
+    }
+
+    /** Returns when enough servers confirm that this one is new, or when a loss is recorded. */
+    private Map<Integer, Testimony> askWhetherNew() throws IOException, InterruptedException {
+        int others = settings.others().size();
+        long patienceNanos = TimeUnit.MILLISECONDS.toNanos(settings.patienceMs());
+        long withoutMajorityNanos = System.nanoTime();
+        for (int round = 0; ; round++) {
+            Map<Integer, Testimony> answers = askAll();
+            if (findsLoss(answers)) {
+                return answers;
+            }
+            // A server that is starting may belong to an ensemble, which must not be created a second time.
+            boolean isSomebodyStarting = answers.values()
+                    .removeIf(answer -> answer.standing() == Standing.NOT_YET
+                            && !answer.report().isLost());
+            Set<Integer> unsure = new TreeSet<>(settings.others().keySet());
+            unsure.removeIf(other ->
+                    answers.containsKey(other) && !answers.get(other).report().isLost());
+            if (isSomebodyStarting || others - unsure.size() < (others + 1) / 2) {
+                withoutMajorityNanos = System.nanoTime();
+            }
+            if (answers.size() == others || System.nanoTime() - withoutMajorityNanos >= patienceNanos) {
+                decideWithout(unsure, answers);
+                return answers;
+            }
+            if (round == 0) {
+                LOG.info("this server has no data yet: waiting for servers {} to ask whether it is new", unsure);
+            }
+            TimeUnit.MILLISECONDS.sleep(ROUND_MS);
+        }
+    }
+
+    private boolean findsLoss(Map<Integer, Testimony> answers) throws IOException {
+        for (Map.Entry<Integer, Testimony> answer : answers.entrySet()) {
+            if (identity.isBehind(answer.getKey(), answer.getValue().lastSeen())) {
+                identity.noteLoss("server " + answer.getKey() + " has seen it take part before");
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The {@code unsure} servers may be the only ones that have seen this one acknowledge entries. */
+    private void decideWithout(Set<Integer> unsure, Map<Integer, Testimony> answers) {
+        if (unsure.isEmpty()) {
+            return;
+        }
+        if (identity.previousIncarnation() == 0
+                && !isStranger(answers)
+                && any(answers, answer -> answer.report().hasLog())) {
+            identity.suspectLoss("its ensemble has entries, and servers " + unsure + " cannot confirm that it is new");
+        } else {
+            LOG.warn(
+                    "starting without the word of all other servers; those that answered never saw this one: {}",
+                    answers.keySet());
+        }
+    }
+
+    private static boolean isStranger(Map<Integer, Testimony> answers) {
+        return any(answers, answer -> answer.standing() == Standing.STRANGER)
+                && !any(answers, answer -> answer.standing() == Standing.MEMBER);
+    }
+
+    private static boolean any(Map<Integer, Testimony> answers, Predicate<Testimony> condition) {
+        return answers.values().stream().anyMatch(condition);
+    }
+
+    private Decision awaitHealing(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
+        String evidence = identity.loss().orElseThrow();
+        if (!allowsWiped && settings.voters().stream().allMatch(voter -> voter == identity.server())) {
+            throw new WipedServerException(identity.server(), evidence);
+        }
+        LOG.warn("server {} has lost its data: {}", identity.server(), evidence);
+        long beginNanos = System.nanoTime();
+        String logged = "";
+        while (true) {
+            Healing healing = new Healing(identity.server(), settings.voters(), hasHistory, askAll());
+            Optional<StartMode> mode =
+                    healing.automatic().or(() -> allowsWiped ? healing.permitted() : Optional.empty());
+            if (mode.isPresent()) {
+                return begin(mode.get(), healing);
+            }
+            if (System.nanoTime() - beginNanos >= QUIET_NANOS
+                    && !healing.obstacle().equals(logged)) {
+                logged = healing.obstacle();
+                LOG.warn(
+                        "this server waits until the others have a leader without it: {}. If a majority has lost its"
+                                + " data, see paddock.allowWipedServer in docs/operate.md",
+                        logged);
+            }
+            TimeUnit.MILLISECONDS.sleep(ROUND_MS);
+        }
+    }
+
+    private Decision begin(StartMode mode, Healing healing) throws IOException {
+        healing.answers().values().forEach(answer -> identity.riseAbove(answer.lastSeen()));
+        if (!healing.hasLog() && mode == StartMode.RESUMING) {
+            // Nothing is left of the history.
+            identity.history().set(HistoryBatch.NONE);
+        }
+        identity.beginHealing(healing.hasLog());
+        if (mode == StartMode.JOINING || mode == StartMode.RESUMING) {
+            identity.noteHealed();
+        }
+        LOG.info("this server starts as {}; the others are in term {}", mode, healing.term());
+        return new Decision(mode, mode == StartMode.REJOINING ? healing.term() : 0);
+    }
+
+    /** Asks all other servers at the same time. Leaves out those that do not answer. */
+    private Map<Integer, Testimony> askAll() throws InterruptedException {
+        Map<Integer, CompletableFuture<Testimony>> underway = new LinkedHashMap<>();
+        settings.others().keySet().forEach(server -> underway.put(server, questions.apply(server)));
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWER_MS);
+        Map<Integer, Testimony> answers = new TreeMap<>();
+        for (Map.Entry<Integer, CompletableFuture<Testimony>> visit : underway.entrySet()) {
+            try {
+                long left = Math.max(0, deadline - System.nanoTime());
+                answers.put(visit.getKey(), visit.getValue().get(left, TimeUnit.NANOSECONDS));
+            } catch (ExecutionException e) {
+                logRefusal(e.getCause());
+            } catch (TimeoutException e) {
+                LOG.debug("server {} does not answer", visit.getKey(), e);
+            }
+        }
+        return answers;
+    }
+
+    private void logRefusal(Throwable cause) {
+        if (cause instanceof RefusedException && refusals.add(cause.getMessage())) {
+            LOG.warn("{}", cause.getMessage());
+        } else {
+            LOG.debug("no answer", cause);
+        }
+    }
+}

@@ -1,0 +1,16 @@
+package io.paddock.server.ensemble.peer;
+
+import io.netty.channel.Channel;
+
+/** Handles a connection that this server has opened. All calls are on the event loop. */
+interface Conversation {
+
+    /** The other server has answered the hello. */
+    void welcomed(Channel channel, PeerMessage.Welcome welcome);
+
+    /** The other server has sent another message. */
+    void received(Channel channel, PeerMessage message);
+
+    /** The connection failed or has ended. Called once. */
+    void ended(Throwable cause);
+}

@@ -1,0 +1,239 @@
+package io.paddock.server.ensemble.peer;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.timeout.IdleState;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.paddock.raft.FatalHandler;
+import io.paddock.raft.SnapshotFiles;
+import io.paddock.tree.Bytes;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Handles a connection that another server has opened. Owned by the event loop. */
+final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InboundPeer.class);
+
+    private static final int REFUSALS_LOGGED_MAX = 1_000;
+
+    /**
+     * The parts that all connections share.
+     *
+     * @param refusals the refusals that were logged
+     * @param visitors gets the hello of each server that is welcomed
+     */
+    record Host(
+            IdentityMarker identity,
+            String roster,
+            SeenServers seen,
+            Rivals rivals,
+            Set<String> refusals,
+            Consumer<PeerMessage.Hello> visitors,
+            SnapshotFiles snapshots,
+            PeerHandler handler,
+            Executor blocking,
+            FatalHandler fatal) {}
+
+    private enum State {
+        AWAIT_HELLO,
+        GREETING,
+        OPEN
+    }
+
+    private final Host host;
+    private State state = State.AWAIT_HELLO;
+    private int server;
+    private SnapshotSender sender;
+
+    InboundPeer(Host host) {
+        super(PeerMessage.class);
+        this.host = host;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, PeerMessage message) {
+        switch (state) {
+            case AWAIT_HELLO -> {
+                if (message.kind() == PeerMessage.Kind.HELLO) {
+                    greet(context, (PeerMessage.Hello) message);
+                } else {
+                    Connections.close(context.channel());
+                }
+            }
+            case GREETING -> Connections.close(context.channel());
+            case OPEN -> serve(context, message);
+        }
+    }
+
+    private void greet(ChannelHandlerContext context, PeerMessage.Hello hello) {
+        if (!hello.cluster().equals(host.identity().cluster())) {
+            refuse(context, "this is the ensemble " + host.identity().cluster() + ", not " + hello.cluster());
+            return;
+        }
+        if (hello.server() == host.identity().server()) {
+            refuse(context, "this is server " + hello.server() + " itself: two servers have the same id");
+            return;
+        }
+        server = hello.server();
+        state = State.GREETING;
+        host.blocking().execute(() -> remember(context, hello));
+    }
+
+    /** Runs outside the event loop, because the other server must be recorded on disk before it gets a reply. */
+    private void remember(ChannelHandlerContext context, PeerMessage.Hello hello) {
+        try {
+            long lastSeen = host.seen().last(hello.server());
+            Optional<PeerAddress> rival = host.rivals().find(hello, lastSeen);
+            if (rival.isPresent()) {
+                refuse(context, RefusedException.sameId(hello.server(), rival.get()));
+                return;
+            }
+            if (hello.purpose() == PeerMessage.Purpose.JOIN) {
+                host.seen().record(hello.server(), hello.incarnation());
+                host.rivals().joined(hello.server(), hostOf(context));
+            }
+            context.executor().execute(() -> welcome(context, hello, lastSeen));
+        } catch (IOException e) {
+            host.fatal().halt("could not remember which servers took part", e);
+        }
+    }
+
+    private static String hostOf(ChannelHandlerContext context) {
+        return ((InetSocketAddress) context.channel().remoteAddress())
+                .getAddress()
+                .getHostAddress();
+    }
+
+    private void welcome(ChannelHandlerContext context, PeerMessage.Hello hello, long lastSeen) {
+        state = State.OPEN;
+        Connections.send(
+                context.channel(),
+                new PeerMessage.Welcome(
+                        host.identity().server(),
+                        host.identity().incarnation(),
+                        lastSeen,
+                        host.handler().standing(server),
+                        host.roster()));
+        host.visitors().accept(hello);
+    }
+
+    private void refuse(ChannelHandlerContext context, String reason) {
+        if (isNew(hostOf(context) + " " + reason)) {
+            LOG.warn("refused the server at {}: {}", hostOf(context), reason);
+        }
+        Connections.sendLast(context.channel(), new PeerMessage.Refusal(reason));
+    }
+
+    private void logExit(ChannelHandlerContext context, String reason) {
+        if (isNew(server + " " + reason)) {
+            LOG.warn("server {} exits: {}", server, reason);
+        }
+        Connections.close(context.channel());
+    }
+
+    /** The other server, or its service manager, tries again every few seconds. */
+    private boolean isNew(String refusal) {
+        return host.refusals().size() < REFUSALS_LOGGED_MAX && host.refusals().add(refusal);
+    }
+
+    private void serve(ChannelHandlerContext context, PeerMessage message) {
+        switch (message.kind()) {
+            case BATCH -> {
+                byte[] batch = ((PeerMessage.ForwardedBatch) message).bytes().array();
+                if (!host.handler().onBatch(server, batch)) {
+                    Connections.send(context.channel(), new PeerMessage.NotLeader());
+                }
+            }
+            case SESSION_REPORT -> host.handler().onSessionReport(server, ((PeerMessage.Sessions) message).report());
+            case PING -> Connections.send(context.channel(), new PeerMessage.Pong());
+            case STATUS_REQUEST ->
+                Connections.send(
+                        context.channel(),
+                        new PeerMessage.StatusReply(Bytes.of(host.handler().status())));
+            case QUESTION -> answer(context, (PeerMessage.Question) message);
+            case CHANGE_REQUEST -> change(context, (PeerMessage.ChangeRequest) message);
+            case REFUSAL -> logExit(context, ((PeerMessage.Refusal) message).reason());
+            case SNAPSHOT_REQUEST -> send(context);
+            case SNAPSHOT_ACK -> {
+                if (sender == null) {
+                    Connections.close(context.channel());
+                } else {
+                    sender.acknowledged();
+                }
+            }
+            case HELLO,
+                    WELCOME,
+                    NOT_LEADER,
+                    PONG,
+                    STATUS_REPLY,
+                    CHANGE_REPLY,
+                    SNAPSHOT_NONE,
+                    SNAPSHOT_LISTING,
+                    SNAPSHOT_CHUNK,
+                    SNAPSHOT_FILE_END -> {
+                LOG.warn("server {} sent a {} that makes no sense", server, message.kind());
+                Connections.close(context.channel());
+            }
+        }
+    }
+
+    private void answer(ChannelHandlerContext context, PeerMessage.Question question) {
+        host.blocking().execute(() -> {
+            byte[] answer = host.handler().answer(question.bytes().array());
+            Connections.send(context.channel(), new PeerMessage.StatusReply(Bytes.of(answer)));
+        });
+    }
+
+    /**
+     * May take long. The reply is sent when it is done. If the other server has disconnected, it asks the new leader.
+     */
+    private void change(ChannelHandlerContext context, PeerMessage.ChangeRequest request) {
+        host.blocking().execute(() -> {
+            byte[] answer =
+                    host.handler().onChangeRequest(server, request.bytes().array());
+            Connections.send(context.channel(), new PeerMessage.ChangeReply(Bytes.of(answer)));
+        });
+    }
+
+    private void send(ChannelHandlerContext context) {
+        if (sender != null) {
+            Connections.close(context.channel());
+            return;
+        }
+        LOG.info("sending a snapshot to server {}", server);
+        sender = new SnapshotSender(host.snapshots(), context.channel(), host.blocking());
+        sender.start();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof IdleStateEvent idle && idle.state() == IdleState.READER_IDLE) {
+            Connections.close(context.channel());
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        if (failure instanceof OtherVersionException) {
+            refuse(context, failure.getMessage());
+            return;
+        }
+        // The connection broke or received invalid data. The other server opens a new one.
+        LOG.debug("closing the connection of {}", context.channel().remoteAddress(), failure);
+        Connections.close(context.channel());
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (sender != null) {
+            sender.stop();
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.paddock.server.ensemble.peer;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.util.OptionalInt;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a single connection to the current leader, and opens it again when it breaks. Owned by the event loop, except
+ * for {@link #send}.
+ *
+ * <p>A replaced connection may still call back. Its attempt number distinguishes it from the current one.
+ */
+final class LeaderLink {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderLink.class);
+    private static final int NO_SERVER = -1;
+    private static final long BACKOFF_MIN_MS = 20;
+    private static final long BACKOFF_MAX_MS = 1_000;
+
+    /** Connects to a server. */
+    interface Dialer {
+        void dial(int server, Conversation conversation);
+    }
+
+    private enum State {
+        OFF,
+        CONNECTING,
+        UP,
+        WAITING
+    }
+
+    private final EventLoop loop;
+    private final Dialer dialer;
+    private final PeerHandler handler;
+    private State state = State.OFF;
+    private int leader = NO_SERVER;
+    private long attempt;
+    private long backoffMs = BACKOFF_MIN_MS;
+    private ScheduledFuture<?> retry;
+    private volatile Channel up;
+
+    LeaderLink(EventLoop loop, Dialer dialer, PeerHandler handler) {
+        this.loop = loop;
+        this.dialer = dialer;
+        this.handler = handler;
+    }
+
+    /** Keeps a connection to {@code wanted} from now on, or to no server if empty. Only for the event loop. */
+    void follow(OptionalInt wanted) {
+        int server = wanted.orElse(NO_SERVER);
+        if (server == leader) {
+            return;
+        }
+        leave();
+        leader = server;
+        backoffMs = BACKOFF_MIN_MS;
+        if (server != NO_SERVER) {
+            connect();
+        }
+    }
+
+    private void leave() {
+        attempt++;
+        if (retry != null) {
+            retry.cancel(false);
+            retry = null;
+        }
+        Channel old = up;
+        boolean wasUp = state == State.UP;
+        up = null;
+        become(State.OFF, "leader changed");
+        if (wasUp) {
+            Connections.close(old);
+            handler.onChannelDown(leader);
+        }
+    }
+
+    private void connect() {
+        attempt++;
+        become(State.CONNECTING, "to server " + leader);
+        dialer.dial(leader, new Attempt(attempt));
+    }
+
+    /** Sends a message in order. Returns false if there is no connection. Thread-safe. */
+    boolean send(PeerMessage message) {
+        Channel channel = up;
+        if (channel == null) {
+            return false;
+        }
+        if (!channel.isWritable()) {
+            // The leader has not read for a long time. A new connection starts with all unapplied batches.
+            LOG.warn("too much waits to be sent to server {}: closing the connection", leader);
+            Connections.close(channel);
+            return false;
+        }
+        Connections.send(channel, message);
+        return true;
+    }
+
+    private void become(State next, String reason) {
+        LOG.debug("link: {} -> {} ({})", state, next, reason);
+        state = next;
+    }
+
+    /** A connection, from the attempt to its end. */
+    private final class Attempt implements Conversation {
+
+        private final long number;
+
+        private Attempt(long number) {
+            this.number = number;
+        }
+
+        @Override
+        public void welcomed(Channel channel, PeerMessage.Welcome welcome) {
+            if (number != attempt) {
+                Connections.close(channel);
+                return;
+            }
+            become(State.UP, "welcome");
+            backoffMs = BACKOFF_MIN_MS;
+            up = channel;
+            handler.onChannelUp(leader);
+        }
+
+        @Override
+        public void received(Channel channel, PeerMessage message) {
+            if (number != attempt) {
+                return;
+            }
+            if (message.kind() == PeerMessage.Kind.NOT_LEADER) {
+                handler.onNotLeader(leader);
+            } else {
+                LOG.warn("server {} sent a {} that makes no sense", leader, message.kind());
+                Connections.close(channel);
+            }
+        }
+
+        @Override
+        public void ended(Throwable cause) {
+            if (number != attempt) {
+                return;
+            }
+            // A connection may report its end twice, from the attempt and from its handler. Only the first report
+            // counts.
+            attempt++;
+            boolean wasUp = state == State.UP;
+            up = null;
+            LOG.info("no connection to the leader, server {}: {}", leader, cause.toString());
+            become(State.WAITING, "ended");
+            long waitMs = backoffMs + ThreadLocalRandom.current().nextLong(backoffMs);
+            backoffMs = Math.min(BACKOFF_MAX_MS, backoffMs * 2);
+            retry = loop.schedule(LeaderLink.this::connect, waitMs, TimeUnit.MILLISECONDS);
+            if (wasUp) {
+                handler.onChannelDown(leader);
+            }
+        }
+    }
+}

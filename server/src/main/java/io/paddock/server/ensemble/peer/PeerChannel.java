@@ -1,0 +1,417 @@
+package io.paddock.server.ensemble.peer;
+
+import io.paddock.raft.CheckpointSource;
+import io.paddock.raft.FatalHandler;
+import io.paddock.raft.LogPosition;
+import io.paddock.raft.MembersWitness;
+import io.paddock.raft.PeerGuard;
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.SnapshotFiles;
+import io.paddock.raft.StartMode;
+import io.paddock.server.config.HostPort;
+import io.paddock.server.process.EventLoops;
+import io.paddock.tree.Bytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The connections with the other servers on the second port. It listens, keeps a connection to the current leader, and
+ * opens short connections when necessary. Thread-safe.
+ *
+ * <p>Call {@link #start} and {@link #admit} first. Then start Raft with this object as its source of checkpoints and
+ * witness of the members. Call {@link #follow} after every change of the leader, and {@link #close} after closing Raft.
+ */
+public final class PeerChannel implements CheckpointSource, MembersWitness, AutoCloseable {
+
+    private static final long STATUS_TIMEOUT_MS = 3_000;
+    private static final long PROBE_TIMEOUT_MS = 4_000;
+    private static final long CHANGE_TIMEOUT_MS = 120_000;
+
+    private final PeerSettings settings;
+    private final IdentityMarker identity;
+    private final SeenServers seen;
+    private final SnapshotFiles snapshots;
+    private final PeerHandler handler;
+    private final FatalHandler fatal;
+    private final PeerTransport transport;
+    private final SerialExecutor memory;
+    private final LeaderLink link;
+    private final Confirmations confirmations;
+    private final Introductions introductions;
+    private final LeaderWait leaderWait;
+    private final Acceptance acceptance;
+    private volatile Map<Integer, PeerAddress> addresses;
+
+    /**
+     * Reads the records about other servers from disk, without opening a socket.
+     *
+     * @param dataDirectory the directory of these records
+     * @param loops the first of them handles the connections; not closed with this object
+     * @param fatal gets a {@link RestartException} if another server proves that this one has lost data
+     */
+    public PeerChannel(
+            PeerSettings settings,
+            IdentityMarker identity,
+            Path dataDirectory,
+            SnapshotFiles snapshots,
+            PeerHandler handler,
+            EventLoops loops,
+            FatalHandler fatal)
+            throws IOException {
+        this.settings = settings;
+        this.identity = identity;
+        this.seen = SeenServers.open(dataDirectory);
+        this.snapshots = snapshots;
+        this.handler = handler;
+        this.fatal = fatal;
+        this.addresses = settings.others();
+        this.acceptance = new Acceptance(() -> addresses.size() + 1, fatal);
+        this.transport = new PeerTransport(settings, loops.first());
+        this.memory = new SerialExecutor(transport::blocking);
+        this.confirmations = new Confirmations(
+                identity,
+                this::testimony,
+                server -> visit(server, PeerMessage.Purpose.JOIN),
+                transport::blocking,
+                fatal);
+        confirmations.membersAre(addresses.keySet(), settings.voters());
+        this.link = new LeaderLink(transport.loop(), this::dialLeader, handler);
+        this.introductions = new Introductions(transport.loop(), confirmations::ask);
+        this.leaderWait = new LeaderWait(
+                transport.loop(),
+                () -> addresses,
+                server -> visit(server, PeerMessage.Purpose.PROBE),
+                handler::onWaiting);
+    }
+
+    /**
+     * Starts listening, unless the server is standalone. From now on it answers other servers, and may call {@link
+     * PeerHandler#onBatch}.
+     */
+    public void start() throws IOException {
+        Rivals rivals = new Rivals(() -> addresses, this::visit);
+        InboundPeer.Host host = new InboundPeer.Host(
+                identity,
+                settings.roster(),
+                seen,
+                rivals,
+                ConcurrentHashMap.newKeySet(),
+                this::welcomed,
+                snapshots,
+                handler,
+                transport::blocking,
+                fatal);
+        transport.listen(() -> new InboundPeer(host));
+        transport.onLoop(() -> leaderWait.hasLeader(false));
+    }
+
+    /**
+     * Decides how this server takes part, and writes its incarnation to disk. A server without a log first waits until
+     * a majority of the ensemble answers, and a server that has lost data until the others have a leader.
+     *
+     * @param hasHistory whether there is a log
+     * @param allowsWiped whether the operator permits the loss of its data
+     * @throws WipedServerException if it has lost data and there is no other voter
+     */
+    public StartMode admit(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
+        Admission.Decision decision = new Admission(identity, settings, this::testimony).admit(hasHistory, allowsWiped);
+        CompletionStage<Void> unused = introduced().thenRun(() -> confirmations.open(decision, allowsWiped));
+        transport.onLoop(() -> introductions.toAll(addresses.keySet()));
+        return decision.mode();
+    }
+
+    /** The event loop. */
+    private void welcomed(PeerMessage.Hello hello) {
+        if (hello.purpose() == PeerMessage.Purpose.JOIN) {
+            introductions.hasStarted(hello.server(), hello.incarnation());
+        }
+        introductions.hasAppeared(hello.server());
+    }
+
+    private CompletableFuture<Testimony> testimony(int server) {
+        PeerCall call = PeerCall.statusRequest();
+        dial(server, PeerMessage.Purpose.PROBE, call);
+        return call.welcome().thenCombine(call.answer(), (welcome, status) -> {
+            PeerReport report = PeerReport.in(new String(status.array(), StandardCharsets.UTF_8), welcome.standing());
+            if (!history().isSharedBy(server, report.history())) {
+                throw new UncheckedIOException(new IOException("server " + server + " has another history"));
+            }
+            return new Testimony(welcome.lastSeen(), welcome.standing(), report);
+        });
+    }
+
+    /** Returns the history of this server. */
+    public History history() {
+        return confirmations.ownHistory();
+    }
+
+    /** Begins a history of its own if this server had other members, and writes that to disk. Before Raft starts. */
+    public void leaveEnsemble() {
+        if (seen.hasMembersExcept(identity.server())) {
+            history().branch();
+            confirmations.save();
+        }
+    }
+
+    /** Asks all other servers about their condition. Leaves out those that do not answer within some seconds. */
+    public CompletableFuture<Map<Integer, PeerReport>> reports() {
+        Map<Integer, PeerReport> reports = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(addresses.keySet().stream()
+                        .map(server -> testimony(server)
+                                .thenAccept(answer -> reports.put(server, answer.report()))
+                                .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS))
+                        .toArray(CompletableFuture[]::new))
+                .handle((all, someFailed) -> Map.copyOf(reports));
+    }
+
+    @Override
+    public PeerGuard guard() {
+        return confirmations;
+    }
+
+    /**
+     * Returns a future that completes when every other server has recorded this start or could not be reached. Until
+     * then, one of them may prove that this server must not take part.
+     */
+    public CompletionStage<Void> introduced() {
+        return introductions.firstRound();
+    }
+
+    /** Thread-safe. */
+    @Override
+    public void membersRemembered(List<RaftMember> members) {
+        transport.onLoop(() -> learn(members));
+    }
+
+    /** Also determines which servers may return without data. */
+    @Override
+    public void membersChanged(List<RaftMember> members) {
+        Set<Integer> ids = members.stream().map(RaftMember::id).collect(Collectors.toCollection(TreeSet::new));
+        memory.execute(() -> {
+            try {
+                identity.noteHistory();
+                seen.membersAre(ids);
+            } catch (IOException e) {
+                fatal.halt("could not remember the members", e);
+            }
+        });
+        transport.onLoop(() -> learn(members));
+    }
+
+    @Override
+    public boolean saysRemoved() {
+        List<Standing> answers = standings();
+        return answers.contains(Standing.STRANGER) && !answers.contains(Standing.MEMBER);
+    }
+
+    @Override
+    public boolean isDisputed() {
+        return standings().containsAll(List.of(Standing.STRANGER, Standing.MEMBER));
+    }
+
+    @Override
+    public boolean saysMember() {
+        return standings().contains(Standing.MEMBER);
+    }
+
+    private List<Standing> standings() {
+        Map<Integer, CompletableFuture<PeerMessage.Welcome>> visits = new HashMap<>();
+        addresses.keySet().forEach(server -> visits.put(server, visit(server, PeerMessage.Purpose.PROBE)));
+        return visits.values().stream().map(PeerChannel::standingBy).toList();
+    }
+
+    /** A server that does not answer is treated as undecided. */
+    private static Standing standingBy(CompletableFuture<PeerMessage.Welcome> visit) {
+        return visit.orTimeout(PROBE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .handle((welcome, failure) -> failure == null ? welcome.standing() : Standing.UNDECIDED)
+                .join();
+    }
+
+    /** Unless clients may change the members, configured addresses take precedence over those in the log. */
+    private void learn(List<RaftMember> members) {
+        if (members.isEmpty()) {
+            return;
+        }
+        Map<Integer, PeerAddress> known = new HashMap<>();
+        members.stream().filter(m -> m.id() != identity.server()).forEach(m -> known.put(m.id(), current(m)));
+        if (!settings.reconfigurable()) {
+            known.putAll(settings.others());
+        }
+        boolean isNew = !known.keySet().equals(addresses.keySet());
+        addresses = Map.copyOf(known);
+        confirmations.membersAre(known.keySet(), RaftMember.voters(members));
+        if (isNew) {
+            introductions.toAll(new HashSet<>(known.keySet()));
+        }
+    }
+
+    private PeerAddress current(RaftMember member) {
+        HostPort remembered = new HostPort(member.host(), member.peerPort());
+        HostPort now = HostPort.parse(settings.moved().current(member.id(), remembered.toString()));
+        return new PeerAddress(now.host(), now.port());
+    }
+
+    /** Keeps a connection to this leader from now on, or to no server if it is empty or this server. */
+    public void follow(OptionalInt leader) {
+        boolean isOther = leader.isPresent() && leader.getAsInt() != identity.server();
+        transport.onLoop(() -> {
+            link.follow(isOther ? leader : OptionalInt.empty());
+            leaderWait.hasLeader(leader.isPresent());
+        });
+    }
+
+    /**
+     * Sends a batch to the leader. Batches from one thread arrive in order as long as the connection exists. A caller
+     * that has not processed {@link PeerHandler#onChannelUp} may send a batch too early on a new connection. The state
+     * machine then refuses the batch, and it is sent again.
+     *
+     * @return false if there is no connection; {@link PeerHandler#onChannelUp} reports the next one
+     */
+    public boolean send(byte[] batch) {
+        if (batch.length >= settings.frameBytesMax()) {
+            throw new IllegalArgumentException(
+                    "expected a batch of less than " + settings.frameBytesMax() + " bytes but got " + batch.length);
+        }
+        return link.send(new PeerMessage.ForwardedBatch(Bytes.of(batch)));
+    }
+
+    /** Reports sessions to the leader. Returns false if there is no connection. */
+    public boolean report(SessionReport report) {
+        return link.send(new PeerMessage.Sessions(report));
+    }
+
+    /** Requests the {@link PeerHandler#status} of another server. */
+    public CompletionStage<byte[]> status(int server) {
+        PeerCall call = PeerCall.statusRequest();
+        dial(server, PeerMessage.Purpose.PROBE, call);
+        return call.answer().orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS).thenApply(Bytes::array);
+    }
+
+    /** Asks another server, see {@link PeerHandler#answer}. */
+    public CompletionStage<byte[]> ask(int server, byte[] question) {
+        PeerCall call = PeerCall.question(Bytes.of(question));
+        dial(server, PeerMessage.Purpose.PROBE, call);
+        return call.answer().orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS).thenApply(Bytes::array);
+    }
+
+    /** Lets the other servers log why this one exits. Blocks until they have, for a few seconds at most. */
+    public void announceExit(String reason) {
+        List<CompletableFuture<Bytes>> calls = new ArrayList<>();
+        for (int server : addresses.keySet()) {
+            PeerCall call = PeerCall.exitNotice(reason);
+            dial(server, PeerMessage.Purpose.PROBE, call);
+            calls.add(call.answer()
+                    .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .exceptionally(closed -> Bytes.EMPTY));
+        }
+        calls.forEach(CompletableFuture::join);
+    }
+
+    /** Requests a change of the members from the leader, see {@link PeerHandler#onChangeRequest}. */
+    public CompletionStage<byte[]> requestChange(int leader, byte[] request) {
+        PeerCall call = PeerCall.changeRequest(Bytes.of(request));
+        dial(leader, PeerMessage.Purpose.PROBE, call);
+        return call.answer().orTimeout(CHANGE_TIMEOUT_MS, TimeUnit.MILLISECONDS).thenApply(Bytes::array);
+    }
+
+    /**
+     * Returns how a server with this id and ensemble answers at {@code address}, which may differ from its configured
+     * address. Empty if none answers.
+     */
+    public CompletionStage<Optional<Greeting>> greet(int server, PeerAddress address) {
+        return visit(server, address)
+                .orTimeout(PROBE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .handle((welcome, failure) -> failure == null
+                        ? Optional.of(new Greeting(welcome.standing(), welcome.roster()))
+                        : Optional.empty());
+    }
+
+    /**
+     * The reply of another server.
+     *
+     * @param standing the status of this server in its ensemble
+     * @param roster see {@link PeerSettings#roster}
+     */
+    public record Greeting(Standing standing, String roster) {}
+
+    @Override
+    public CompletionStage<Optional<LogPosition>> fetch(int server, Path target) {
+        SnapshotReceiver receiver = new SnapshotReceiver(target, transport::blocking);
+        dial(server, PeerMessage.Purpose.FETCH, receiver);
+        return receiver.result();
+    }
+
+    private CompletableFuture<PeerMessage.Welcome> visit(int server, PeerMessage.Purpose purpose) {
+        PeerCall call = PeerCall.greeting();
+        dial(server, purpose, call);
+        return call.welcome();
+    }
+
+    private CompletableFuture<PeerMessage.Welcome> visit(int server, PeerAddress address) {
+        PeerCall call = PeerCall.greeting();
+        dial(server, address, PeerMessage.Purpose.PROBE, call);
+        return call.welcome();
+    }
+
+    private void dial(int server, PeerMessage.Purpose purpose, Conversation conversation) {
+        PeerAddress address = addresses.get(server);
+        if (address == null) {
+            transport
+                    .loop()
+                    .execute(() ->
+                            conversation.ended(new IOException("the address of server " + server + " is not known")));
+            return;
+        }
+        dial(server, address, purpose, conversation);
+    }
+
+    private void dial(int server, PeerAddress address, PeerMessage.Purpose purpose, Conversation conversation) {
+        PeerMessage.Hello hello = new PeerMessage.Hello(
+                identity.cluster(), identity.server(), identity.incarnation(), identity.previousIncarnation(), purpose);
+        transport.connect(address, new Initiator(hello, server, conversation, acceptance), conversation::ended);
+    }
+
+    /** The leader gets no writes of this start before it has confirmed it. */
+    private void dialLeader(int leader, Conversation conversation) {
+        if (confirmations.has(leader)) {
+            dial(leader, PeerMessage.Purpose.JOIN, conversation);
+            return;
+        }
+        CompletableFuture<Void> unused = confirmations
+                .ask(leader)
+                .whenComplete((done, failure) -> transport.onLoop(() -> {
+                    if (failure == null) {
+                        dial(leader, PeerMessage.Purpose.JOIN, conversation);
+                    } else {
+                        conversation.ended(failure.getCause());
+                    }
+                }));
+    }
+
+    @Override
+    public void close() {
+        follow(OptionalInt.empty());
+        try {
+            transport.close();
+        } catch (InterruptedException e) {
+            // The process is ending anyway.
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.paddock.server.ensemble.peer;
+
+/** Processes messages from other servers. Unless stated otherwise, calls are on the event loop and must not block. */
+public interface PeerHandler {
+
+    /**
+     * Receives a batch. Batches of one connection arrive in the order in which they were sent. The array belongs to
+     * this method.
+     *
+     * @return whether this server is the leader and took the batch; if not, the sender is notified
+     */
+    boolean onBatch(int server, byte[] batch);
+
+    /** Receives the sessions that {@code server} has heard from. */
+    void onSessionReport(int server, SessionReport report);
+
+    /** The connection to the leader is open. All unapplied batches must be sent again, in order. */
+    void onChannelUp(int leader);
+
+    /** The connection to the leader has ended, or there is another leader. It is unknown which batches arrived. */
+    void onChannelDown(int leader);
+
+    /** {@code server} refused a batch because it is not the leader. */
+    void onNotLeader(int server);
+
+    /** Returns the status of {@code server} in this server's ensemble. */
+    Standing standing(int server);
+
+    /**
+     * Changes the members on request of {@code server}. Runs in its own thread and returns the reply when it is done,
+     * which may take long.
+     */
+    byte[] onChangeRequest(int server, byte[] request);
+
+    /** This server has had no leader for some seconds. The log names the servers that do not answer. */
+    void onWaiting();
+
+    /** Returns this server's status for operators of another server. */
+    byte[] status();
+
+    /** Answers another question of such operators. May wait for the disk. */
+    byte[] answer(byte[] question);
+}

@@ -1,0 +1,240 @@
+package io.paddock.server.ensemble.peer;
+
+import io.paddock.tree.Bytes;
+import java.util.List;
+
+/** The messages between two servers. {@link PeerCodec} encodes them. */
+sealed interface PeerMessage {
+
+    /** Returns the kind, which corresponds to the record's class. */
+    Kind kind();
+
+    /** The kinds with their encoding. Never reuse a byte. */
+    enum Kind {
+        HELLO(1),
+        WELCOME(2),
+        REFUSAL(3),
+        BATCH(4),
+        NOT_LEADER(5),
+        SESSION_REPORT(6),
+        PING(7),
+        PONG(8),
+        STATUS_REQUEST(9),
+        STATUS_REPLY(10),
+        SNAPSHOT_REQUEST(11),
+        SNAPSHOT_NONE(12),
+        SNAPSHOT_LISTING(13),
+        SNAPSHOT_CHUNK(14),
+        SNAPSHOT_FILE_END(15),
+        SNAPSHOT_ACK(16),
+        CHANGE_REQUEST(17),
+        CHANGE_REPLY(18),
+        QUESTION(19);
+
+        private final int code;
+
+        Kind(int code) {
+            this.code = code;
+        }
+
+        int code() {
+            return code;
+        }
+    }
+
+    /** The reason for a connection. */
+    enum Purpose {
+        /** To query what the other server knows. It records nothing. */
+        PROBE,
+        /** To take part from now on. The other server records this before it replies. */
+        JOIN,
+        /** To get the newest snapshot. */
+        FETCH
+    }
+
+    /**
+     * The first message on a connection.
+     *
+     * @param cluster the name of the sender's ensemble
+     * @param server the id of the sender
+     * @param incarnation the incarnation of this start
+     * @param previousIncarnation the incarnation of the previous start according to its disk, or 0
+     * @param purpose the reason for the connection
+     */
+    record Hello(String cluster, int server, long incarnation, long previousIncarnation, Purpose purpose)
+            implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.HELLO;
+        }
+    }
+
+    /**
+     * The reply to {@link Hello}.
+     *
+     * @param server the id of the replying server
+     * @param incarnation the incarnation of its start
+     * @param lastSeen the last incarnation of the other server that took part, or 0
+     * @param standing the status of the other server in the ensemble of the replying one
+     * @param roster see {@link PeerSettings#roster}
+     */
+    record Welcome(int server, long incarnation, long lastSeen, Standing standing, String roster)
+            implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.WELCOME;
+        }
+    }
+
+    /** Refuses the connection with a reason, and then closes it. */
+    record Refusal(String reason) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.REFUSAL;
+        }
+    }
+
+    /** A batch for the leader. */
+    record ForwardedBatch(Bytes bytes) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.BATCH;
+        }
+    }
+
+    /** The last batch was refused, because this server is not the leader. */
+    record NotLeader() implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.NOT_LEADER;
+        }
+    }
+
+    /** The sessions that were heard from. */
+    record Sessions(SessionReport report) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.SESSION_REPORT;
+        }
+    }
+
+    /** Checks whether the other server answers. */
+    record Ping() implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.PING;
+        }
+    }
+
+    /** The reply to {@link Ping}. */
+    record Pong() implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.PONG;
+        }
+    }
+
+    /** Requests the status. */
+    record StatusRequest() implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.STATUS_REQUEST;
+        }
+    }
+
+    /** The status or another answer, which is opaque here. */
+    record StatusReply(Bytes bytes) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.STATUS_REPLY;
+        }
+    }
+
+    /**
+     * Asks for something that only the other server knows, and is opaque here. The answer is a {@link StatusReply}. A server
+     * of an older release closes the connection.
+     */
+    record Question(Bytes bytes) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.QUESTION;
+        }
+    }
+
+    /** Requests a change of the members, which is opaque here. */
+    record ChangeRequest(Bytes bytes) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.CHANGE_REQUEST;
+        }
+    }
+
+    /** The reply to {@link ChangeRequest}. */
+    record ChangeReply(Bytes bytes) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.CHANGE_REPLY;
+        }
+    }
+
+    /** Requests the newest snapshot. */
+    record SnapshotRequest() implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.SNAPSHOT_REQUEST;
+        }
+    }
+
+    /** There is no snapshot. */
+    record SnapshotNone() implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.SNAPSHOT_NONE;
+        }
+    }
+
+    /**
+     * The files of the snapshot. Their contents follow in this order.
+     *
+     * @param term the term of its last entry
+     * @param index the index of its last entry
+     * @param files relative names with lengths
+     */
+    record SnapshotListing(long term, long index, List<SnapshotFile> files) implements PeerMessage {
+        public SnapshotListing {
+            files = List.copyOf(files);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SNAPSHOT_LISTING;
+        }
+    }
+
+    /** A file of a snapshot. */
+    record SnapshotFile(String name, long length) {}
+
+    /** The next bytes of the current file. */
+    record SnapshotChunk(Bytes bytes) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.SNAPSHOT_CHUNK;
+        }
+    }
+
+    /** The end of a file, with the CRC-32C checksum of its contents. */
+    record SnapshotFileEnd(int checksum) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.SNAPSHOT_FILE_END;
+        }
+    }
+
+    /** The receiver has written a chunk to disk, and can take another one. */
+    record SnapshotAck() implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.SNAPSHOT_ACK;
+        }
+    }
+}

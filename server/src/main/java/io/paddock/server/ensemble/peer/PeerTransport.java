@@ -1,0 +1,207 @@
+package io.paddock.server.ensemble.peer;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.paddock.raft.PeerTls;
+import io.paddock.server.process.EventLoops;
+import io.paddock.server.process.PassingThreads;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The sockets of {@link PeerChannel} on a shared event loop, and temporary threads for work that may block.
+ * Thread-safe.
+ */
+final class PeerTransport {
+
+    private static final int CONNECT_TIMEOUT_MS = 3_000;
+    private static final int UNSENT_BYTES_MAX = 256 << 20;
+    private static final long CLOSE_MS = 2_000;
+    private static final int HANDSHAKES_AT_ONCE = 8;
+
+    private final PeerSettings settings;
+    private final EventLoop loop;
+    /** Closes later connections at once too. */
+    private final ChannelGroup connections;
+
+    private final ExecutorService disk;
+    private final ExecutorService handshakes;
+    private volatile boolean closing;
+    private Channel listener;
+
+    PeerTransport(PeerSettings settings, EventLoop loop) {
+        this.settings = settings;
+        this.loop = loop;
+        this.connections = new DefaultChannelGroup(loop, true);
+        this.disk = Executors.newCachedThreadPool(new DefaultThreadFactory("peer-disk", true));
+        // A handshake may have to check whether a certificate was revoked. Their number is limited, because anybody can
+        // start one.
+        this.handshakes = PassingThreads.atMost(HANDSHAKES_AT_ONCE, new DefaultThreadFactory("peer-handshake", true));
+    }
+
+    /** Returns the event loop. */
+    EventLoop loop() {
+        return loop;
+    }
+
+    /** Runs the task on the event loop, unless that is closing. */
+    void onLoop(Runnable task) {
+        if (!closing) {
+            loop.execute(task);
+        }
+    }
+
+    /** Runs a task that may block, for example on the disk or DNS, in another thread. Does nothing while closing. */
+    void blocking(Runnable task) {
+        if (!closing) {
+            disk.execute(task);
+        }
+    }
+
+    /** Starts listening, unless there is no port. Each connection gets its own handler. */
+    void listen(Supplier<ChannelHandler> handler) throws IOException {
+        if (settings.port() == 0) {
+            return;
+        }
+        InetSocketAddress address = settings.bindHost().isEmpty()
+                ? new InetSocketAddress(settings.port())
+                : new InetSocketAddress(InetAddress.getByName(settings.bindHost()), settings.port());
+        var bound = new ServerBootstrap()
+                .group(loop)
+                .channel(EventLoops.serverChannel())
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childHandler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) throws IOException {
+                        connections.add(channel);
+                        if (settings.tls().isPresent()) {
+                            channel.pipeline()
+                                    .addLast(serverTls(settings.tls().get()).newHandler(channel.alloc(), handshakes));
+                        }
+                        addIdleDetection(channel, settings.silenceMs());
+                        channel.pipeline().addLast(ProofHandler.accepting(settings.proof(), handshakes));
+                        channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
+                        channel.pipeline().addLast(handler.get());
+                    }
+                })
+                .bind(address)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException("could not listen for other servers on " + address, bound.cause());
+        }
+        listener = bound.channel();
+    }
+
+    private static SslContext serverTls(PeerTls tls) throws IOException {
+        PeerTls.Keys keys = tls.keys().get();
+        return context(SslContextBuilder.forServer(keys.key()).clientAuth(ClientAuth.REQUIRE), keys, tls);
+    }
+
+    private static SslContext clientTls(PeerTls tls) throws IOException {
+        PeerTls.Keys keys = tls.keys().get();
+        return context(SslContextBuilder.forClient().keyManager(keys.key()), keys, tls);
+    }
+
+    /** Creates a context for each connection, because there are few, and the keys may have changed. */
+    private static SslContext context(SslContextBuilder builder, PeerTls.Keys keys, PeerTls tls) throws IOException {
+        return builder.sslProvider(SslProvider.JDK)
+                .trustManager(keys.trust())
+                .protocols(tls.protocols())
+                .ciphers(tls.ciphers().isEmpty() ? null : tls.ciphers())
+                .build();
+    }
+
+    /** Connects to a server. Passes a failure to {@code failed}, on the event loop. */
+    void connect(PeerAddress address, ChannelHandler handler, Consumer<Throwable> failed) {
+        blocking(() -> {
+            try {
+                InetSocketAddress resolved =
+                        new InetSocketAddress(InetAddress.getByName(address.host()), address.port());
+                Optional<ProofHandler> proof = settings.proof().isOffered()
+                        ? Optional.of(ProofHandler.connecting(settings.proof(), address.host(), handshakes))
+                        : Optional.empty();
+                // On the loop, so that a failure is reported with its cause before the handler sees the channel close.
+                onLoop(() -> connect(resolved, address, proof, handler, failed));
+            } catch (IOException e) {
+                onLoop(() -> failed.accept(e));
+            }
+        });
+    }
+
+    private void connect(
+            InetSocketAddress resolved,
+            PeerAddress address,
+            Optional<ProofHandler> proof,
+            ChannelHandler handler,
+            Consumer<Throwable> failed) {
+        new Bootstrap()
+                .group(loop)
+                .channel(EventLoops.clientChannel())
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
+                .option(
+                        ChannelOption.WRITE_BUFFER_WATER_MARK,
+                        new WriteBufferWaterMark(UNSENT_BYTES_MAX / 2, UNSENT_BYTES_MAX))
+                .handler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) throws IOException {
+                        connections.add(channel);
+                        if (settings.tls().isPresent()) {
+                            channel.pipeline()
+                                    .addLast(clientTls(settings.tls().get())
+                                            .newHandler(channel.alloc(), address.host(), address.port(), handshakes));
+                        }
+                        addIdleDetection(channel, settings.silenceMs() / Initiator.PINGS_IN_SILENCE);
+                        proof.ifPresent(channel.pipeline()::addLast);
+                        channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
+                        channel.pipeline().addLast(handler);
+                    }
+                })
+                .connect(resolved)
+                .addListener(done -> {
+                    if (!done.isSuccess()) {
+                        failed.accept(done.cause());
+                    }
+                });
+    }
+
+    private static void addIdleDetection(Channel channel, long idleMs) {
+        channel.pipeline().addLast(new IdleStateHandler(idleMs, 0, 0, TimeUnit.MILLISECONDS));
+    }
+
+    /** Closes all connections and waits for that. The event loop continues. */
+    void close() throws InterruptedException {
+        closing = true;
+        if (listener != null) {
+            listener.close().await();
+        }
+        connections.close().await(CLOSE_MS);
+        handshakes.shutdownNow();
+        disk.shutdown();
+        if (!disk.awaitTermination(CLOSE_MS, TimeUnit.MILLISECONDS)) {
+            disk.shutdownNow();
+        }
+    }
+}

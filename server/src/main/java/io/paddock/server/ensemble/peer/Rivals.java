@@ -1,0 +1,78 @@
+package io.paddock.server.ensemble.peer;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Detects two servers with the same id. When a server introduces a new start, its previous start must have ended.
+ * Otherwise two machines with the same myid, or a copy of a machine with its data, would vote twice.
+ *
+ * <p>Thread-safe; may block.
+ */
+final class Rivals {
+
+    private static final long ANSWER_MS = 2_000;
+
+    /** Connects to a server, which may be at another address than the configured one. */
+    interface Visits {
+        CompletableFuture<PeerMessage.Welcome> visit(int server, PeerAddress address);
+    }
+
+    private final Supplier<Map<Integer, PeerAddress>> addresses;
+    private final Visits visits;
+    /** The machine from which each server last connected. */
+    private final Map<Integer, String> hosts = new ConcurrentHashMap<>();
+    /** Servers that are being contacted. They contact this server too, and must get a reply at once. */
+    private final Set<Integer> sought = ConcurrentHashMap.newKeySet();
+
+    Rivals(Supplier<Map<Integer, PeerAddress>> addresses, Visits visits) {
+        this.addresses = addresses;
+        this.visits = visits;
+    }
+
+    /** Records that this server takes part, and the machine from which it connected. */
+    void joined(int server, String host) {
+        hosts.put(server, host);
+    }
+
+    /**
+     * Returns the address where another start of the same server still answers, if there is one.
+     *
+     * @param lastSeen the last incarnation of that server that took part, or 0
+     */
+    Optional<PeerAddress> find(PeerMessage.Hello hello, long lastSeen) {
+        int server = hello.server();
+        boolean isNewRun = lastSeen != 0
+                && hello.incarnation() != lastSeen
+                && (hello.purpose() == PeerMessage.Purpose.JOIN || hello.previousIncarnation() < lastSeen);
+        PeerAddress configured = addresses.get().get(server);
+        if (!isNewRun || configured == null || !sought.add(server)) {
+            return Optional.empty();
+        }
+        try {
+            Set<PeerAddress> places = new LinkedHashSet<>();
+            places.add(configured);
+            places.add(new PeerAddress(hosts.getOrDefault(server, configured.host()), configured.port()));
+            return firstWith(lastSeen, server, places);
+        } finally {
+            sought.remove(server);
+        }
+    }
+
+    private Optional<PeerAddress> firstWith(long incarnation, int server, Set<PeerAddress> places) {
+        Function<PeerAddress, CompletableFuture<Boolean>> ask = place -> visits.visit(server, place)
+                .orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS)
+                .handle((welcome, failure) -> failure == null && welcome.incarnation() == incarnation);
+        Map<PeerAddress, CompletableFuture<Boolean>> answers = new LinkedHashMap<>();
+        places.forEach(place -> answers.put(place, ask.apply(place)));
+        return places.stream().filter(place -> answers.get(place).join()).findFirst();
+    }
+}

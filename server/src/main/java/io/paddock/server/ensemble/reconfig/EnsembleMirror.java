@@ -1,0 +1,103 @@
+package io.paddock.server.ensemble.reconfig;
+
+import io.paddock.command.Command;
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.RaftNode;
+import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.config.EnsembleText;
+import io.paddock.server.request.write.ServerRequester;
+import io.paddock.server.request.write.WriteBatcher;
+import io.paddock.session.Owner;
+import io.paddock.tree.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Updates {@code /zookeeper/config} to match Raft's members. The leader writes it in a new ensemble, if the server that
+ * requested a change did not finish it, and after a client has written something else. Called by the timer on the
+ * leader.
+ */
+public final class EnsembleMirror {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleMirror.class);
+    /** The server that requested a change normally writes it. The leader waits this long before it does so. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final ConfigNode config;
+    private final ListedServers listed;
+    private final WriteBatcher batcher;
+    private final Owner self;
+    private Optional<List<RaftMember>> differing = Optional.empty();
+    private long differingNanos;
+    private long term;
+
+    /**
+     * @param listed the current addresses of the members
+     *
+     * @param self this server, as the requester of its own writes
+     */
+    public EnsembleMirror(ConfigNode config, ListedServers listed, WriteBatcher batcher, Owner self) {
+        this.listed = listed;
+        this.config = config;
+        this.batcher = batcher;
+        this.self = self;
+    }
+
+    /** Checks the znode, and writes it if necessary. */
+    public void run(RaftNode raft, MembersLeader changes) {
+        if (raft.term() != term) {
+            // Another server may have been the leader in between.
+            term = raft.term();
+            differing = Optional.empty();
+        }
+        Optional<List<RaftMember>> settled = raft.settledMembers();
+        if (settled.isEmpty() || changes.isBusy()) {
+            return;
+        }
+        List<RaftMember> members = listed.current(settled.get());
+        EnsembleText told = config.read().ensemble();
+        List<EnsembleMember> wanted = written(members, told);
+        if (wanted.equals(told.members())) {
+            differing = Optional.empty();
+        } else if (differsForLong(members, told.members().isEmpty())) {
+            String lines = new EnsembleText(wanted, 0).lines();
+            LOG.info("the members are written down: {}", lines.replace('\n', ' '));
+            batcher.add(ServerRequester.write(
+                    self,
+                    new Command.SetEnsemble(Bytes.of(lines.getBytes(StandardCharsets.UTF_8))),
+                    outcome -> LOG.debug("the members were written down: {}", outcome.error())));
+        }
+    }
+
+    /** The configuration of a new ensemble is written at once, but only once. */
+    private boolean differsForLong(List<RaftMember> members, boolean isNew) {
+        long now = System.nanoTime();
+        boolean isNews = !differing.equals(Optional.of(members));
+        boolean isDue = isNews ? isNew : now - differingNanos > PATIENCE_NANOS;
+        if (isNews || isDue) {
+            differing = Optional.of(members);
+            differingNanos = now;
+        }
+        return isDue;
+    }
+
+    /** Keeps what clients know about unchanged servers, because Raft does not store all of it. */
+    private List<EnsembleMember> written(List<RaftMember> members, EnsembleText told) {
+        Map<Integer, EnsembleMember> lines =
+                told.members().stream().collect(Collectors.toMap(EnsembleMember::id, Function.identity()));
+        return members.stream()
+                .map(member -> {
+                    EnsembleMember line = lines.get(member.id());
+                    RaftMember known = line == null ? member : listed.current(Members.raft(line));
+                    return Members.written(Members.isSame(known, member) ? known : member);
+                })
+                .toList();
+    }
+}

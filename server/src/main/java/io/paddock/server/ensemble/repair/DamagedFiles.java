@@ -1,0 +1,63 @@
+package io.paddock.server.ensemble.repair;
+
+import io.paddock.raft.DurableFiles;
+import io.paddock.server.storage.DataDirectory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The note that the store is damaged, and the folder {@code damaged} with the files of the last such store. Every step
+ * can be repeated after a crash, because the note goes last.
+ */
+record DamagedFiles(DataDirectory data) {
+
+    private static final String NOTE = "store-is-damaged";
+    private static final String FOLDER = "damaged";
+
+    /** Returns the damage that this or an earlier start has noted. */
+    Optional<String> noted() throws IOException {
+        return Files.exists(note()) ? Optional.of(Files.readString(note()).strip()) : Optional.empty();
+    }
+
+    Path note() {
+        return data.root().resolve(NOTE);
+    }
+
+    Path folder() {
+        return data.root().resolve(FOLDER);
+    }
+
+    /** Notes the damage on disk unless there is a note, and deletes the files of an earlier damaged store. */
+    synchronized void note(String damage) throws IOException {
+        if (!Files.exists(note())) {
+            DurableFiles.deleteTree(folder());
+            DurableFiles.deleteTree(data.logRoot().resolve(FOLDER));
+            DurableFiles.replace(note(), (damage + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Moves the closed store, its checkpoints and its log into the folder, each on its own disk. Requires the note. */
+    void setAside() throws IOException {
+        for (Path path : List.of(data.log(), data.checkpoints(), data.store(data.newestStore()))) {
+            Path kept = path.resolveSibling(FOLDER).resolve(path.getFileName());
+            Files.createDirectories(kept.getParent());
+            if (Files.exists(kept)) {
+                // An interrupted attempt has kept the original. This is an empty replacement.
+                DurableFiles.deleteTree(path);
+            } else if (Files.exists(path)) {
+                Files.move(path, kept, StandardCopyOption.ATOMIC_MOVE);
+            }
+            DurableFiles.forceDirectory(kept.getParent());
+            DurableFiles.forceDirectory(path.getParent());
+        }
+        DurableFiles.deleteTree(data.changes());
+        Files.createDirectories(data.log());
+        Files.move(note(), folder().resolve(NOTE), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.forceDirectory(data.root());
+    }
+}

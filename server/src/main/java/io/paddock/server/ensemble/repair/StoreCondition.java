@@ -1,0 +1,181 @@
+package io.paddock.server.ensemble.repair;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.StartMode;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.Membership;
+import io.paddock.server.ensemble.peer.IdentityMarker;
+import io.paddock.server.ensemble.peer.PeerChannel;
+import io.paddock.server.ensemble.peer.RestartException;
+import io.paddock.server.ensemble.reconfig.Members;
+import io.paddock.server.ensemble.replica.StateOpener;
+import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.backup.NewestBackup;
+import io.paddock.store.StoreCheck;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Whether the store of this server is damaged, and what follows from that at the start. The thread that starts the server
+ * calls {@link #open}, {@link #givesUpData} and {@link #state} in this order. The other methods are thread-safe.
+ */
+public final class StoreCondition implements Membership.OwnData {
+
+    static final String LOSS = "its store is damaged";
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreCondition.class);
+
+    /** The tables of a usual store are checked before it serves. The scan finds damage in the rest. */
+    private static final long START_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** Also keeps a server that fails at each start from restarting all the time. */
+    private static final long HELPERS_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long ROUND_MS = 500;
+
+    private final ServerConfig config;
+    private final DataDirectory data;
+    private final DamagedFiles files;
+    private final Set<Integer> voters;
+    private Optional<PublishedState> opened = Optional.empty();
+    private boolean isGivenUp;
+    private volatile Optional<String> damage = Optional.empty();
+    private volatile boolean isRunning;
+
+    /** Creates the condition without reading the disk. */
+    public StoreCondition(ServerConfig config, DataDirectory data) {
+        this.config = config;
+        this.data = data;
+        this.files = new DamagedFiles(data);
+        this.voters = RaftMember.voters(
+                config.ensemble().members().stream().map(Members::raft).toList());
+    }
+
+    /**
+     * Opens the store and checks it briefly.
+     *
+     * @throws IOException if it cannot be opened for another reason than damage, or is damaged and no other server has it
+     */
+    public void open(StateOpener opener) throws IOException {
+        Optional<String> found = files.noted();
+        try {
+            opened = Optional.of(opener.open(data));
+        } catch (IOException failed) {
+            found = Optional.of(StoreCheck.damageIn(failed).orElseThrow(() -> failed));
+        }
+        if (found.isEmpty()) {
+            long begin = System.nanoTime();
+            found = opened.orElseThrow()
+                    .store()
+                    .check(new StoreCheck(
+                            StoreCheck.Depth.TABLES, () -> System.nanoTime() - begin < START_CHECK_NANOS));
+        }
+        if (found.isPresent()) {
+            found(found.get());
+            if (isAlone()) {
+                opened.ifPresent(state -> state.store().close());
+                throw needsBackup();
+            }
+        }
+    }
+
+    private boolean isAlone() {
+        return voters.stream().allMatch(voter -> voter == config.ensemble().serverId())
+                || config.ensemble().isStandalone();
+    }
+
+    /** A damaged store that still opens stays in use if the others need this server's vote. */
+    @Override
+    public boolean givesUpData(IdentityMarker identity, PeerChannel peers) throws IOException, InterruptedException {
+        isGivenUp = damage.isPresent()
+                && (opened.isEmpty() || identity.loss().isPresent() || awaitHelpers(identity.server(), peers));
+        if (isGivenUp) {
+            identity.noteLoss(LOSS);
+        }
+        return isGivenUp;
+    }
+
+    private boolean awaitHelpers(int self, PeerChannel peers) throws InterruptedException {
+        long begin = System.nanoTime();
+        while (!new Helpers(self, voters, peers.reports().join()).canRepair()) {
+            if (System.nanoTime() - begin > HELPERS_NANOS) {
+                return false;
+            }
+            TimeUnit.MILLISECONDS.sleep(ROUND_MS);
+        }
+        return true;
+    }
+
+    /** Returns the state with which the admitted server starts: its own, or an empty one if that is of no more use. */
+    public PublishedState state(StateOpener opener, Membership membership) throws IOException {
+        boolean lacksLog = !membership.hasLog()
+                && membership.mode() != StartMode.RESUMING
+                && membership.identity().loss().isPresent()
+                && opened.filter(state -> state.machine().position().index() >= 0)
+                        .isPresent();
+        isRunning = true;
+        if (!isGivenUp && !lacksLog) {
+            return opened.orElseThrow();
+        }
+        opened.ifPresent(state -> state.store().close());
+        files.note("the log of this store is lost");
+        files.setAside();
+        membership.snapshots().startEmpty();
+        damage = Optional.empty();
+        LOG.warn("this server fetches the state of the others, and keeps its previous files in {}", files.folder());
+        return opener.open(data);
+    }
+
+    /** Returns the damage that is known. */
+    Optional<String> damage() {
+        return damage;
+    }
+
+    /** Notes damage on disk, and logs it once. */
+    synchronized void found(String what) throws IOException {
+        if (damage.isEmpty()) {
+            LOG.error("the store of this server is damaged: {}", what);
+            files.note(what);
+            damage = Optional.of(what);
+        }
+    }
+
+    /** Returns the reason why a server stops whose damage no other voter can repair. */
+    IOException needsBackup() throws IOException {
+        Path folder = config.backups().folder();
+        String backup = NewestBackup.in(
+                        folder, IdentityMarker.serverAt(data.root()).orElse(1))
+                .map(newest -> "the newest backup, " + newest)
+                .orElse("a backup of your own; there is none in " + folder);
+        return new IOException("the store is damaged, and no other server has its data: " + damage.orElseThrow()
+                + ". Start this server with an empty dataDir and dataLogDir, and run 'bin/shell.sh snapshot restore' with "
+                + backup);
+    }
+
+    /** Returns a handler that starts the repair if damage is the cause of a failure, and otherwise calls {@code fatal}. */
+    public FatalHandler before(FatalHandler fatal) {
+        return (reason, cause) -> fatal.halt(
+                reason,
+                StoreCheck.damageIn(cause).map(what -> remedy(what, cause)).orElse(cause));
+    }
+
+    private Throwable remedy(String what, Throwable cause) {
+        try {
+            found(what);
+            if (isAlone()) {
+                return needsBackup();
+            }
+            return isRunning ? new RestartException(LOSS) : cause;
+        } catch (IOException failed) {
+            cause.addSuppressed(failed);
+            return cause;
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.paddock.server.ensemble.repair;
+
+import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.request.state.PublishedState;
+import io.paddock.store.StoreCheck;
+import io.paddock.store.StoreException;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks the store again and again, slowly, so that damage is found before somebody needs the record. For one thread. */
+final class StoreScan {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreScan.class);
+
+    /** A pass rests this many times as long as it works. */
+    private static final int REST_IN_A_PASS = 9;
+
+    /** The next pass begins after this many times the work of the last, within the following limits. */
+    private static final int REST_AFTER_A_PASS = 500;
+
+    private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(30);
+    private static final long PAUSE_NANOS_MAX = TimeUnit.DAYS.toNanos(1);
+    private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final PublishedState published;
+    private final SnapshotFiles snapshots;
+    private final BooleanSupplier hasOthers;
+    private final CountDownLatch stop;
+    private long transfersSeen;
+    private long restedNanos = System.nanoTime();
+    private long workNanos;
+
+    /**
+     * @param hasOthers whether other servers may fetch checkpoints
+     * @param stop ends the scan
+     */
+    StoreScan(PublishedState published, SnapshotFiles snapshots, BooleanSupplier hasOthers, CountDownLatch stop) {
+        this.published = published;
+        this.snapshots = snapshots;
+        this.hasOthers = hasOthers;
+        this.stop = stop;
+    }
+
+    /** Returns the first damage, or nothing when the scan is stopped. */
+    Optional<String> awaitDamage() {
+        long pauseNanos = FIRST_PAUSE_NANOS;
+        while (pause(pauseNanos)) {
+            workNanos = 0;
+            restedNanos = System.nanoTime();
+            Optional<String> damage = pass();
+            if (damage.isPresent()) {
+                return damage;
+            }
+            pauseNanos = Math.min(PAUSE_NANOS_MAX, Math.max(PAUSE_NANOS_MIN, workNanos * REST_AFTER_A_PASS));
+        }
+        return Optional.empty();
+    }
+
+    /** A transfer ends the pause: if the receiver refuses the snapshot, only a pass here gets it another leader. */
+    private boolean pause(long nanos) {
+        long begin = System.nanoTime();
+        while (rest(LOOK_NANOS)) {
+            if (System.nanoTime() - begin >= nanos || snapshots.transfers() != transfersSeen) {
+                transfersSeen = snapshots.transfers();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Optional<String> pass() {
+        try {
+            return checkNewestCheckpoint()
+                    .or(() -> published.read(
+                            store -> store.check(new StoreCheck(StoreCheck.Depth.RECORDS, this::stepDone))));
+        } catch (StoreException failed) {
+            if (stop.getCount() > 0) {
+                LOG.warn("could not check the store for damage: {}", failed.getMessage());
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** It may have tables that the store has replaced since. */
+    private Optional<String> checkNewestCheckpoint() {
+        Optional<SnapshotFiles.Pin> newest = hasOthers.getAsBoolean() ? snapshots.pinNewest() : Optional.empty();
+        if (newest.isEmpty()) {
+            return Optional.empty();
+        }
+        try (SnapshotFiles.Pin pin = newest.get()) {
+            return new StoreCheck(StoreCheck.Depth.TABLES, this::stepDone)
+                    .ofCheckpoint(pin.checkpoint().directory());
+        }
+    }
+
+    private boolean stepDone() {
+        long stepNanos = System.nanoTime() - restedNanos;
+        workNanos += stepNanos;
+        // A step also takes long if the whole process was paused.
+        boolean goesOn = rest(Math.min(stepNanos, LOOK_NANOS) * REST_IN_A_PASS);
+        restedNanos = System.nanoTime();
+        return goesOn;
+    }
+
+    /** Returns false if the scan must end. */
+    boolean rest(long nanos) {
+        try {
+            return !stop.await(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.paddock.server.ensemble.replica;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.raft.RaftMember;
+import io.paddock.server.metrics.Counter;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.request.state.DigestHistory.Sample;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Regularly compares this server's state with those of the other servers. If a majority of the voters agrees on another
+ * state, this server stops serving.
+ *
+ * <p>Each server asks all others for their digests and judges only itself, so this also catches a wrong leader. It asks
+ * nobody if no entry was applied since all servers agreed. Thread-safe.
+ */
+public final class DivergenceDetector {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
+
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final int self;
+    private final Supplier<List<Sample>> digests;
+    private final Supplier<List<RaftMember>> members;
+    private final IntFunction<CompletionStage<byte[]>> status;
+    private final ServerStatistics statistics;
+    private final Executor executor;
+    private final Consumer<String> withdraw;
+
+    @GuardedBy("this")
+    private long beganNanos = System.nanoTime();
+
+    @GuardedBy("this")
+    private boolean isComparing;
+
+    private volatile boolean isWithdrawn;
+
+    @GuardedBy("this")
+    private long agreedIndex = -1;
+
+    @GuardedBy("this")
+    private Set<Integer> reported = Set.of();
+
+    /**
+     * Creates a detector that has not compared anything.
+     *
+     * @param self this server's id
+     * @param digests the digests of this server
+     * @param members the ensemble, including this server
+     * @param status requests the status of another server
+     * @param statistics counts mismatches
+     * @param executor runs the comparison; may be shared
+     * @param withdraw stops this server from serving, and gets the reason; called at most once
+     */
+    public DivergenceDetector(
+            int self,
+            Supplier<List<Sample>> digests,
+            Supplier<List<RaftMember>> members,
+            IntFunction<CompletionStage<byte[]>> status,
+            ServerStatistics statistics,
+            Executor executor,
+            Consumer<String> withdraw) {
+        this.self = self;
+        this.digests = digests;
+        this.members = members;
+        this.status = status;
+        this.statistics = statistics;
+        this.executor = executor;
+        this.withdraw = withdraw;
+    }
+
+    /** Starts a comparison if enough time has passed since the last one. Does not block. */
+    public void compareIfDue() {
+        synchronized (this) {
+            if (System.nanoTime() - beganNanos < PERIOD_NANOS) {
+                return;
+            }
+            beganNanos = System.nanoTime();
+        }
+        // The comparison logs and counts its own result.
+        CompletionStage<Void> unused = compare();
+    }
+
+    /** Starts a comparison, unless one is running or nothing has changed. Does not block. Tests use the future. */
+    public CompletionStage<Void> compare() {
+        List<RaftMember> servers = members.get();
+        synchronized (this) {
+            if (isWithdrawn || isComparing || servers.size() < 2 || newest(digests.get()) <= agreedIndex) {
+                return CompletableFuture.completedFuture(null);
+            }
+            isComparing = true;
+        }
+        Map<Integer, CompletableFuture<List<Sample>>> asked = new HashMap<>();
+        servers.stream()
+                .filter(member -> member.id() != self)
+                .forEach(member -> asked.put(member.id(), ask(member.id())));
+        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+                .thenRunAsync(() -> judge(servers, asked), executor)
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        LOG.error("could not compare this server's state with that of the others", failure);
+                    }
+                    end();
+                });
+    }
+
+    private synchronized void end() {
+        isComparing = false;
+    }
+
+    private static long newest(Collection<Sample> samples) {
+        return samples.stream().mapToLong(Sample::index).max().orElse(-1);
+    }
+
+    /** Returns an empty list for a server that does not answer or sends no digests. */
+    private CompletableFuture<List<Sample>> ask(int server) {
+        return status.apply(server)
+                .thenApplyAsync(bytes -> DigestReport.parse(new String(bytes, StandardCharsets.UTF_8)), executor)
+                .exceptionally(failure -> {
+                    LOG.debug("server {} does not report its digests", server, failure);
+                    return List.of();
+                })
+                .toCompletableFuture();
+    }
+
+    private void judge(List<RaftMember> servers, Map<Integer, CompletableFuture<List<Sample>>> asked) {
+        Map<Integer, List<Sample>> reports = new HashMap<>();
+        asked.forEach((server, answer) -> reports.put(server, answer.join()));
+        // Read this server's digests last. If it follows, it has then applied the entries that the others reported.
+        List<Sample> own = digests.get();
+        reports.put(self, own);
+        Set<Integer> voters = servers.stream()
+                .filter(member -> !member.observer())
+                .map(RaftMember::id)
+                .collect(Collectors.toSet());
+        Optional<DigestComparison.Mismatch> mismatch = DigestComparison.compare(reports, voters);
+        if (mismatch.isPresent()) {
+            report(mismatch.get());
+        } else {
+            noteAgreement(reports);
+        }
+    }
+
+    /** Records the newest entry for which all servers have the same digest. */
+    private synchronized void noteAgreement(Map<Integer, List<Sample>> reports) {
+        Set<Sample> common = new HashSet<>(reports.get(self));
+        reports.values().forEach(samples -> common.retainAll(Set.copyOf(samples)));
+        agreedIndex = Math.max(agreedIndex, newest(common));
+        reported = Set.of();
+    }
+
+    private void report(DigestComparison.Mismatch mismatch) {
+        statistics.count(Counter.DIGEST_MISMATCHES_COUNT);
+        if (mismatch.wrong().contains(self)) {
+            String reason = "this server's state differs from that of the majority after log entry " + mismatch.index()
+                    + " (" + mismatch.digests() + ")";
+            isWithdrawn = true;
+            withdraw.accept(reason);
+            return;
+        }
+        synchronized (this) {
+            Set<Integer> now = mismatch.wrong().isEmpty() ? mismatch.samples().keySet() : mismatch.wrong();
+            if (reported.equals(now)) {
+                return;
+            }
+            reported = Set.copyOf(now);
+        }
+        if (mismatch.wrong().isEmpty()) {
+            LOG.error(
+                    "the servers hold different states after log entry {}, and no majority agrees: {}",
+                    mismatch.index(),
+                    mismatch.digests());
+        } else {
+            LOG.error(
+                    "servers {} differ from the majority after log entry {}: {}",
+                    mismatch.wrong(),
+                    mismatch.index(),
+                    mismatch.digests());
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.paddock.server.ensemble.replica;
+
+import io.paddock.command.EnsembleFormat;
+import io.paddock.machine.CoordinationMachine;
+import io.paddock.outcome.ErrorCode;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the ensemble to a newer {@link EnsembleFormat} when all its servers read it and somebody asked for it. Until then every server can go back
+ * to the release before.
+ *
+ * <p>The leader's timer runs it. It asks the members for their releases now and then, because a member may be replaced at any time. A new ensemble
+ * has nothing to go back to: its first leader asks for the newest format itself.
+ */
+public final class FormatAgreement {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FormatAgreement.class);
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long PAUSE_WHILE_MOVING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final int self;
+    private final Release own;
+    private final boolean isAutomatic;
+    private final Supplier<CoordinationMachine> machine;
+    private final IntFunction<CompletionStage<byte[]>> statusOf;
+    private final Predicate<byte[]> proposer;
+    private final Map<Integer, Release> releases = new ConcurrentHashMap<>();
+    /** The members whose answer is outstanding. */
+    private final Set<Integer> asking = ConcurrentHashMap.newKeySet();
+
+    private long askedNanos = System.nanoTime() - PAUSE_NANOS;
+    private String lastAdvice = "";
+
+    /**
+     * @param self this server's id
+     * @param version of this release, for people
+     * @param isAutomatic whether upgrades are finalised without an operator
+     * @param machine the replicated state
+     * @param statusOf asks another server for its status
+     * @param proposer takes a batch for the log, wherever the leader is; false when it could not
+     */
+    public FormatAgreement(
+            int self,
+            String version,
+            boolean isAutomatic,
+            Supplier<CoordinationMachine> machine,
+            IntFunction<CompletionStage<byte[]>> statusOf,
+            Predicate<byte[]> proposer) {
+        this.self = self;
+        this.own = new Release(version, EnsembleFormat.CURRENT);
+        this.isAutomatic = isAutomatic;
+        this.machine = machine;
+        this.statusOf = statusOf;
+        this.proposer = proposer;
+        releases.put(self, own);
+    }
+
+    /** This server's line for the status that others ask for. */
+    public String line() {
+        return own.line();
+    }
+
+    /** Asks for the newest format that this release knows. False when the request is not in the log yet: then ask again. Any thread. */
+    public boolean finalizeUpgrade() {
+        return askFor(EnsembleFormat.CURRENT);
+    }
+
+    private boolean askFor(int format) {
+        int asked = machine.get().formatAskedFor();
+        // All at once, because only the first leader of a new ensemble asks without an operator.
+        for (int next = asked + 1; next <= format; next++) {
+            if (!proposer.test(EnsembleFormat.batchAskingFor(next))) {
+                LOG.debug("no way to the leader for a request for format {}", next);
+            }
+        }
+        return asked >= format;
+    }
+
+    /** As {@link #finalizeUpgrade}, until the ensemble wrote the request down; then whatever leads goes on with it. An operator's {@code format}. */
+    public ErrorCode finalizeUpgrade(String format) throws InterruptedException {
+        int wanted = format.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(format) : 0;
+        if (wanted <= EnsembleFormat.FIRST || wanted > EnsembleFormat.CURRENT) {
+            return ErrorCode.BAD_ARGUMENTS;
+        }
+        long begin = System.nanoTime();
+        while (!askFor(wanted)) {
+            if (System.nanoTime() - begin > PATIENCE_NANOS) {
+                return ErrorCode.OPERATION_TIMEOUT;
+            }
+            TimeUnit.NANOSECONDS.sleep(PAUSE_WHILE_MOVING_NANOS);
+        }
+        return ErrorCode.OK;
+    }
+
+    /**
+     * Does what is due on the leader. The timer's thread.
+     *
+     * @param isNewEnsemble whether the ensemble had no transaction yet when this server became its leader
+     */
+    public void run(Collection<Integer> members, boolean isNewEnsemble) {
+        CoordinationMachine state = machine.get();
+        boolean needsNoOperator = isAutomatic || isNewEnsemble;
+        if (needsNoOperator) {
+            finalizeUpgrade();
+        }
+        boolean isMoving = state.format() < state.formatAskedFor();
+        long now = System.nanoTime();
+        if (now - askedNanos >= (isMoving ? PAUSE_WHILE_MOVING_NANOS : PAUSE_NANOS)) {
+            askedNanos = now;
+            ask(members);
+        }
+        // A copy, because answers arrive at any time.
+        SortedMap<Integer, Release> known = new TreeMap<>(releases);
+        known.keySet().retainAll(members);
+        below(known, state.format()).forEach(id -> stop(id, known.remove(id), state.format()));
+        if (known.keySet().containsAll(members)) {
+            compare(known, state, needsNoOperator);
+        }
+    }
+
+    private void ask(Collection<Integer> members) {
+        releases.keySet().retainAll(members);
+        releases.put(self, own);
+        for (int member : members) {
+            if (member != self && asking.add(member)) {
+                CompletionStage<?> unused = statusOf.apply(member)
+                        .thenApply(status -> Release.in(new String(status, StandardCharsets.UTF_8)))
+                        // A server that does not answer may come back as another release.
+                        .exceptionally(failure -> Optional.empty())
+                        .thenAccept(release -> releases.compute(member, (id, before) -> release.orElse(null)))
+                        .whenComplete((done, failure) -> asking.remove(member));
+            }
+        }
+    }
+
+    /** Makes a server exit that is too old for this ensemble. It would misread later entries. */
+    private void stop(int server, Release release, int format) {
+        if (proposer.test(EnsembleFormat.batchRequiring(format))) {
+            releases.remove(server);
+            LOG.warn(
+                    "server {} must exit, because its release {} knows only format {} and this ensemble writes format"
+                            + " {}: install release {} or newer there",
+                    server,
+                    release.version(),
+                    release.format(),
+                    format,
+                    own.version());
+        }
+    }
+
+    private void compare(SortedMap<Integer, Release> members, CoordinationMachine state, boolean needsNoOperator) {
+        int format = state.format();
+        int common = members.values().stream().mapToInt(Release::format).min().orElse(format);
+        if (format < state.formatAskedFor() && common > format) {
+            if (proposer.test(EnsembleFormat.batchTo(format + 1))) {
+                LOG.info("all servers know format {}: the ensemble moves to it", format + 1);
+            }
+        } else if (format < state.formatAskedFor()) {
+            advise("the upgrade is finalised once servers " + below(members, format + 1)
+                    + " run a release that knows format " + (format + 1));
+        } else if (common > format && !needsNoOperator) {
+            advise(
+                    "all servers know format " + common + ", and the ensemble writes format " + format
+                            + ", so that every server can return to the release before; 'bin/shell.sh upgrade finalize' ends that");
+        } else {
+            lastAdvice = "";
+        }
+    }
+
+    private static List<Integer> below(SortedMap<Integer, Release> members, int format) {
+        return members.keySet().stream()
+                .filter(id -> members.get(id).format() < format)
+                .toList();
+    }
+
+    /** Logs the advice unless it was the last one. */
+    private void advise(String advice) {
+        if (!advice.equals(lastAdvice)) {
+            lastAdvice = advice;
+            LOG.info("{}", advice);
+        }
+    }
+}

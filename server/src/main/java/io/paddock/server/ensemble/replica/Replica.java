@@ -1,0 +1,231 @@
+package io.paddock.server.ensemble.replica;
+
+import io.paddock.command.Batch;
+import io.paddock.command.Entry;
+import io.paddock.command.EntryCodec;
+import io.paddock.command.RestoreBatch;
+import io.paddock.machine.CoordinationMachine;
+import io.paddock.machine.Decision;
+import io.paddock.raft.Checkpoint;
+import io.paddock.raft.LogPosition;
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.ReplicatedState;
+import io.paddock.server.request.apply.EntryApplier;
+import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.store.Position;
+import io.paddock.store.StateStore;
+import io.paddock.store.WriteBehindStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The replicated state behind the Raft log: it applies entries, makes checkpoints, and installs snapshots from other servers. */
+public final class Replica implements ReplicatedState {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+    private final DataDirectory data;
+    private final StoreOpener opener;
+    private final StateRestorer restorer;
+    private final PublishedState published;
+    private final EntryApplier applier;
+    private final Leadership leadership;
+    private final Listener listener;
+    private final Optional<ChangeFeed> changes;
+    private final FormatCheck formats;
+    private final FatalEntries fatalEntries;
+    /** Held during a checkpoint, and while the store is replaced. */
+    private final Object storeInUse = new Object();
+    /** Owned by the apply thread. */
+    private List<RaftMember> lastMembers = List.of();
+
+    /** Opens the store of this server. */
+    public interface StoreOpener {
+        /** Opens the store in this folder, or an empty one. */
+        StateStore open(Path directory) throws IOException;
+    }
+
+    /** Is notified of events that concern the whole server. */
+    public interface Listener {
+        /** This server becomes the leader. The last entry that it applied has the time {@code lastMs}. */
+        void leads(long lastMs);
+
+        /** The leader has changed, or is unknown. */
+        void leaderIs(OptionalInt leader, long term);
+
+        /** A checkpoint was made. */
+        void checkpointMade(long tookMs);
+
+        /** The log was flushed to disk. The log's thread. */
+        void logFlushed(long tookMs);
+
+        /** Whether a client is connected. Any thread, often. */
+        boolean hasClients();
+
+        /** Every client's connection must end. */
+        void dropClients(String reason);
+    }
+
+    public Replica(
+            DataDirectory data,
+            StoreOpener opener,
+            StateRestorer restorer,
+            PublishedState published,
+            EntryApplier applier,
+            Leadership leadership,
+            Listener listener,
+            Optional<ChangeFeed> changes,
+            FormatCheck formats,
+            FatalEntries fatalEntries) {
+        this.data = data;
+        this.opener = opener;
+        this.restorer = restorer;
+        this.published = published;
+        this.applier = applier;
+        this.leadership = leadership;
+        this.listener = listener;
+        this.changes = changes;
+        this.formats = formats;
+        this.fatalEntries = fatalEntries;
+    }
+
+    @Override
+    public LogPosition applied() {
+        return at(published.machine().position());
+    }
+
+    private static LogPosition at(Position position) {
+        return new LogPosition(position.term(), position.index());
+    }
+
+    @Override
+    public void apply(byte[] bytes, long term, long index) {
+        Entry entry = EntryCodec.decodeEntry(ByteBuffer.wrap(bytes));
+        boolean isSkipped = fatalEntries.begin(entry, bytes, index);
+        for (Batch batch : entry.batches()) {
+            if (!isSkipped
+                    && RestoreBatch.restores(batch.server())
+                    && published.machine().isNext(batch)) {
+                restore(batch);
+            }
+        }
+        Decision decision = applier.apply(isSkipped ? FatalEntries.withoutEffects(entry) : entry, term, index);
+        changes.ifPresent(feed -> feed.applied(decision, published.machine().position(), bytes.length));
+        // Still within this entry, because writing its changes may be what uses up the heap.
+        published.store().awaitRoom();
+        fatalEntries.end();
+        formats.require(published.machine().format());
+    }
+
+    /**
+     * Restores an uploaded snapshot. The new state has the position of the entry before this one. If the process dies
+     * after the switch, the entry is applied to the new state, which ignores the batch.
+     */
+    private void restore(Batch batch) {
+        CoordinationMachine before = published.machine();
+        try {
+            int current = data.newestStore();
+            if (restorer.build(before, published.store(), batch, data.store(current + 1))) {
+                switchTo(current + 1, "a snapshot was restored");
+                applier.sessionsEnded(before.sessions());
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException("cannot restore the uploaded snapshot", failed);
+        }
+    }
+
+    @Override
+    public boolean expectsToSubmit() {
+        return applier.expectsToSubmit();
+    }
+
+    @Override
+    public boolean hasClients() {
+        return listener.hasClients();
+    }
+
+    @Override
+    public void membersChanged(List<RaftMember> members, long term, long index) {
+        // Each leader's term begins with them, and each start goes through the terms that are in the log.
+        if (!members.equals(lastMembers)) {
+            lastMembers = List.copyOf(members);
+            LOG.info("the ensemble is {}", members);
+        }
+    }
+
+    @Override
+    public LogPosition checkpoint(Path target) {
+        long begin = System.nanoTime();
+        LogPosition position;
+        synchronized (storeInUse) {
+            position = at(published.store().checkpoint(target));
+        }
+        listener.checkpointMade(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+        return position;
+    }
+
+    @Override
+    public void install(Checkpoint checkpoint) throws IOException {
+        LOG.info("taking over the snapshot of {}", checkpoint.position());
+        int next = data.newestStore() + 1;
+        WriteBehindStore.restoreFrom(checkpoint.directory(), data.store(next));
+        switchTo(next, "this server took over a snapshot");
+    }
+
+    /** Replaces the state by that in a store with the next number, and deletes the previous store. */
+    private void switchTo(int next, String reason) throws IOException {
+        StateStore store = opener.open(data.store(next));
+        CoordinationMachine machine = CoordinationMachine.open(store);
+        formats.require(machine.format());
+        StateStore replaced = published.store();
+        published.lock().lockExclusive();
+        try {
+            published.replace(store, machine);
+            applier.jumped();
+        } finally {
+            published.lock().unlockExclusive();
+        }
+        changes.ifPresent(feed -> feed.replaced(machine.position()));
+        listener.dropClients(reason);
+        synchronized (storeInUse) {
+            replaced.close();
+        }
+        DataDirectory.delete(data.store(next - 1));
+    }
+
+    @Override
+    public void leaderChanged(OptionalInt leader, long term) {
+        listener.leaderIs(leader, term);
+        leadership.leaderChanged(leader);
+    }
+
+    @Override
+    public void leaderReady(long term) {
+        listener.leads(published.machine().position().timeMs());
+        leadership.ready();
+    }
+
+    @Override
+    public void leadershipLost() {
+        leadership.lost();
+    }
+
+    @Override
+    public void othersGoOn() {
+        listener.dropClients("this server's disk does not keep up");
+    }
+
+    @Override
+    public void logFlushed(long nanos) {
+        listener.logFlushed(TimeUnit.NANOSECONDS.toMillis(nanos));
+    }
+}

@@ -1,0 +1,114 @@
+package io.paddock.server.ensemble.replica;
+
+import io.paddock.backupfile.InvalidBackupException;
+import io.paddock.command.Batch;
+import io.paddock.command.RestoreBatch;
+import io.paddock.machine.CoordinationMachine;
+import io.paddock.machine.StateBuilder;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.backup.CurrentTree;
+import io.paddock.server.storage.backup.SnapshotRestore;
+import io.paddock.server.storage.backup.SnapshotRestore.Procedure;
+import io.paddock.server.storage.backup.UploadedFile;
+import io.paddock.store.Position;
+import io.paddock.store.StateStore;
+import io.paddock.store.WriteBehindStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Builds the store for a snapshot that an operator has uploaded, next to the current one. Every server does this when it
+ * applies the same log entry, with the same result. The origins stay, and with them the format of the ensemble.
+ *
+ * <p>Owned by the apply thread, except for {@link #refusal}.
+ */
+public final class StateRestorer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StateRestorer.class);
+
+    private final Path work;
+    private final Replica.StoreOpener opener;
+    private volatile String refusal = "";
+
+    /**
+     * @param work a folder for the unfinished store
+     * @param opener opens an empty store there
+     */
+    public StateRestorer(Path work, Replica.StoreOpener opener) {
+        this.work = work;
+        this.opener = opener;
+    }
+
+    /**
+     * Builds the store that a {@link RestoreBatch} asks for.
+     *
+     * @param machine the current state, in {@code current}
+     * @param target the folder of the new store, which is complete or missing even if the machine crashes
+     * @return false if the batch restores nothing; then there is no new store
+     */
+    boolean build(CoordinationMachine machine, StateStore current, Batch batch, Path target) throws IOException {
+        CurrentTree tree = CurrentTree.in(current);
+        long upload = UploadedFile.number(tree);
+        if (!isRestorable(machine, tree, batch)) {
+            refusal = "the upload was changed or deleted";
+            return false;
+        }
+        long begin = System.nanoTime();
+        LOG.info("restoring a snapshot, as an operator requested; writes wait until it is done");
+        DataDirectory.delete(work);
+        PrivateFiles.claimFolder(work);
+        Position position = machine.position();
+        try (StateStore next = opener.open(work)) {
+            StateBuilder state = new StateBuilder(next, position.term(), position.index());
+            addOrigins(machine, batch, upload, state);
+            SnapshotRestore.build(
+                    tree, position, isVerified(batch) ? Procedure.VERIFIED : Procedure.OF_FORMAT_3, state);
+            refusal = "";
+        } catch (InvalidBackupException damaged) {
+            LOG.warn("the snapshot is not restored: {}", damaged.getMessage());
+            refusal = damaged.getMessage();
+        }
+        if (refusal.isEmpty()) {
+            WriteBehindStore.restoreFrom(work, target);
+            LOG.info("restored the snapshot in {} ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+        }
+        DataDirectory.delete(work);
+        return refusal.isEmpty();
+    }
+
+    private static boolean isVerified(Batch batch) {
+        return batch.server() == RestoreBatch.VERIFIED_ORIGIN;
+    }
+
+    private static boolean isRestorable(CoordinationMachine machine, CurrentTree tree, Batch batch) {
+        long upload = UploadedFile.number(tree);
+        if (!isVerified(batch)) {
+            return upload == batch.incarnation();
+        }
+        boolean isRefused = machine.lastBatchOf(RestoreBatch.OUTCOME_ORIGIN, upload) > 0;
+        return !isRefused && UploadedFile.version(tree) == batch.incarnation();
+    }
+
+    private static void addOrigins(CoordinationMachine machine, Batch batch, long upload, StateBuilder state) {
+        boolean isVerified = isVerified(batch);
+        machine.forEachOrigin((server, incarnation, sequence) -> {
+            if (isVerified ? !RestoreBatch.isOrigin(server) : server != RestoreBatch.ORIGIN) {
+                state.addOrigin(server, incarnation, sequence);
+            }
+        });
+        state.addOrigin(RestoreBatch.ORIGIN, upload, RestoreBatch.RESTORED);
+        if (isVerified) {
+            state.addOrigin(RestoreBatch.OUTCOME_ORIGIN, upload, RestoreBatch.RESTORED);
+            state.addOrigin(batch.server(), batch.incarnation(), batch.sequence());
+        }
+    }
+
+    /** Returns why this server has refused the last entry with a restore, or an empty text. Any thread. */
+    public String refusal() {
+        return refusal;
+    }
+}

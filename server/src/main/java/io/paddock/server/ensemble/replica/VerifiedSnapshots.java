@@ -1,0 +1,42 @@
+package io.paddock.server.ensemble.replica;
+
+import io.paddock.raft.CheckpointSource;
+import io.paddock.raft.LogPosition;
+import io.paddock.store.Position;
+import io.paddock.store.StoreCheck;
+import io.paddock.store.StoreException;
+import io.paddock.store.WriteBehindStore;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadFactory;
+
+/**
+ * Fetches snapshots, and fails for those that are damaged. The checksums of the transfer cover only the network: the
+ * sender computes them from whatever its disk returns.
+ *
+ * @param threads makes a thread for each check, which reads the whole snapshot
+ */
+public record VerifiedSnapshots(CheckpointSource source, ThreadFactory threads) implements CheckpointSource {
+
+    @Override
+    public CompletionStage<Optional<LogPosition>> fetch(int server, Path target) {
+        return source.fetch(server, target)
+                .thenApplyAsync(
+                        fetched -> fetched.map(position -> verified(target, position)),
+                        task -> threads.newThread(task).start());
+    }
+
+    private static LogPosition verified(Path directory, LogPosition announced) {
+        Optional<String> damage = StoreCheck.COMPLETE.ofCheckpoint(directory);
+        if (damage.isPresent()) {
+            throw new StoreException("the snapshot is damaged: " + damage.get());
+        }
+        Position position = WriteBehindStore.readPosition(directory);
+        if (!announced.equals(new LogPosition(position.term(), position.index()))) {
+            throw new StoreException("the snapshot is damaged: it ends at entry " + position.index() + " of term "
+                    + position.term() + " instead of " + announced);
+        }
+        return announced;
+    }
+}

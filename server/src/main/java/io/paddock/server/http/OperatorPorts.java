@@ -1,0 +1,230 @@
+package io.paddock.server.http;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.admin.monitor.AdminPages;
+import io.paddock.server.admin.monitor.EnvironmentListing;
+import io.paddock.server.admin.monitor.HealthPages;
+import io.paddock.server.admin.monitor.ManagementBeans;
+import io.paddock.server.admin.monitor.MetricsPage;
+import io.paddock.server.admin.monitor.ProcessWords;
+import io.paddock.server.admin.monitor.ServerStatus;
+import io.paddock.server.admin.status.Figures;
+import io.paddock.server.admin.status.Overview;
+import io.paddock.server.client.ClientGate;
+import io.paddock.server.client.ClientPort;
+import io.paddock.server.client.ClientTls;
+import io.paddock.server.config.AdminServerSettings;
+import io.paddock.server.config.AdminServerSettings.Encryption;
+import io.paddock.server.config.AdminSettings;
+import io.paddock.server.config.HostPort;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.TlsSettings;
+import io.paddock.server.http.api.HttpApi;
+import io.paddock.server.http.console.Console;
+import io.paddock.server.http.transport.HostNames;
+import io.paddock.server.http.transport.HttpListener;
+import io.paddock.server.http.transport.HttpReply;
+import io.paddock.server.http.transport.HttpRequest;
+import io.paddock.server.http.transport.HttpService;
+import io.paddock.server.http.transport.PortGuard;
+import io.paddock.server.http.transport.Site;
+import io.paddock.server.http.transport.SiteService;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.EventLoops;
+import io.paddock.server.process.NamedThreads;
+import io.paddock.server.process.PassingThreads;
+import io.paddock.server.process.ProcessLimits;
+import io.paddock.server.process.SocketBudget;
+import io.paddock.server.process.SystemErrors;
+import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.read.ZnodePermissions;
+import io.paddock.server.security.tls.KeyFiles;
+import io.paddock.server.storage.changes.ChangeFeed;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The optional interfaces for operators: HTTP ports for commands, metrics and the HTTP API, and management beans for JMX. The ports open before the
+ * server serves clients. Owned by the thread that starts the server.
+ */
+public final class OperatorPorts implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OperatorPorts.class);
+
+    private final AdminSettings settings;
+    private final List<String> configuredHosts;
+    private final EventLoops loops;
+    private final ExecutorService answering;
+    private final Executor handshakes;
+    private final ProcessWords words;
+    /** Connect the pages with the server once it has started. */
+    private final List<BiConsumer<ServerStatus, ServerStatistics>> pages = new ArrayList<>();
+
+    private final SocketBudget sockets =
+            new SocketBudget(ProcessLimits.ofThisProcess().connectionsMax());
+    private final HealthPages health = new HealthPages();
+    private final Optional<HttpApi> api;
+    private final ExecutorService apiThreads;
+    private final List<HttpListener> listeners = new ArrayList<>();
+    private volatile Optional<ManagementBeans> beans = Optional.empty();
+
+    /** Creates the ports without opening them. */
+    public OperatorPorts(
+            ServerConfig config, ProcessWords words, EventLoops loops, FatalHandler fatal, Executor handshakes) {
+        this.settings = config.admin();
+        this.configuredHosts = hostsIn(config);
+        this.apiThreads = PassingThreads.atMost(HttpApi.THREADS, new NamedThreads("http-api", fatal));
+        this.api = settings.server().servesApi()
+                ? Optional.of(new HttpApi(
+                        apiThreads,
+                        config.limits().frameBytesMax(),
+                        config.changeFeed().readersMax()))
+                : Optional.empty();
+        this.loops = loops;
+        // No client waits for a page, and only one at a time takes memory.
+        this.answering = PassingThreads.atMost(1, new NamedThreads("operators", fatal));
+        this.handshakes = handshakes;
+        this.words = words;
+        pages.add((status, statistics) -> health.serve(status));
+    }
+
+    private static List<String> hostsIn(ServerConfig config) {
+        Stream<HostPort> listening = Stream.of(
+                config.admin().server().listen(),
+                config.admin().metrics().listen(),
+                config.clientPort().listen(),
+                config.clientPort().secureListen());
+        Stream<HostPort> members = config.ensemble().members().stream()
+                .flatMap(member -> Stream.of(member.peerAddress(), member.clientAddress()));
+        List<String> hosts = new ArrayList<>(config.admin().httpHosts());
+        Stream.concat(listening, members).map(HostPort::host).forEach(hosts::add);
+        hosts.add(EnvironmentListing.hostName());
+        return List.copyOf(hosts);
+    }
+
+    /**
+     * Opens the configured ports. A port that is in use only causes a warning, because clients can still be served.
+     *
+     * @throws IOException when a key cannot be read or does not fit
+     */
+    public void open(KeyFiles keys) throws IOException {
+        Supplier<List<String>> hosts = () -> Stream.concat(configuredHosts.stream(), keys.hostNames().stream())
+                .toList();
+        if (!settings.server().listen().isNone()) {
+            AdminPages commands = new AdminPages(settings.server().commandPath(), words);
+            pages.add(commands::serve);
+            HttpService pages = service(commands::page);
+            HttpService all =
+                    api.<HttpService>map(served -> withApi(served, pages)).orElse(pages);
+            AdminServerSettings server = settings.server();
+            open(
+                    port(server.listen(), server.encryption(), server.tls(), keys),
+                    "commands",
+                    new PortGuard(all, HostNames.forData(hosts), server.tls().needsCertificate()));
+        }
+        HostPort listen = settings.metrics().listen();
+        if (!listen.isNone()) {
+            MetricsPage metrics = new MetricsPage(settings.metrics().tellsOfJvm());
+            pages.add(metrics::serve);
+            TlsSettings tls = settings.metrics().tls();
+            // Plain HTTP stays open for probes.
+            open(
+                    port(listen, tls.isNone() ? Encryption.NONE : Encryption.CHOSEN, tls, keys),
+                    "metrics",
+                    new PortGuard(service(metrics::page), HostNames.forMetrics(hosts), tls.needsCertificate()));
+        }
+    }
+
+    private ClientPort port(HostPort listen, Encryption encryption, TlsSettings tls, KeyFiles keys) throws IOException {
+        return switch (encryption) {
+            case NONE -> ClientPort.plain(listen.resolve());
+            case CHOSEN -> ClientPort.both(listen.resolve(), new ClientTls(keys.load(tls), handshakes));
+            case ALWAYS -> ClientPort.encrypted(listen.resolve(), new ClientTls(keys.load(tls), handshakes));
+        };
+    }
+
+    private void open(ClientPort port, String what, HttpService service) {
+        try {
+            HttpListener listener =
+                    HttpListener.open(port, loops, settings.server().idleTimeoutMs(), service, sockets);
+            listeners.add(listener);
+            LOG.info("{} over HTTP on {}", what, HostPort.of(listener.address()));
+        } catch (IOException taken) {
+            LOG.warn("clients are served, but not {} over HTTP: {}", what, SystemErrors.explain(taken));
+        }
+    }
+
+    private HttpService service(Site site) {
+        return new SiteService(
+                answering, (path, parameters) -> health.page(path).orElseGet(() -> site.page(path, parameters)));
+    }
+
+    private HttpService withApi(HttpApi api, HttpService pages) {
+        Optional<HttpService> console =
+                settings.server().servesConsole() ? Optional.of(new Console(apiThreads)) : Optional.empty();
+        return new HttpService() {
+            @Override
+            public Limits limits() {
+                return api.limits();
+            }
+
+            @Override
+            public void answer(HttpRequest request, Consumer<HttpReply> then) {
+                service(request.path()).answer(request, then);
+            }
+
+            private HttpService service(String path) {
+                if (HttpApi.isAt(path)) {
+                    return api;
+                }
+                return Console.isAt(path) ? console.orElse(pages) : pages;
+            }
+        };
+    }
+
+    /** Returns the file descriptors that these ports share with the connections of clients. */
+    public SocketBudget sockets() {
+        return sockets;
+    }
+
+    /** The HTTP API serves programs from here on. */
+    public void serveApi(
+            ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children, ZnodePermissions permissions) {
+        api.ifPresent(served -> served.serve(gate, changes, overview, children, permissions));
+    }
+
+    /** The pages report on this server from here on. Returns its figures for other servers. */
+    public Figures serve(ServerStatus status, ServerStatistics statistics) {
+        pages.forEach(page -> page.accept(status, statistics));
+        if (settings.hasJmx()) {
+            beans = Optional.of(new ManagementBeans(status, statistics, ManagementFactory.getPlatformMBeanServer()));
+            updateBeans();
+        }
+        return new Figures(status, statistics, answering);
+    }
+
+    /** Adapts the management beans to the role of this server. Any thread; may wait for the disk. */
+    public void updateBeans() {
+        beans.ifPresent(ManagementBeans::update);
+    }
+
+    @Override
+    public void close() {
+        listeners.forEach(HttpListener::close);
+        beans.ifPresent(ManagementBeans::close);
+        answering.shutdownNow();
+        api.ifPresent(HttpApi::close);
+        apiThreads.shutdownNow();
+    }
+}

@@ -1,0 +1,59 @@
+package io.paddock.server.http.api;
+
+import io.paddock.server.admin.monitor.JsonText;
+import io.paddock.server.storage.changes.Cursor;
+import io.paddock.server.storage.changes.EventFormat;
+import io.paddock.server.storage.changes.TreeChange;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Encodes the change feed as Server-Sent Events. Changes are events without a name, so that browsers pass them to
+ * {@code onmessage}. The id of each event is the place from which a reader resumes.
+ */
+public final class ChangeEvents implements EventFormat {
+
+    private static final int RETRY_MS = 1000;
+
+    @Override
+    public byte[] change(TreeChange change) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("change", change.kind().text());
+        fields.put("path", change.path());
+        fields.put("zxid", Json.hex(change.at().zxid()));
+        fields.put("time", change.timeMs());
+        boolean hasData = change.kind() == TreeChange.Kind.CREATED || change.kind() == TreeChange.Kind.CHANGED;
+        if (change.kind() != TreeChange.Kind.DELETED) {
+            fields.put("version", change.version());
+        }
+        if (change.kind() == TreeChange.Kind.CREATED) {
+            fields.put("ephemeralOwner", Json.hex(change.owner()));
+        }
+        if (hasData) {
+            Json.putData(fields, change.data(), "auto");
+        }
+        return encoded("id: " + change.at(), fields);
+    }
+
+    @Override
+    public byte[] position(Cursor cursor) {
+        return encoded("event: position\nretry: " + RETRY_MS + "\nid: " + cursor, Map.of("position", cursor));
+    }
+
+    @Override
+    public byte[] end(End reason) {
+        Failure failure = switch (reason) {
+            case LOST -> Changes.lost();
+            case UNAVAILABLE -> Changes.unavailable();
+        };
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("error", failure.error());
+        fields.put("message", failure.getMessage());
+        return encoded("event: end", fields);
+    }
+
+    private static byte[] encoded(String head, Map<String, ?> fields) {
+        return (head + "\ndata: " + JsonText.line(fields) + "\n\n").getBytes(StandardCharsets.UTF_8);
+    }
+}

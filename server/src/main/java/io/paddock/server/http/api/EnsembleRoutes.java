@@ -1,0 +1,83 @@
+package io.paddock.server.http.api;
+
+import java.util.List;
+
+/** The operations of {@link Ensemble}. */
+final class EnsembleRoutes {
+
+    private static final String SESSIONS = "/v1/sessions";
+    private static final String BACKUPS = "/v1/backups";
+
+    private EnsembleRoutes() {}
+
+    static List<Route> all() {
+        return List.of(
+                read(
+                        "/v1/servers",
+                        "listServers",
+                        "Returns the role and figures of each server, and the last elections.",
+                        List.of(),
+                        "Counts grow from the start of a server. A server that does not answer has no figures.",
+                        Ensemble::servers),
+                read(
+                        SESSIONS,
+                        "listSessions",
+                        "Returns the sessions in pages.",
+                        List.of(Parameter.LIMIT, Parameter.AFTER),
+                        "The sessions, ordered by id.",
+                        Ensemble::sessions),
+                read(
+                        SESSIONS + "/{session}",
+                        "readSession",
+                        "Returns a session with its ephemerals and watches.",
+                        List.of(Parameter.SESSION),
+                        "The numbers of paths, and of the first 1000 those that you could find by listing children."
+                                + " answers is whether the server of the client has answered;"
+                                + " without it, address and watches are empty.",
+                        Ensemble::session),
+                new Route(
+                        "DELETE",
+                        SESSIONS + "/{session}",
+                        "endSession",
+                        "Ends a session and deletes its ephemerals. Only for operators.",
+                        List.of(Parameter.SESSION),
+                        Route.Body.NONE,
+                        "Nothing.",
+                        Ensemble::endSession),
+                read(
+                        "/v1/watches/{path}",
+                        "listWatchers",
+                        "Returns the sessions that watch a znode. Requires the permission r on it.",
+                        List.of(Parameter.PATH),
+                        "The number of sessions, and up to 1000 of each server. The servers that have not answered are in"
+                                + " silentServers.",
+                        Ensemble::watchers),
+                read(
+                        BACKUPS,
+                        "listBackups",
+                        "Returns the backups that the servers have saved.",
+                        List.of(),
+                        "The files of this server, the newest first, and why its last backup failed, if it did. others has the"
+                                + " files of the other servers.",
+                        Ensemble::backups),
+                new Route(
+                        "POST",
+                        BACKUPS,
+                        "saveBackup",
+                        "Starts to save a backup of the whole tree on this server. Only for operators.",
+                        List.of(),
+                        Route.Body.NONE,
+                        "The same as listBackups. saving is true until the backup is complete or has failed.",
+                        Ensemble::save));
+    }
+
+    private static Route read(
+            String template,
+            String name,
+            String summary,
+            List<Parameter> parameters,
+            String replies,
+            Route.Handler handler) {
+        return new Route("GET", template, name, summary, parameters, Route.Body.NONE, replies, handler);
+    }
+}

@@ -1,0 +1,340 @@
+package io.paddock.server.http.api;
+
+import io.paddock.acl.Identity;
+import io.paddock.budget.MemoryBudget;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.path.ZnodePath;
+import io.paddock.server.admin.status.Overview;
+import io.paddock.server.http.api.HttpApi.Served;
+import io.paddock.server.http.api.Parameter.Place;
+import io.paddock.server.http.api.Sessions.Session;
+import io.paddock.server.http.transport.HttpRequest;
+import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.Reply;
+import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.server.storage.changes.Cursor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A request that is being processed: its parameters, and the session that executes it. Owned by the thread that
+ * processes it.
+ */
+final class Exchange implements AutoCloseable {
+
+    private static final int PATIENCE_S = 10;
+    /** Longer replies count against the memory budget. */
+    private static final int LONG_BYTES = 32 << 10;
+    /** The number of copies of a long reply in memory: received, decoded, as text, as JSON, and encoded. */
+    private static final int COPIES = 6;
+
+    private final Route route;
+    private final HttpRequest request;
+    private final Served server;
+    private final Sessions.Key key;
+    private Optional<List<Identity>> identities = Optional.empty();
+    private long heldBytes;
+
+    /**
+     * Checks the parameters.
+     *
+     * @param key the session that executes the request, which opens when it is needed
+     */
+    Exchange(Route route, HttpRequest request, Served server, Sessions.Key key) throws Failure {
+        this.route = route;
+        this.request = request;
+        this.server = server;
+        this.key = key;
+        for (String name : request.parameters().keySet()) {
+            if (!accepts(Place.QUERY, name)) {
+                throw Failure.badRequest("unknown parameter " + name);
+            }
+        }
+        for (Parameter condition : List.of(Parameter.IF_MATCH, Parameter.IF_NONE_MATCH)) {
+            if (!route.method().equals("GET")
+                    && has(condition)
+                    && !route.parameters().contains(condition)) {
+                throw Failure.badRequest("this operation does not support " + condition.text());
+            }
+        }
+        if (route.body().equals(Route.Body.NONE) && request.body().length > 0) {
+            throw Failure.badRequest("this operation has no body");
+        }
+    }
+
+    private boolean accepts(Place place, String name) {
+        return route.parameters().stream()
+                .anyMatch(known -> known.place() == place && known.text().equals(name));
+    }
+
+    private boolean has(Parameter header) {
+        return !request.header(Names.lower(header.text())).isEmpty();
+    }
+
+    /** Returns the path of the znode. Only for a sequential znode, it may end with a slash. */
+    String path(boolean isSequential) throws Failure {
+        return legal(route.znode(request.path()), isSequential);
+    }
+
+    /** Returns a path after checking it. Only for a sequential znode, it may end with a slash. */
+    static String legal(String path, boolean isSequential) throws Failure {
+        if (!ZnodePath.isLegal(isSequential ? path + "0" : path)) {
+            throw Failure.badRequest("no znode can have this path");
+        }
+        return path;
+    }
+
+    /** Returns the length of the longest request to the server. */
+    int frameBytesMax() {
+        return server.gate().limits().frameBytesMax();
+    }
+
+    /** Returns what is known about the ensemble. */
+    Overview overview() {
+        return server.overview();
+    }
+
+    /** Returns the last part of the path if it does not name a znode. */
+    String name() {
+        return route.znode(request.path()).substring(1);
+    }
+
+    byte[] body() {
+        return request.body();
+    }
+
+    /** Returns whether the client accepts this type, and names it. */
+    boolean accepts(String contentType) {
+        return request.header("accept").contains(contentType);
+    }
+
+    Optional<String> text(Parameter parameter) throws Failure {
+        if (!route.parameters().contains(parameter)) {
+            throw new IllegalStateException(route.name() + " does not list " + parameter);
+        }
+        String value = parameter.place() == Place.HEADER
+                ? request.header(Names.lower(parameter.text()))
+                : request.parameters().getOrDefault(parameter.text(), "");
+        if (!value.isEmpty()
+                && !parameter.choices().isEmpty()
+                && !parameter.choices().contains(value)) {
+            throw Failure.badRequest(parameter.text() + " must be one of " + String.join(", ", parameter.choices()));
+        }
+        return Optional.of(value).filter(text -> !text.isEmpty());
+    }
+
+    boolean flag(Parameter parameter) throws Failure {
+        return switch (text(parameter).orElse("false")) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw Failure.badRequest(parameter.text() + " must be true or false");
+        };
+    }
+
+    /** Returns a whole number, if it is set. */
+    Optional<Long> number(Parameter parameter, long min, long max) throws Failure {
+        Optional<String> text = text(parameter);
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            long value = Long.parseLong(text.get());
+            if (value >= min && value <= max) {
+                return Optional.of(value);
+            }
+        } catch (NumberFormatException malformed) {
+            throw wrongNumber(parameter, min, max);
+        }
+        throw wrongNumber(parameter, min, max);
+    }
+
+    private static Failure wrongNumber(Parameter parameter, long min, long max) {
+        return Failure.badRequest(parameter.text() + " must be a whole number from " + min + " to " + max);
+    }
+
+    /** Executes a request, and fails if the server returns an error. */
+    Reply call(Call call) throws Failure {
+        Reply reply = callAll(List.of(call)).get(0);
+        if (reply.error() != ErrorCode.OK) {
+            throw Failure.of(reply.error());
+        }
+        return reply;
+    }
+
+    /** Executes requests in this order. Returns their replies, which may be errors. */
+    List<Reply> callAll(List<Call> calls) throws Failure {
+        long endNanos = end();
+        Session session = server.sessions().of(key);
+        try {
+            return await(session, calls, endNanos);
+        } catch (DisconnectedException ended) {
+            // The server closes unused sessions, possibly just before this request.
+            boolean mayRepeat = !ended.wasSent() || calls.stream().allMatch(Exchange::changesNothing);
+            if (!mayRepeat || ended.reason() != DisconnectedException.Cause.ENDED) {
+                throw failure(ended);
+            }
+            session = server.sessions().replace(session);
+        }
+        try {
+            return await(session, calls, endNanos);
+        } catch (DisconnectedException ended) {
+            throw failure(ended);
+        }
+    }
+
+    private List<Reply> await(Session session, List<Call> calls, long endNanos) throws Failure, DisconnectedException {
+        LocalClient client = session.client();
+        List<CompletableFuture<Reply>> sent = calls.stream().map(client::send).toList();
+        List<Reply> replies = new ArrayList<>(sent.size());
+        for (CompletableFuture<Reply> each : sent) {
+            Reply reply = await(each, endNanos);
+            hold(reply.bytes());
+            replies.add(reply);
+        }
+        return replies;
+    }
+
+    private static <T> T await(CompletableFuture<T> future, long endNanos) throws Failure, DisconnectedException {
+        try {
+            return future.get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof DisconnectedException ended) {
+                throw ended;
+            }
+            throw new IllegalStateException(failed.getCause());
+        } catch (TimeoutException late) {
+            throw new Failure(
+                    Failure.UNAVAILABLE,
+                    Failure.nameOf(ErrorCode.OPERATION_TIMEOUT),
+                    "there is no reply after " + PATIENCE_S + " s; a write may still be executed");
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new Failure(Failure.UNAVAILABLE, Names.CONNECTION_LOSS, "the server is stopping");
+        }
+    }
+
+    /** Opens a new session for a lease of the caller. */
+    Lease openLease(int timeoutMs) throws Failure {
+        Caller caller = key.caller();
+        LocalClient client = server.sessions().connectForLease(caller, timeoutMs);
+        try {
+            Reply.Connected opened = await(client.session(), end());
+            Lease lease = new Lease(opened.sessionId(), opened.timeoutMs(), opened.password());
+            server.sessions().keep(new Sessions.Key(caller, Optional.of(lease)), client);
+            return lease;
+        } catch (DisconnectedException refused) {
+            throw failure(refused);
+        }
+    }
+
+    /** Returns the lease of the request, which must have one. */
+    Lease lease() throws Failure {
+        return key.lease()
+                .orElseThrow(() -> Failure.badRequest("send the lease in the header " + Parameter.LEASE.text()));
+    }
+
+    /** Fails if the server does not accept the caller. Works without a leader. */
+    void checkLogin() throws Failure {
+        List<Identity> unused = identities();
+    }
+
+    /** Returns the identities of the caller, without a session. */
+    List<Identity> identities() throws Failure {
+        if (identities.isEmpty()) {
+            identities = Optional.of(key.caller().identities(server.gate()));
+        }
+        return identities.get();
+    }
+
+    /**
+     * Returns names of children that follow {@code after}, see {@link ChildNames#after}. Clients see their own writes here
+     * too, if the caller has sent a request before.
+     */
+    ChildNames.Found children(String path, String after, int limit) throws Failure {
+        return server.children().after(path, after, limit, identities());
+    }
+
+    /** Returns the permissions of the caller on a znode, or nothing if it does not exist. */
+    OptionalInt permissions(String path) throws Failure {
+        return server.permissions().of(path, identities());
+    }
+
+    /** Returns the recorded changes. */
+    ChangeFeed changes() {
+        return server.changes();
+    }
+
+    /** Returns whether this server has a leader, or will probably have one in a moment. */
+    boolean isServing() {
+        return server.gate().isServing() || server.gate().servesSoon();
+    }
+
+    /** Returns the place after the last change that clients of this server see. */
+    Cursor now() {
+        return Cursor.after(server.gate().path().zxid());
+    }
+
+    /** Fails if an ephemeral would belong to a session that ends soon after the request. */
+    void checkLease(Creation creation) throws Failure {
+        if (creation.mode().isEphemeral()) {
+            lease();
+        }
+    }
+
+    private static boolean changesNothing(Call call) {
+        return !call.isWrite() || call.kind() == Call.Kind.SYNC;
+    }
+
+    private static long end() {
+        return System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+    }
+
+    private static Failure failure(DisconnectedException ended) {
+        return switch (ended.reason()) {
+            case AUTHENTICATION -> Failure.of(ErrorCode.AUTH_FAILED);
+            case NO_SESSION ->
+                new Failure(410, Failure.nameOf(ErrorCode.SESSION_EXPIRED), "the lease has expired; open another one");
+            case REFUSED ->
+                new Failure(
+                        Failure.UNAVAILABLE,
+                        Names.CONNECTION_LOSS,
+                        "the server accepts no session for you now, because it has no leader or too many clients");
+            case ENDED ->
+                new Failure(
+                        Failure.UNAVAILABLE,
+                        Names.CONNECTION_LOSS,
+                        ended.wasSent()
+                                ? "the session ended before the reply; a write may have been executed"
+                                : "the session has ended; the request was not executed");
+        };
+    }
+
+    /** Counts the memory of a long reply until this exchange is closed. */
+    private void hold(int bytes) {
+        if (bytes > LONG_BYTES) {
+            MemoryBudget budget = server.gate().budget();
+            long copies = (long) bytes * COPIES;
+            if (heldBytes == 0) {
+                budget.holdNow(copies);
+            } else {
+                budget.release(heldBytes);
+                budget.holdNow(heldBytes + copies);
+            }
+            heldBytes += copies;
+        }
+    }
+
+    @Override
+    public void close() {
+        if (heldBytes > 0) {
+            server.gate().budget().release(heldBytes);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.paddock.server.http.api;
+
+import io.paddock.server.admin.status.Overview;
+import io.paddock.server.client.ClientGate;
+import io.paddock.server.client.LocalPort;
+import io.paddock.server.http.transport.HttpReply;
+import io.paddock.server.http.transport.HttpRequest;
+import io.paddock.server.http.transport.HttpService;
+import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.read.ZnodePermissions;
+import io.paddock.server.storage.changes.ChangeFeed;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The HTTP API. A few threads process the requests, and wait for the replies of the session. Thread-safe, except for
+ * {@link #serve} and {@link #close}, which the thread that starts and stops the server calls.
+ */
+public final class HttpApi implements HttpService, AutoCloseable {
+
+    /** The number of threads that process requests. Each needs memory for a long reply. */
+    public static final int THREADS = 16;
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
+    private static final String PREFIX = "/v1/";
+    /** Scripts of web pages send this header if they ask for the password themselves, so that the browser need not. */
+    private static final String OWN_LOGIN = "x-requested-with";
+
+    /** Without those of readers of changes. */
+    private static final int CONNECTIONS_MAX = 1000;
+    /** Space for the path and ACL in a request to the server. */
+    private static final int HEADER_BYTES = 512;
+    /** Data in a transaction is base64, which makes it longer. */
+    private static final int BODY_PARTS = 2;
+
+    private final Executor threads;
+    private final Limits limits;
+    private final Routes routes = new Routes();
+    private volatile Optional<Served> served = Optional.empty();
+
+    /** The parts that exist once the server has started. */
+    record Served(
+            ClientGate gate,
+            LocalPort port,
+            Sessions sessions,
+            ChangeFeed changes,
+            Overview overview,
+            ChildNames children,
+            ZnodePermissions permissions) {}
+
+    /**
+     * Creates the API of a server that does not serve clients yet.
+     *
+     * @param threads {@link #THREADS} of them
+     * @param frameBytesMax the length of the longest request of a client
+     * @param readersMax the maximum number of readers of changes
+     */
+    public HttpApi(Executor threads, int frameBytesMax, int readersMax) {
+        this.threads = threads;
+        this.limits = new Limits((int) Math.min(Integer.MAX_VALUE, (long) CONNECTIONS_MAX + readersMax), (int)
+                Math.min(Integer.MAX_VALUE, (long) frameBytesMax * BODY_PARTS));
+    }
+
+    /** Starts to process requests. */
+    public void serve(
+            ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children, ZnodePermissions permissions) {
+        LocalPort port = LocalPort.open(gate);
+        served = Optional.of(
+                new Served(gate, port, new Sessions(port, threads), changes, overview, children, permissions));
+    }
+
+    /** Returns whether the API answers requests for this path. */
+    public static boolean isAt(String path) {
+        return path.startsWith(PREFIX);
+    }
+
+    @Override
+    public Limits limits() {
+        return limits;
+    }
+
+    @Override
+    public void answer(HttpRequest request, Consumer<HttpReply> then) {
+        boolean asksByItself = !request.header(OWN_LOGIN).isEmpty();
+        threads.execute(() -> start(request, asksByItself ? reply -> then.accept(Json.withoutChallenge(reply)) : then));
+    }
+
+    /** Passes a request to its session, where it may wait for others of the same caller. */
+    private void start(HttpRequest request, Consumer<HttpReply> then) {
+        HttpReply reply;
+        try {
+            CrossSite.check(request);
+            if (!request.path().equals(Routes.DOCUMENT)) {
+                Route route = routes.find(request.method(), request.path());
+                Served server = served.orElseThrow(() -> unavailable("this server is starting"));
+                Sessions.Key key = key(server, request);
+                Executor turns = route.isStream()
+                        ? Runnable::run
+                        : server.sessions().of(key).turns();
+                turns.execute(() -> then.accept(run(route, request, server, key)));
+                return;
+            }
+            reply = HttpReply.text(200, "application/json", OpenApi.document(routes.all()));
+        } catch (Failure failure) {
+            reply = Json.failure(failure);
+        } catch (RuntimeException fault) {
+            reply = failure(request, fault);
+        }
+        then.accept(reply);
+    }
+
+    private static Sessions.Key key(Served server, HttpRequest request) throws Failure {
+        Caller caller = Caller.of(request, server.gate().access().certificates());
+        String lease = request.header(Names.lower(Parameter.LEASE.text()));
+        return new Sessions.Key(caller, lease.isEmpty() ? Optional.empty() : Optional.of(Lease.of(lease)));
+    }
+
+    private static HttpReply run(Route route, HttpRequest request, Served server, Sessions.Key key) {
+        ClientGate gate = server.gate();
+        try (Exchange exchange = new Exchange(route, request, server, key)) {
+            exchange.checkLogin();
+            if (request.body().length > gate.limits().frameBytesMax() - HEADER_BYTES) {
+                throw new Failure(Failure.TOO_LONG, "RequestTooLong", "jute.maxbuffer does not allow so much data");
+            }
+            if (gate.budget().isFull()) {
+                throw unavailable("clients use all memory of this server (paddock.clientBytesMax)");
+            }
+            return route.handler().answer(exchange);
+        } catch (Failure failure) {
+            return Json.failure(failure);
+        } catch (IOException | RuntimeException fault) {
+            return failure(request, fault);
+        }
+    }
+
+    /** A failure ends only this reply, not the server. */
+    private static HttpReply failure(HttpRequest request, Exception fault) {
+        LOG.error("{} could not be answered", request, fault);
+        return Json.failure(new Failure(500, "SystemError", "the log of the server has the reason"));
+    }
+
+    private static Failure unavailable(String message) {
+        return new Failure(Failure.UNAVAILABLE, Names.CONNECTION_LOSS, message);
+    }
+
+    @Override
+    public void close() {
+        served.ifPresent(server -> server.port().close());
+    }
+}

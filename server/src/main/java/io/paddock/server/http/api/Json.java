@@ -1,0 +1,147 @@
+package io.paddock.server.http.api;
+
+import io.paddock.server.admin.monitor.JsonText;
+import io.paddock.server.http.transport.HttpReply;
+import io.paddock.server.http.transport.HttpStream;
+import io.paddock.server.request.wire.ClientStat;
+import io.paddock.tree.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Creates replies. No browser guesses their type, runs their contents or stores them. Numbers of 64 bits are hexadecimal
+ * texts, because JavaScript would round them.
+ */
+final class Json {
+
+    /** The reply to a deletion. */
+    static final HttpReply NO_CONTENT = new HttpReply(204, headers(Map.of()), new byte[0]);
+
+    private static final String CHALLENGE = "www-authenticate";
+
+    private Json() {}
+
+    private static Map<String, String> headers(Map<String, String> more) {
+        Map<String, String> headers = new HashMap<>(more);
+        headers.put("cache-control", "no-store");
+        headers.put("x-content-type-options", "nosniff");
+        headers.put("content-security-policy", "default-src 'none'; frame-ancestors 'none'; sandbox");
+        return headers;
+    }
+
+    /** Returns an object. */
+    static HttpReply reply(int status, Map<String, ?> fields, Map<String, String> headers) {
+        Optional<String> text = JsonText.of(fields);
+        if (text.isEmpty()) {
+            return failure(new Failure(
+                    Failure.TOO_LONG,
+                    "ReplyTooLong",
+                    "the reply is too long for JSON; request fewer children, or data with Accept: " + Names.RAW));
+        }
+        Map<String, String> all = headers(headers);
+        all.put("content-type", "application/json");
+        return new HttpReply(status, all, (text.get() + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the data of a znode unchanged. */
+    static HttpReply raw(Bytes data, ClientStat stat) {
+        Map<String, String> headers = headers(Map.of("etag", etag(stat), "content-type", Names.RAW));
+        return new HttpReply(200, headers, data.array());
+    }
+
+    /** Returns the beginning of a stream. */
+    static HttpReply stream(String type, Consumer<HttpStream> stream) {
+        return HttpReply.stream(headers(Map.of("content-type", type)), stream);
+    }
+
+    static HttpReply failure(Failure failure) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("error", failure.error());
+        fields.put("message", failure.getMessage());
+        failure.step().ifPresent(step -> fields.put("step", step));
+        Map<String, String> headers = new HashMap<>();
+        if (failure.isPassing()) {
+            headers.put("retry-after", "1");
+        }
+        if (failure.status() == Failure.LOGIN) {
+            headers.put(CHALLENGE, "Basic realm=\"Paddock\", charset=\"UTF-8\"");
+        }
+        return reply(failure.status(), fields, headers);
+    }
+
+    /** Returns a reply after which a browser does not ask for a password. */
+    static HttpReply withoutChallenge(HttpReply reply) {
+        if (!reply.headers().containsKey(CHALLENGE)) {
+            return reply;
+        }
+        Map<String, String> headers = new HashMap<>(reply.headers());
+        headers.remove(CHALLENGE);
+        return new HttpReply(reply.status(), headers, reply.body());
+    }
+
+    /** Returns the version of the data as an entity tag. */
+    static String etag(ClientStat stat) {
+        return "\"" + stat.version() + "\"";
+    }
+
+    /** Returns the fields of a znode without data. */
+    static Map<String, Object> fields(String path, ClientStat stat) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("path", path);
+        fields.put("stat", stat(stat));
+        return fields;
+    }
+
+    static Map<String, Object> stat(ClientStat stat) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("czxid", hex(stat.czxid()));
+        fields.put("mzxid", hex(stat.mzxid()));
+        fields.put("pzxid", hex(stat.pzxid()));
+        fields.put("ctime", stat.ctimeMs());
+        fields.put("mtime", stat.mtimeMs());
+        fields.put("version", stat.version());
+        fields.put("cversion", stat.cversion());
+        fields.put("aversion", stat.aversion());
+        fields.put("ephemeralOwner", hex(stat.ephemeralOwner()));
+        fields.put("dataLength", stat.dataLength());
+        fields.put("numChildren", stat.numChildren());
+        return fields;
+    }
+
+    static String hex(long number) {
+        return "0x" + Long.toHexString(number);
+    }
+
+    /**
+     * Adds the data of a znode and its encoding.
+     *
+     * @param encoding auto or base64
+     */
+    static void putData(Map<String, Object> fields, Bytes data, String encoding) {
+        Optional<String> text = encoding.equals("base64") ? Optional.empty() : text(data.array());
+        if (data.isNull()) {
+            fields.put("data", null);
+        } else {
+            fields.put("data", text.orElseGet(() -> Base64.getEncoder().encodeToString(data.array())));
+        }
+        fields.put("encoding", text.isPresent() ? "text" : "base64");
+    }
+
+    private static Optional<String> text(byte[] data) {
+        try {
+            return Optional.of(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(data))
+                    .toString());
+        } catch (CharacterCodingException binary) {
+            return Optional.empty();
+        }
+    }
+}

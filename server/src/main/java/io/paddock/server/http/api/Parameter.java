@@ -1,0 +1,146 @@
+package io.paddock.server.http.api;
+
+import java.util.List;
+
+/** The parameters of all operations. Each operation lists those that it accepts, and refuses others. */
+enum Parameter {
+    PATH(Place.PATH, "path", Type.TEXT, "The path of the znode without the first slash, percent-encoded."),
+    SESSION(Place.PATH, "session", Type.TEXT, "The id of the session, such as 0x100000a1b2c0003."),
+    LINEARIZABLE(
+            Place.QUERY,
+            "linearizable",
+            Type.FLAG,
+            "Whether the reply contains every write that was acknowledged before the request, by any server."),
+    ENCODING(
+            Place.QUERY,
+            "encoding",
+            List.of("auto", "base64", "none"),
+            "How data is returned. The default is text if it is valid UTF-8, otherwise base64."),
+    CHILDREN(
+            Place.QUERY,
+            "children",
+            List.of("names", "stats", "data"),
+            "Adds the children, ordered by name: their names only, also their stats, or also their data."),
+    LIMIT(Place.QUERY, "limit", Type.NUMBER, "The maximum length of the page, from 1 to 1000. The default is 100."),
+    AFTER(Place.QUERY, "after", Type.TEXT, "Returns only what follows after this one: next of the previous page."),
+    NAME(Place.QUERY, "name", Type.TEXT, "A part of the name, in upper or lower case."),
+    SEQUENTIAL(Place.QUERY, "sequential", Type.FLAG, "Appends a number of ten digits to the name."),
+    PARENTS(Place.QUERY, "parents", Type.FLAG, "Creates missing parents with the same ACL."),
+    CONTAINER(Place.QUERY, "container", Type.FLAG, "Creates a container, which the server deletes when it is empty."),
+    TTL(
+            Place.QUERY,
+            "ttl",
+            Type.NUMBER,
+            "Creates a znode that the server deletes when it has no children and was not changed for so many ms."),
+    EPHEMERAL(Place.QUERY, "ephemeral", Type.FLAG, "Creates a znode that is deleted when its lease ends."),
+    TIMEOUT(
+            Place.QUERY,
+            "timeout",
+            Type.NUMBER,
+            "The time in ms after which a lease expires unless a request renews it, within the limits of the server. The"
+                    + " default is 30000."),
+    FROM(Place.QUERY, "from", Type.TEXT, "The path of the znode to copy."),
+    RECURSIVE(
+            Place.QUERY,
+            "recursive",
+            Type.FLAG,
+            "Includes the descendants, in one transaction: up to 10,000 znodes to delete, or 1000 to copy."),
+    SINCE(
+            Place.QUERY,
+            "since",
+            Type.TEXT,
+            "Returns the changes after this zxid, such as 0x100000005. The default is the current one."),
+    LAST_EVENT_ID(
+            Place.HEADER,
+            "Last-Event-ID",
+            Type.TEXT,
+            "The id of the last received event, after which the stream continues. Browsers send it when they reconnect."),
+    IF_MATCH(
+            Place.HEADER,
+            "If-Match",
+            Type.TEXT,
+            "The version that the znode must have, in quotes like an ETag, or * for any version."),
+    IF_NONE_MATCH(Place.HEADER, "If-None-Match", Type.TEXT, "* creates the znode, and fails if it exists."),
+    LEASE(
+            Place.HEADER,
+            "Paddock-Lease",
+            Type.TEXT,
+            "Executes the request in the session of this lease, and renews it."),
+    ACL(
+            Place.HEADER,
+            "Paddock-Acl",
+            Type.TEXT,
+            "The ACL of a new znode, such as auth::cdrwa,world:anyone:r. The default is world:anyone:cdrwa.");
+
+    /** Where a request has the parameter. */
+    enum Place {
+        PATH,
+        QUERY,
+        HEADER
+    }
+
+    /** The type of its value. */
+    enum Type {
+        TEXT("string"),
+        NUMBER("integer"),
+        FLAG("boolean");
+
+        private final String schema;
+
+        Type(String schema) {
+            this.schema = schema;
+        }
+
+        /** Returns the name in JSON schemas. */
+        String schema() {
+            return schema;
+        }
+    }
+
+    private final Place place;
+    private final String text;
+    private final Type type;
+
+    @SuppressWarnings("ImmutableEnumChecker") // created by List.of
+    private final List<String> choices;
+
+    private final String description;
+
+    Parameter(Place place, String text, Type type, String description) {
+        this(place, text, type, List.of(), description);
+    }
+
+    Parameter(Place place, String text, List<String> choices, String description) {
+        this(place, text, Type.TEXT, choices, description);
+    }
+
+    Parameter(Place place, String text, Type type, List<String> choices, String description) {
+        this.place = place;
+        this.text = text;
+        this.type = type;
+        this.choices = choices;
+        this.description = description;
+    }
+
+    Place place() {
+        return place;
+    }
+
+    /** Returns the name in requests. */
+    String text() {
+        return text;
+    }
+
+    Type type() {
+        return type;
+    }
+
+    /** Returns the allowed values, the default first. Empty if there is no such list. */
+    List<String> choices() {
+        return choices;
+    }
+
+    String description() {
+        return description;
+    }
+}

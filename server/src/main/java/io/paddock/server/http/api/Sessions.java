@@ -1,0 +1,81 @@
+package io.paddock.server.http.api;
+
+import io.paddock.server.client.LocalPort;
+import io.paddock.server.http.api.LocalClient.SessionRequest;
+import io.paddock.tree.Bytes;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+
+/**
+ * The sessions of the callers. Each caller has one that is closed after some unused seconds, and any number of leases.
+ * Thread-safe.
+ */
+final class Sessions {
+
+    private static final int TIMEOUT_MS = 30_000;
+    private static final Bytes NO_PASSWORD = Bytes.of(new byte[16]);
+    private static final SessionRequest NEW = new SessionRequest(0, NO_PASSWORD, TIMEOUT_MS, true);
+
+    private final LocalPort port;
+    private final Executor threads;
+    private final Map<Key, Session> sessions = new ConcurrentHashMap<>();
+
+    /**
+     * The requests that share a session.
+     *
+     * @param lease the lease to which they refer, if any
+     */
+    record Key(Caller caller, Optional<Lease> lease) {}
+
+    /**
+     * A session that may not be open yet.
+     *
+     * @param turns runs its requests
+     */
+    record Session(Key key, LocalClient client, Turns turns) {}
+
+    /** @param threads run the requests */
+    Sessions(LocalPort port, Executor threads) {
+        this.port = port;
+        this.threads = threads;
+    }
+
+    /** Returns the session of a caller, or resumes that of a lease. */
+    Session of(Key key) {
+        return sessions.computeIfAbsent(key, this::open);
+    }
+
+    private Session open(Key key) {
+        SessionRequest request = key.lease()
+                .map(lease -> new SessionRequest(lease.session(), lease.password(), lease.timeoutMs(), false))
+                .orElse(NEW);
+        return forgetWhenEnded(new Session(key, connect(key.caller(), request), new Turns(threads)));
+    }
+
+    private Session forgetWhenEnded(Session session) {
+        session.client().whenEnded(() -> sessions.remove(session.key(), session));
+        return session;
+    }
+
+    /** Returns a session in place of one that has ended. */
+    Session replace(Session ended) {
+        sessions.remove(ended.key(), ended);
+        return of(ended.key());
+    }
+
+    /** Connects a client with a new session for a lease. */
+    LocalClient connectForLease(Caller caller, int timeoutMs) {
+        return connect(caller, new SessionRequest(0, NO_PASSWORD, timeoutMs, false));
+    }
+
+    /** Keeps the client of a new lease for its next requests. */
+    void keep(Key key, LocalClient client) {
+        sessions.put(key, forgetWhenEnded(new Session(key, client, new Turns(threads))));
+    }
+
+    private LocalClient connect(Caller caller, SessionRequest request) {
+        return LocalClient.connect(port, caller.origin(), request, caller.credentials());
+    }
+}

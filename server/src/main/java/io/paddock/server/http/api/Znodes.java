@@ -1,0 +1,193 @@
+package io.paddock.server.http.api;
+
+import io.paddock.command.Command;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.server.http.transport.HttpReply;
+import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.ClientStat;
+import io.paddock.server.request.wire.OperatorPaths;
+import io.paddock.server.request.wire.Reply;
+import io.paddock.tree.Bytes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The operations on a single znode. */
+final class Znodes {
+
+    private static final int ANY_VERSION = -1;
+    private static final Pattern VERSION = Pattern.compile("\"(\\d{1,10})\"");
+    /** How often a write tries again because another client created or deleted the znode meanwhile. */
+    private static final int ATTEMPTS = 5;
+
+    private Znodes() {}
+
+    static HttpReply get(Exchange exchange) throws Failure, IOException {
+        String path = exchange.path(false);
+        String encoding = exchange.text(Parameter.ENCODING).orElse("auto");
+        Optional<String> details = exchange.text(Parameter.CHILDREN);
+        boolean isRaw = exchange.accepts(Names.RAW);
+        boolean hasData = isRaw || !encoding.equals("none");
+        if (isRaw && details.isPresent()) {
+            throw Failure.badRequest("raw data has no children: accept application/json");
+        }
+        if (exchange.flag(Parameter.LINEARIZABLE)) {
+            exchange.call(new Call.Sync(Bytes.EMPTY));
+        }
+        Reply reply = exchange.call(hasData ? new Call.GetData(path, false) : new Call.Exists(path, false));
+        Bytes data = hasData ? reply.data() : Bytes.NULL;
+        ClientStat stat = reply.stat();
+        if (isRaw) {
+            return Json.raw(data, stat);
+        }
+        Map<String, Object> fields = Json.fields(path, stat);
+        // Changes that this reply may not contain are later than this.
+        fields.put("zxid", Json.hex(reply.zxid()));
+        if (hasData) {
+            Json.putData(fields, data, encoding);
+        }
+        if (details.isPresent()) {
+            fields.putAll(Children.page(exchange, path, details.get()));
+        }
+        return Json.reply(200, fields, Map.of("etag", Json.etag(stat)));
+    }
+
+    /** Creates the znode, or sets its data. */
+    static HttpReply put(Exchange exchange) throws Failure, IOException {
+        String path = exchange.path(false);
+        Optional<String> unlessMatched = exchange.text(Parameter.IF_NONE_MATCH);
+        Optional<String> match = exchange.text(Parameter.IF_MATCH);
+        if (unlessMatched.isPresent()) {
+            if (!unlessMatched.get().equals("*") || match.isPresent()) {
+                throw Failure.badRequest("If-None-Match must be *, without If-Match");
+            }
+            return created(create(exchange, path, false), Failure.PRECONDITION_FAILED);
+        }
+        if (match.isPresent()) {
+            Reply reply = exchange.call(set(exchange, path, version(match.get())));
+            return changed(path, reply.stat());
+        }
+        for (int attempt = 1; ; attempt++) {
+            ErrorCode found = exchange.callAll(List.of(new Call.Exists(path, false)))
+                    .get(0)
+                    .error();
+            boolean isMissing = found == ErrorCode.NO_NODE;
+            Reply reply = isMissing
+                    ? create(exchange, path, false)
+                    : exchange.callAll(List.of(set(exchange, path, ANY_VERSION)))
+                            .get(0);
+            boolean hasChanged = reply.error() == (isMissing ? ErrorCode.NODE_EXISTS : ErrorCode.NO_NODE);
+            if (!hasChanged || attempt == ATTEMPTS) {
+                if (isMissing || reply.error() != ErrorCode.OK) {
+                    return created(reply, Failure.CONFLICT);
+                }
+                return changed(path, reply.stat());
+            }
+        }
+    }
+
+    /** Creates a znode. */
+    static HttpReply post(Exchange exchange) throws Failure, IOException {
+        boolean isSequential = exchange.flag(Parameter.SEQUENTIAL);
+        Reply reply = create(exchange, exchange.path(isSequential), isSequential);
+        return created(reply, Failure.CONFLICT);
+    }
+
+    static HttpReply delete(Exchange exchange) throws Failure {
+        String path = exchange.path(false);
+        Optional<String> match = exchange.text(Parameter.IF_MATCH);
+        if (!exchange.flag(Parameter.RECURSIVE)) {
+            int version = match.isPresent() ? version(match.get()) : ANY_VERSION;
+            exchange.call(new Call.Write(new Command.Delete(path, version)));
+            return Json.NO_CONTENT;
+        }
+        if (match.isPresent()) {
+            throw Failure.badRequest("recursive deletion does not support If-Match");
+        }
+        Call deletion = new Call.Write(new Command.Delete(OperatorPaths.TREE + path, OperatorPaths.ALWAYS_THE_TREE));
+        Reply reply = exchange.callAll(List.of(deletion)).get(0);
+        if (reply.error() == ErrorCode.NOT_EMPTY) {
+            throw new Failure(
+                    Failure.CONFLICT, Failure.nameOf(reply.error()), "these are more than 10,000 znodes; delete parts");
+        }
+        if (reply.error() != ErrorCode.OK) {
+            throw Failure.of(reply.error());
+        }
+        return Json.NO_CONTENT;
+    }
+
+    private static Call set(Exchange exchange, String path, int version) {
+        return new Call.Write(new Command.SetData(path, Bytes.of(exchange.body()), version));
+    }
+
+    private static int version(String etag) throws Failure {
+        Matcher version = VERSION.matcher(etag);
+        if (version.matches() && Long.parseLong(version.group(1)) <= Integer.MAX_VALUE) {
+            return Integer.parseInt(version.group(1));
+        }
+        if (etag.equals("*")) {
+            return ANY_VERSION;
+        }
+        throw Failure.badRequest("If-Match must be a version in quotes, such as \"3\", or *");
+    }
+
+    /** Creates a znode, and its missing parents if requested. */
+    private static Reply create(Exchange exchange, String path, boolean isSequential) throws Failure {
+        Creation creation = Creation.of(new Creation.Options(
+                isSequential,
+                exchange.flag(Parameter.CONTAINER),
+                exchange.flag(Parameter.EPHEMERAL),
+                exchange.number(Parameter.TTL, 1, Long.MAX_VALUE),
+                exchange.text(Parameter.ACL)));
+        exchange.checkLease(creation);
+        List<Call> calls = new ArrayList<>();
+        if (exchange.flag(Parameter.PARENTS)) {
+            for (String parent : missingParents(exchange, path)) {
+                calls.add(new Call.Write(creation.parent(parent)));
+            }
+        }
+        calls.add(new Call.Write(creation.command(path, Bytes.of(exchange.body()))));
+        List<Reply> replies = exchange.callAll(calls);
+        return replies.get(replies.size() - 1);
+    }
+
+    private static List<String> missingParents(Exchange exchange, String path) throws Failure {
+        List<String> parents = new ArrayList<>();
+        for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
+            parents.add(path.substring(0, slash));
+        }
+        List<Reply> found = exchange.callAll(parents.stream()
+                .<Call>map(parent -> new Call.Exists(parent, false))
+                .toList());
+        List<String> missing = new ArrayList<>();
+        for (int i = 0; i < parents.size(); i++) {
+            if (found.get(i).error() == ErrorCode.NO_NODE) {
+                missing.add(parents.get(i));
+            }
+        }
+        return missing;
+    }
+
+    private static HttpReply created(Reply reply, int statusIfExists) throws Failure, IOException {
+        if (reply.error() == ErrorCode.NODE_EXISTS) {
+            throw Failure.of(reply.error()).withStatus(statusIfExists);
+        }
+        if (reply.error() != ErrorCode.OK) {
+            throw Failure.of(reply.error());
+        }
+        String path = reply.text();
+        ClientStat stat = reply.stat();
+        return Json.reply(
+                201,
+                Json.fields(path, stat),
+                Map.of("etag", Json.etag(stat), "location", Names.ZNODES + Names.encoded(path)));
+    }
+
+    private static HttpReply changed(String path, ClientStat stat) {
+        return Json.reply(200, Json.fields(path, stat), Map.of("etag", Json.etag(stat)));
+    }
+}

@@ -1,0 +1,68 @@
+package io.paddock.server.http.transport;
+
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.util.ReferenceCountUtil;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits the memory for the bodies of requests that are arriving or being processed. Refuses a body that exceeds
+ * what the others leave, and closes its connection. Short bodies always have room. Owned by the event loop of the connection.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the connection closes in any case
+final class BodyMemory extends ChannelDuplexHandler {
+
+    /** The limit for all connections. */
+    static final long BYTES_MAX = 64 << 20;
+
+    private static final int SHORT_BYTES = 64 << 10;
+
+    private final AtomicLong all;
+    private long own;
+    private boolean isRefused;
+
+    /** @param all the bytes of all connections, which share this counter */
+    BodyMemory(AtomicLong all) {
+        this.all = all;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof HttpContent part) {
+            int bytes = part.content().readableBytes();
+            own += bytes;
+            long total = all.addAndGet(bytes);
+            if (own > SHORT_BYTES && total > BYTES_MAX && total > own) {
+                isRefused = true;
+                context.writeAndFlush(HttpConversation.response(HttpConversation.LATER))
+                        .addListener(ChannelFutureListener.CLOSE);
+            }
+            if (isRefused) {
+                ReferenceCountUtil.release(message);
+                return;
+            }
+        }
+        context.fireChannelRead(message);
+    }
+
+    /** The reply to a request follows after its body is no longer needed. */
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        release();
+        context.write(message, promise);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        release();
+        context.fireChannelInactive();
+    }
+
+    private void release() {
+        all.addAndGet(-own);
+        own = 0;
+    }
+}

@@ -1,0 +1,187 @@
+package io.paddock.server.http.transport;
+
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateEvent;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Processes the requests of one connection, one after the other. Owned by its event loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failure ends the connection
+final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest> {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpConversation.class);
+    /** The limit for replies in memory that the clients of all connections have not read. */
+    static final long UNSENT_BYTES_MAX = 64 << 20;
+    /** Shorter replies are sent even beyond that limit. */
+    private static final int SHORT_BYTES = 64 << 10;
+
+    static final HttpReply LATER = new HttpReply(
+            503,
+            Map.of("content-type", "text/plain;charset=utf-8", "retry-after", "1"),
+            "too much of other answers is not read yet: ask again, or for less\n".getBytes(StandardCharsets.UTF_8));
+
+    /** The address of a client without a socket, as in tests. */
+    private static final InetSocketAddress NOWHERE = new InetSocketAddress(0);
+
+    private final HttpService service;
+    private final AtomicLong unsentBytes;
+    private boolean isAnswering;
+    /** Whether the connection can deliver no further requests. */
+    private boolean hasAskedAll;
+
+    /** @param unsentBytes shared by all connections */
+    HttpConversation(HttpService service, AtomicLong unsentBytes) {
+        this.service = service;
+        this.unsentBytes = unsentBytes;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+        context.channel().config().setAutoRead(false);
+        isAnswering = true;
+        if (request.decoderResult().isFailure()) {
+            hasAskedAll = true;
+            send(context, SiteService.refusal(HttpResponseStatus.BAD_REQUEST));
+            return;
+        }
+        HttpRequest whole;
+        try {
+            whole = whole(context.pipeline(), request);
+        } catch (IllegalArgumentException malformed) {
+            LOG.debug("not an address: {}", request.uri(), malformed);
+            send(context, SiteService.refusal(HttpResponseStatus.BAD_REQUEST));
+            return;
+        }
+        try {
+            service.answer(whole, reply -> send(context, reply));
+        } catch (RejectedExecutionException stopping) {
+            context.close();
+        }
+    }
+
+    private static HttpRequest whole(ChannelPipeline connection, FullHttpRequest request) {
+        QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+        Map<String, String> parameters = new LinkedHashMap<>();
+        uri.parameters().forEach((name, values) -> parameters.put(name, values.get(0)));
+        Map<String, String> headers = new HashMap<>();
+        request.headers()
+                .forEach(header -> headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
+        Optional<SslHandler> tls = Optional.ofNullable(connection.get(SslHandler.class));
+        return new HttpRequest(
+                request.method().name(),
+                uri.path(),
+                parameters,
+                headers,
+                ByteBufUtil.getBytes(request.content()),
+                connection.channel().remoteAddress() instanceof InetSocketAddress address ? address : NOWHERE,
+                tls.isPresent(),
+                tls.flatMap(handler -> certificate(handler.engine())));
+    }
+
+    private static Optional<X509Certificate> certificate(SSLEngine engine) {
+        try {
+            return engine.getSession().getPeerCertificates()[0] instanceof X509Certificate own
+                    ? Optional.of(own)
+                    : Optional.empty();
+        } catch (SSLPeerUnverifiedException none) {
+            return Optional.empty();
+        }
+    }
+
+    /** Thread-safe. The next request is processed only after the whole reply was sent. */
+    private void send(ChannelHandlerContext context, HttpReply reply) {
+        if (reply.stream().isPresent()) {
+            context.executor().execute(() -> HttpStream.begin(context, reply));
+            return;
+        }
+        int bytes = reply.body().length;
+        if (unsentBytes.addAndGet(bytes) > UNSENT_BYTES_MAX && bytes > SHORT_BYTES) {
+            unsentBytes.addAndGet(-bytes);
+            send(context, LATER);
+            return;
+        }
+        context.writeAndFlush(response(reply)).addListener(sent -> {
+            unsentBytes.addAndGet(-bytes);
+            goOn(context);
+        });
+    }
+
+    private void goOn(ChannelHandlerContext context) {
+        isAnswering = false;
+        // If the next request has arrived already, this starts it.
+        context.channel().config().setAutoRead(true);
+        closeIfDone(context);
+    }
+
+    private void closeIfDone(ChannelHandlerContext context) {
+        if (hasAskedAll && !isAnswering) {
+            context.close();
+        }
+    }
+
+    static FullHttpResponse response(HttpReply reply) {
+        FullHttpResponse response = new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()), Unpooled.wrappedBuffer(reply.body()));
+        reply.headers().forEach((name, value) -> response.headers().set(name, value));
+        // A reply without a body may state the length of the one that it stands for.
+        if (reply.status() != HttpResponseStatus.NO_CONTENT.code()
+                && !response.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
+            response.headers().set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length);
+        }
+        return response;
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof IdleStateEvent silence) {
+            if (isClientsFault(context, silence)) {
+                context.close();
+            }
+        } else if (event instanceof ChannelInputShutdownEvent) {
+            hasAskedAll = true;
+            closeIfDone(context);
+        } else {
+            context.fireUserEventTriggered(event);
+        }
+    }
+
+    /**
+     * Returns whether the connection is idle because of the client: it sent no request, or does not read the reply. The
+     * server may also need long to create a reply.
+     */
+    private boolean isClientsFault(ChannelHandlerContext context, IdleStateEvent silence) {
+        boolean isSending = !context.channel().isWritable();
+        // Only after the second event is it certain that the client has read nothing since the first one.
+        return isSending ? !silence.isFirst() : !isAnswering;
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        LOG.debug("a connection of an operator ends", cause);
+        context.close();
+    }
+}

@@ -1,0 +1,41 @@
+package io.paddock.server.http.transport;
+
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A whole request.
+ *
+ * @param method in upper case
+ * @param path without percent-encoding
+ * @param parameters the first value of each parameter of the query
+ * @param headers the first value of each header, by name in lower case
+ * @param body the decoded body, which may be empty; not copied
+ * @param client the other end of the connection
+ * @param isSecure whether the connection uses TLS
+ * @param certificate the client's certificate, if the server verified one
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record HttpRequest(
+        String method,
+        String path,
+        Map<String, String> parameters,
+        Map<String, String> headers,
+        byte[] body,
+        InetSocketAddress client,
+        boolean isSecure,
+        Optional<X509Certificate> certificate) {
+
+    /** Returns a header, or an empty text if there is none. */
+    public String header(String name) {
+        return headers.getOrDefault(name, "");
+    }
+
+    /** Without values that may be secret. */
+    @Override
+    public String toString() {
+        return method + " " + path;
+    }
+}

@@ -1,0 +1,26 @@
+package io.paddock.server.http.transport;
+
+import java.util.function.Consumer;
+
+/** Answers the requests of a port. Thread-safe. */
+public interface HttpService {
+
+    /** Limits of a port. */
+    record Limits(int connectionsMax, int bodyBytesMax) {
+        /** Operators need few connections and send no long requests. */
+        public static final Limits OPERATORS = new Limits(100, 1 << 16);
+    }
+
+    /** Returns the limits that this service needs. */
+    default Limits limits() {
+        return Limits.OPERATORS;
+    }
+
+    /**
+     * Answers a request. Does not block.
+     *
+     * @param then called once, by any thread, also after a failure
+     * @throws java.util.concurrent.RejectedExecutionException if the server is stopping
+     */
+    void answer(HttpRequest request, Consumer<HttpReply> then);
+}

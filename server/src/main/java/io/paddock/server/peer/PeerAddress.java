@@ -1,4 +1,0 @@
-package io.paddock.server.peer;
-
-/** The address of a server's second port. */
-public record PeerAddress(String host, int port) {}

@@ -1,6 +1,0 @@
-/**
- * The messages between servers other than Raft's, on the second port of server.N: forwarded batches, reports of
- * sessions, snapshots, and identities. Together with {@code net} and {@code wire} the only package that uses Netty.
- * Does not know the contents of batches and reports.
- */
-package io.paddock.server.peer;

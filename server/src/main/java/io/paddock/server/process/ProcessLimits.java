@@ -1,0 +1,105 @@
+package io.paddock.server.process;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The limits that the operating system sets for this process.
+ *
+ * @param fileDescriptors the maximum number of open files ({@code ulimit -n})
+ * @param openAtStart the number of open files before the first client connects
+ * @param threads the maximum number of threads, or {@link #UNLIMITED} if unknown
+ * @param heapBytes the maximum heap
+ * @param directBytes the maximum of off-heap buffers
+ */
+public record ProcessLimits(long fileDescriptors, long openAtStart, long threads, long heapBytes, long directBytes) {
+
+    /** There is no limit, or it is unknown. */
+    public static final long UNLIMITED = Long.MAX_VALUE;
+
+    /** Log and store need more files as the data grows, also while files are being replaced. */
+    private static final int OWN_FILES_MIN = 400;
+
+    private static final int OWN_PARTS = 4;
+    private static final int STORE_FILES_MIN = 40;
+
+    private static final Path CONTAINER_LIMIT = Path.of("/sys/fs/cgroup/pids.max");
+    private static final Path SYSTEM_LIMITS = Path.of("/proc/self/limits");
+    private static final String THREADS = "Max processes";
+
+    /** Returns the current limits of this process. */
+    public static ProcessLimits ofThisProcess() {
+        long most = UNLIMITED;
+        long open = 0;
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
+            most = unix.getMaxFileDescriptorCount();
+            open = unix.getOpenFileDescriptorCount();
+        }
+        long threads = Math.min(
+                firstNumber(text(CONTAINER_LIMIT).orElse("")),
+                text(SYSTEM_LIMITS).map(ProcessLimits::threadsIn).orElse(UNLIMITED));
+        return new ProcessLimits(
+                most > 0 ? most : UNLIMITED, open, threads, Runtime.getRuntime().maxMemory(), directBytesMax());
+    }
+
+    /** Equals the maximum heap unless a flag sets it. */
+    private static long directBytesMax() {
+        HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        long flag = Long.parseLong(jvm.getVMOption("MaxDirectMemorySize").getValue());
+        return flag > 0 ? flag : Runtime.getRuntime().maxMemory();
+    }
+
+    /** Returns an empty value if the system does not have this file. */
+    private static Optional<String> text(Path file) {
+        try {
+            return Optional.of(Files.readString(file));
+        } catch (IOException notThere) {
+            return Optional.empty();
+        }
+    }
+
+    static long threadsIn(String limits) {
+        return limits.lines()
+                .filter(line -> line.startsWith(THREADS))
+                .mapToLong(line -> firstNumber(line.substring(THREADS.length())))
+                .findFirst()
+                .orElse(UNLIMITED);
+    }
+
+    private static long firstNumber(String text) {
+        String first = text.strip().split("\\s+", 2)[0];
+        return first.matches("\\d{1,18}") ? Long.parseLong(first) : UNLIMITED;
+    }
+
+    /** Returns how many files the store may keep open. It closes files when it needs more. */
+    public int storeFilesMax() {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(STORE_FILES_MIN, ownFiles() / 2));
+    }
+
+    /** Returns how many client connections leave enough file descriptors for log and store. */
+    public int connectionsMax() {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(1, fileDescriptors - openAtStart - ownFiles()));
+    }
+
+    /** Returns a share of the limit, but at most half of what remains. */
+    private long ownFiles() {
+        long left = Math.max(0, fileDescriptors - openAtStart);
+        return Math.min(left / 2, Math.max(OWN_FILES_MIN, fileDescriptors / OWN_PARTS));
+    }
+
+    @Override
+    public String toString() {
+        return text(fileDescriptors) + " file descriptors, which is enough for " + text(connectionsMax())
+                + " connections; " + text(threads) + " threads; " + (heapBytes >> 20) + " MB of heap and "
+                + (directBytes >> 20) + " MB of direct memory";
+    }
+
+    private static String text(long limit) {
+        return limit >= Integer.MAX_VALUE ? "any number of" : String.valueOf(limit);
+    }
+}

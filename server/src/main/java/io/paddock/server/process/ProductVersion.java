@@ -1,0 +1,47 @@
+package io.paddock.server.process;
+
+import java.io.File;
+import java.net.URI;
+import java.net.URL;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * The version of this server, in the form of ZooKeeper's: {@code 3.9.5-paddock-0.1.0, built on 2026-01-31 12:00 UTC}.
+ * It begins with the version of ZooKeeper whose protocol this server implements, because clients derive its features from that.
+ */
+public final class ProductVersion {
+    private static final String PROTOCOL = "3.9.5";
+
+    private static final String TEXT = ofJar();
+
+    private ProductVersion() {}
+
+    /** The version of the jar this class was loaded from; {@code development} when it was not loaded from one. */
+    public static String text() {
+        return TEXT;
+    }
+
+    /** This release alone: {@code 0.1.0}. */
+    public static String release() {
+        String version = ProductVersion.class.getPackage().getImplementationVersion();
+        return version == null ? "development" : version;
+    }
+
+    private static String ofJar() {
+        if (ProductVersion.class.getPackage().getImplementationVersion() == null) {
+            return text(release(), Instant.EPOCH);
+        }
+        URL jar = ProductVersion.class.getProtectionDomain().getCodeSource().getLocation();
+        // 0, thus 1970, if the jar was replaced under a running server.
+        return text(release(), Instant.ofEpochMilli(new File(URI.create(jar.toString())).lastModified()));
+    }
+
+    static String text(String version, Instant builtAt) {
+        LocalDateTime minute = LocalDateTime.ofInstant(builtAt, ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
+        return PROTOCOL + "-paddock-" + version + ", built on "
+                + minute.toString().replace('T', ' ') + " UTC";
+    }
+}

@@ -1,0 +1,111 @@
+package io.paddock.server.process;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import java.util.Properties;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the progress of a start. {@code start-server.sh} reads it from a pipe until the first state. This works on a
+ * full disk too, and cannot be confused with an earlier start. Other programs find the newest state in the file {@code
+ * dataDir/paddock.status}.
+ *
+ * <p>Each line in the pipe is {@code warning: TEXT} or a state as in the file. System properties name the pipe and the
+ * file; without them, all methods do nothing. Thread-safe.
+ */
+public final class StartReport {
+    /** The system property that names the file with the newest state. */
+    public static final String FILE = "paddock.statusFile";
+    /** The system property that names the pipe. */
+    public static final String PIPE = "paddock.startPipe";
+
+    /** A pipe holds 64 KB, and the script that reads it may have been killed. */
+    private static final int WARNING_BYTES_MAX = 60_000;
+
+    private final Optional<Path> file;
+    private Optional<Path> pipe;
+    private int warningBytes;
+
+    private StartReport(Optional<Path> file, Optional<Path> pipe) {
+        this.file = file;
+        this.pipe = pipe;
+    }
+
+    /** Creates a report to the file and the pipe in these system properties, if any. */
+    public static StartReport of(Properties systemProperties) {
+        return new StartReport(path(systemProperties, FILE), path(systemProperties, PIPE));
+    }
+
+    private static Optional<Path> path(Properties properties, String name) {
+        return Optional.ofNullable(properties.getProperty(name)).map(Path::of);
+    }
+
+    /** Reports a problem that does not prevent the start. */
+    public synchronized void warning(String text) {
+        byte[] line = ("warning: " + line(text) + "\n").getBytes(StandardCharsets.UTF_8);
+        warningBytes += line.length;
+        if (warningBytes <= WARNING_BYTES_MAX) {
+            toScript(line);
+        }
+    }
+
+    /** The server serves clients at this address. */
+    public void serving(String address) {
+        become("serving " + address);
+    }
+
+    /** The server runs and waits for others of its ensemble. */
+    public void waitingForPeers() {
+        become("waiting-for-peers");
+    }
+
+    /** The server could not start or had to stop. */
+    public void failed(String reason) {
+        become("failed: " + line(reason));
+    }
+
+    private static String line(String text) {
+        return text.strip().replaceAll("\\s*[\r\n]+\\s*", "; ");
+    }
+
+    private synchronized void become(String state) {
+        toScript((state + "\n").getBytes(StandardCharsets.UTF_8));
+        pipe = Optional.empty();
+        file.ifPresent(path -> replace(path, state));
+    }
+
+    private void toScript(byte[] line) {
+        if (pipe.isEmpty()) {
+            return;
+        }
+        try (OutputStream out = new FileOutputStream(pipe.get().toFile())) {
+            out.write(line);
+        } catch (IOException unreadable) {
+            pipe = Optional.empty();
+            log().info("nobody reads how the start goes", unreadable);
+        }
+    }
+
+    /** Replaces the file atomically. The server continues if that fails. */
+    private static void replace(Path file, String state) {
+        Path draft = file.resolveSibling(file.getFileName() + ".draft");
+        try {
+            Files.writeString(draft, state + "\n", StandardCharsets.UTF_8);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException failed) {
+            log().warn("cannot write {}: {}", file, SystemErrors.explain(failed));
+        }
+    }
+
+    /** Not a constant, because Main configures the log first. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(StartReport.class);
+    }
+}

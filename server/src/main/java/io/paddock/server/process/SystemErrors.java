@@ -1,0 +1,153 @@
+package io.paddock.server.process;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Converts errors of the operating system to messages for the operator, with the file or address, the user, and the
+ * remedy. Searches the whole chain of causes, because libraries wrap these errors.
+ */
+public final class SystemErrors {
+
+    private static final Pattern PATH = Pattern.compile("(/[^:()'\"]*[^:()'\" ])");
+
+    /** Netty's prefix before the text of the system. */
+    private static final Pattern SYSTEM_CALL = Pattern.compile("\\w+\\(\\.\\.\\) failed with error\\(-\\d+\\): ");
+
+    private static final String ROOT = "root";
+
+    /** The errors by the system's texts. */
+    private enum Refusal {
+        NO_SPACE("No space left on device", "Free some space there and start the server again"),
+        QUOTA("Disk quota exceeded", "Free some space there, or raise the quota of %s"),
+        FILE_SIZE("File too large", "Raise the limit on the length of a file (ulimit -f)"),
+        READ_ONLY("Read-only file system", "Mount it writable; after a disk error the kernel mounts it so, see dmesg"),
+        DISK("Input/output error", "The disk fails, see dmesg: replace it"),
+        OPEN_FILES("Too many open files", "Raise the limit on open files (ulimit -n, LimitNOFILE= in a systemd unit)"),
+        TAKEN(
+                "Address already in use",
+                "Another process listens there: stop it (ss -ltnp names it), or set another port"),
+        FOREIGN(
+                "Cannot assign requested address",
+                "No network interface of this machine has that address: correct it; for a server.N line, check that myid"
+                        + " names this machine's line, or set quorumListenOnAllIPs=true"),
+        MEMORY("Cannot allocate memory", "Free some memory, or lower PADDOCK_HEAP"),
+        THREADS(
+                "unable to create native thread",
+                "Raise the limit on processes and threads of %s (ulimit -u, TasksMax=)"),
+        FILE_IN_THE_WAY("Not a directory", "A file has the name of a directory that the server needs: move it away"),
+        PERMISSION("Permission denied", "");
+
+        private final String text;
+        private final String remedy;
+
+        Refusal(String text, String remedy) {
+            this.text = text;
+            this.remedy = remedy;
+        }
+    }
+
+    private SystemErrors() {}
+
+    /** Returns a line with the message of {@code failure}, the system's reason if there is one, and the remedy. */
+    public static String explain(Throwable failure) {
+        String message = text(failure);
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            String text = text(cause);
+            for (Refusal refusal : Refusal.values()) {
+                if (text.contains(refusal.text)) {
+                    return sentence(message, text, refusal) + remedy(refusal, cause, text) + ".";
+                }
+            }
+        }
+        return message;
+    }
+
+    /** Returns whether the operating system has refused something. */
+    public static boolean isRefusal(Throwable failure) {
+        return !explain(failure).equals(text(failure));
+    }
+
+    /** Appends what the message does not contain yet. */
+    private static String sentence(String message, String text, Refusal refusal) {
+        if (message.contains(refusal.text)) {
+            return message + ". ";
+        }
+        boolean isFileKnown = PATH.matcher(text).results().allMatch(path -> message.contains(path.group()));
+        return message + ": " + (isFileKnown ? refusal.text : text) + ". ";
+    }
+
+    private static String remedy(Refusal refusal, Throwable cause, String text) {
+        String user = System.getProperty("user.name");
+        if (refusal != Refusal.PERMISSION) {
+            return String.format(Locale.ROOT, refusal.remedy, user);
+        }
+        if (cause instanceof BindException) {
+            return "Ports below 1024 are for root: set another one";
+        }
+        return file(cause, text)
+                .map(file -> permissions(file, user))
+                .orElse("This server runs as " + user + ": allow that user to read and write its files");
+    }
+
+    private static Optional<Path> file(Throwable cause, String text) {
+        if (cause instanceof FileSystemException known && known.getFile() != null) {
+            return Optional.of(Path.of(known.getFile()));
+        }
+        Matcher path = PATH.matcher(text);
+        return path.find() ? Optional.of(Path.of(path.group(1))) : Optional.empty();
+    }
+
+    /** Returns the permissions of the file or, if it is missing or not accessible, of its directory. */
+    private static String permissions(Path file, String user) {
+        Path path = file.toAbsolutePath();
+        Optional<String> owner = owner(path);
+        while (owner.isEmpty() && path.getParent() != null) {
+            path = path.getParent();
+            owner = owner(path);
+        }
+        if (owner.filter(user::equals).isPresent()) {
+            return "The permissions of " + path + " keep its owner " + user + " out: chmod u+rwX " + path;
+        }
+        String name = owner.orElse("another user");
+        String other = name.equals(ROOT) ? "" : ", or start it as " + name;
+        return path + " belongs to " + name + ", and this server runs as " + user
+                + ": give all of the server's files to " + user + " (chown -R " + user + " ...)" + other;
+    }
+
+    private static Optional<String> owner(Path path) {
+        try {
+            return Optional.of(Files.getOwner(path).getName());
+        } catch (IOException unseen) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the message, with the reason that some exceptions express only by their type. */
+    private static String text(Throwable failure) {
+        if (failure.getMessage() == null) {
+            return failure.getClass().getSimpleName();
+        }
+        String message = SYSTEM_CALL.matcher(failure.getMessage()).replaceAll("");
+        if (failure instanceof AccessDeniedException) {
+            return message + ": Permission denied";
+        }
+        if (failure instanceof FileAlreadyExistsException) {
+            return message + ": Not a directory";
+        }
+        if (failure instanceof NoSuchFileException) {
+            return message + ": No such file or directory";
+        }
+        return message;
+    }
+}

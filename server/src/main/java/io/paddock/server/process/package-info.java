@@ -1,0 +1,5 @@
+/**
+ * What belongs to the Java process and knows nothing about the server in it: threads, limits of the operating system,
+ * the version, reports on the start, and a log in which text from clients is harmless.
+ */
+package io.paddock.server.process;

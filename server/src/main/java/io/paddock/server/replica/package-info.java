@@ -1,5 +1,0 @@
-/**
- * This server's copy of the replicated state: it opens the store, applies entries, installs snapshots and tracks the
- * leader. Servers compare digests at the same log entries to detect a copy that differs.
- */
-package io.paddock.server.replica;

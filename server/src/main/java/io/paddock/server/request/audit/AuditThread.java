@@ -1,0 +1,49 @@
+package io.paddock.server.request.audit;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.process.NamedThreads;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes the audit log: one thread, which starts with the first line. Any thread. */
+public final class AuditThread {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AuditThread.class);
+    private static final int LINES_WAITING_MAX = 100_000;
+    private static final int PATIENCE_S = 5;
+
+    private final ExecutorService executor;
+
+    public AuditThread(FatalHandler fatal) {
+        executor = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.MILLISECONDS,
+                new ArrayBlockingQueue<>(LINES_WAITING_MAX),
+                new NamedThreads("audit", fatal),
+                // Better a server as slow as its audit log than a change that is missing there.
+                new ThreadPoolExecutor.CallerRunsPolicy());
+    }
+
+    /** The audit log, which names the user of this process; one that drops everything if it is not enabled. */
+    public AuditLog log(boolean isEnabled) {
+        return isEnabled ? AuditLog.to(executor, System.getProperty("user.name")) : AuditLog.off();
+    }
+
+    /** Writes the lines that wait, and ends the thread. */
+    public void finish() {
+        executor.shutdown();
+        try {
+            if (!executor.awaitTermination(PATIENCE_S, TimeUnit.SECONDS)) {
+                LOG.warn("the audit log is incomplete: its last lines could not be written within {} s", PATIENCE_S);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,265 @@
+package io.paddock.server.request.wire;
+
+import io.paddock.command.Command;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.tree.Bytes;
+import java.util.List;
+import java.util.Optional;
+
+/** A decoded request of a client, which has not been checked. */
+public sealed interface Call {
+
+    /** The kinds, for use in a switch. */
+    enum Kind {
+        WRITE,
+        SYNC,
+        RECONFIG,
+        OPERATE,
+        EXISTS,
+        GET_DATA,
+        GET_CHILDREN,
+        GET_ACL,
+        COUNT_DESCENDANTS,
+        GET_EPHEMERALS,
+        WHO_AM_I,
+        MULTI_READ,
+        SET_WATCHES,
+        ADD_WATCH,
+        REMOVE_WATCHES,
+        PING,
+        AUTHENTICATE,
+        SASL,
+        REFUSED
+    }
+
+    /** Returns the kind, which corresponds to the record's class. */
+    Kind kind();
+
+    /** Returns whether the request goes through the log. */
+    default boolean isWrite() {
+        return false;
+    }
+
+    /** Changes the tree or closes the session. */
+    record Write(Command command) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.WRITE;
+        }
+
+        @Override
+        public boolean isWrite() {
+            return true;
+        }
+    }
+
+    /** Opcode 9. The reply repeats the path, which may be anything, even null. */
+    record Sync(Bytes path) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.SYNC;
+        }
+
+        @Override
+        public boolean isWrite() {
+            return true;
+        }
+    }
+
+    /**
+     * Opcode 16.
+     *
+     * @param isWhole whether the client sent the new list of members rather than the changes
+     * @param joining the servers to add or change, empty if none
+     * @param leaving the ids to remove, empty if none
+     * @param newMembers the new list of members, if {@code isWhole}
+     * @param configId the expected version of the configuration, -1 for any
+     */
+    record Reconfig(boolean isWhole, String joining, String leaving, String newMembers, long configId) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.RECONFIG;
+        }
+
+        @Override
+        public boolean isWrite() {
+            return true;
+        }
+    }
+
+    /**
+     * A request on one of the {@link OperatorPaths}. The connection's later requests wait for its reply.
+     *
+     * @param argument the data of a write as text, the rest of the path of a read, or the path of {@code write}
+     * @param write the change of the tree that it asks for, or {@link Command.Sync} for none
+     */
+    record Operate(ReservedRequest request, String argument, Command write) implements Call {
+        /** Creates a request that is no change of the tree. */
+        public Operate(ReservedRequest request, String argument) {
+            this(request, argument, new Command.Sync());
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.OPERATE;
+        }
+
+        @Override
+        public boolean isWrite() {
+            return true;
+        }
+    }
+
+    /** Opcode 3. */
+    record Exists(String path, boolean watch) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.EXISTS;
+        }
+    }
+
+    /** Opcode 4. */
+    record GetData(String path, boolean watch) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.GET_DATA;
+        }
+    }
+
+    /** Opcodes 8 and, with the stat, 12. */
+    record GetChildren(String path, boolean watch, boolean withStat) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.GET_CHILDREN;
+        }
+    }
+
+    /** Opcode 6. */
+    record GetAcl(String path) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.GET_ACL;
+        }
+    }
+
+    /** Opcode 104. */
+    record CountDescendants(String path) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.COUNT_DESCENDANTS;
+        }
+    }
+
+    /** Opcode 103. */
+    record GetEphemerals(String prefix) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.GET_EPHEMERALS;
+        }
+    }
+
+    /** Opcode 107. */
+    record WhoAmI() implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.WHO_AM_I;
+        }
+    }
+
+    /**
+     * Opcode 22. Contains only {@link GetData} and {@link GetChildren} without watches.
+     *
+     * @param isSpoiled whether an invalid part follows
+     */
+    record MultiRead(List<Call> parts, boolean isSpoiled) implements Call {
+        public MultiRead {
+            parts = List.copyOf(parts);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.MULTI_READ;
+        }
+    }
+
+    /**
+     * Opcodes 101 and 105. Restores the watches of a client after it has reconnected.
+     *
+     * @param isSpoiled whether something invalid follows these paths
+     */
+    record SetWatches(
+            long relativeZxid,
+            List<String> data,
+            List<String> exist,
+            List<String> child,
+            List<String> persistent,
+            List<String> recursive,
+            boolean isSpoiled)
+            implements Call {
+        public SetWatches {
+            data = List.copyOf(data);
+            exist = List.copyOf(exist);
+            child = List.copyOf(child);
+            persistent = List.copyOf(persistent);
+            recursive = List.copyOf(recursive);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SET_WATCHES;
+        }
+    }
+
+    /** Opcode 106. Mode 0 is persistent, 1 is persistent and recursive. */
+    record AddWatch(String path, boolean recursive) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.ADD_WATCH;
+        }
+    }
+
+    /** Opcode 18, or 17 if it only checks whether there are any. The type is 1 to 5, as in ZooKeeper 3.9.5. */
+    record RemoveWatches(String path, int type, boolean onlyChecks) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.REMOVE_WATCHES;
+        }
+    }
+
+    /** Opcode 11. */
+    record Ping() implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.PING;
+        }
+    }
+
+    /** Opcode 100. */
+    record Authenticate(String scheme, Bytes credentials) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.AUTHENTICATE;
+        }
+    }
+
+    /** Opcode 102. */
+    record Sasl(Bytes token) implements Call {
+        @Override
+        public Kind kind() {
+            return Kind.SASL;
+        }
+    }
+
+    /** Gets an error as its reply, in its place in the order of requests. */
+    record Refused(ErrorCode error, boolean closes, Optional<Call> original) implements Call {
+        /** Creates the refusal of a request that the audit log does not need. */
+        public Refused(ErrorCode error, boolean closes) {
+            this(error, closes, Optional.empty());
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.REFUSED;
+        }
+    }
+}

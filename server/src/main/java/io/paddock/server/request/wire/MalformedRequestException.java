@@ -1,0 +1,44 @@
+package io.paddock.server.request.wire;
+
+import java.io.IOException;
+
+/**
+ * Thrown for bytes that are not a valid record: they end early, contain an impossible length, or null where a value is
+ * required.
+ */
+public final class MalformedRequestException extends IOException {
+
+    private static final long serialVersionUID = 1;
+
+    private final Fault fault;
+
+    MalformedRequestException(String message) {
+        this(message, Fault.NO_RECORD);
+    }
+
+    private MalformedRequestException(String message, Fault fault) {
+        super(message);
+        this.fault = fault;
+    }
+
+    /** For a complete record with null instead of a text. */
+    static MalformedRequestException missingText() {
+        return new MalformedRequestException("null where a text must be", Fault.MISSING_TEXT);
+    }
+
+    /** For a part of a multi that creates a znode with a null ACL. */
+    static MalformedRequestException missingAcl() {
+        return new MalformedRequestException("null where the ACL of a new znode must be", Fault.MISSING_ACL);
+    }
+
+    Fault fault() {
+        return fault;
+    }
+
+    /** The kinds of faults, as far as the reply depends on them. */
+    enum Fault {
+        NO_RECORD,
+        MISSING_TEXT,
+        MISSING_ACL
+    }
+}

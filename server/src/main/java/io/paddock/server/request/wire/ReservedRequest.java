@@ -1,0 +1,67 @@
+package io.paddock.server.request.wire;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The requests that Paddock adds to ZooKeeper's. Clients send them as reads and writes of {@link OperatorPaths}. */
+public enum ReservedRequest {
+    FINALIZE_UPGRADE(Verb.SET, "format", Senders.OPERATORS),
+    EXPIRE_SESSION(Verb.SET, "expired-session", Senders.OPERATORS),
+    MOVE_LEADER(Verb.SET, "leader", Senders.OPERATORS),
+    BACKUP(Verb.SET, "backup", Senders.OPERATORS),
+    SNAPSHOT(Verb.GET, "snapshot", Senders.OPERATORS),
+    UPLOAD(Verb.OTHER, "upload", Senders.OPERATORS),
+    RESTORE(Verb.SET, "restore", Senders.OPERATORS),
+    DESCRIBE_TREE(Verb.GET, "restore", Senders.OPERATORS),
+    REMOVE_RESERVED(Verb.OTHER, "remove-reserved", Senders.OPERATORS),
+    LAST_RESTORE(Verb.GET, "last-restore", Senders.ALL),
+    RIGHTS(Verb.GET, "rights", Senders.ALL),
+    SERVERS(Verb.GET, "servers", Senders.ALL),
+    CHILDREN(Verb.GET, "children", Senders.ALL),
+    CHANGES(Verb.GET, "changes", Senders.ALL),
+    DELETE_TREE(Verb.OTHER, "tree", Senders.ALL);
+
+    /** The request of ZooKeeper that carries it. */
+    enum Verb {
+        GET,
+        SET,
+        OTHER
+    }
+
+    private enum Senders {
+        OPERATORS,
+        /** Every client. The ACLs of the znodes decide what it gets. */
+        ALL
+    }
+
+    private final Verb verb;
+    private final String word;
+    private final Senders senders;
+
+    ReservedRequest(Verb verb, String word, Senders senders) {
+        this.verb = verb;
+        this.word = word;
+        this.senders = senders;
+    }
+
+    static Optional<ReservedRequest> of(Verb verb, String word) {
+        return Arrays.stream(values())
+                .filter(request -> request.verb == verb && request.word.equals(word))
+                .findFirst();
+    }
+
+    /** Returns its name in logs. */
+    public String word() {
+        return this == DESCRIBE_TREE ? "describe-tree" : word;
+    }
+
+    /** Returns whether its reply has data. */
+    public boolean isReading() {
+        return verb == Verb.GET;
+    }
+
+    /** Returns whether only operators may send it. */
+    public boolean isForOperators() {
+        return senders == Senders.OPERATORS;
+    }
+}

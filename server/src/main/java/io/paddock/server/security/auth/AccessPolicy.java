@@ -1,0 +1,50 @@
+package io.paddock.server.security.auth;
+
+import io.paddock.acl.AclScheme;
+import io.paddock.acl.Identity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * How clients can authenticate, and which authentication they need. Immutable.
+ *
+ * @param authenticators the authenticators by scheme
+ * @param sasl the settings for SASL, if it is on
+ * @param keepsFailedSasl whether a client may continue unauthenticated after a failure of SASL
+ * @param certificates returns the identities of a client's certificate
+ * @param enforcedSchemes clients must authenticate by one of these schemes before their first request; empty if they
+ *     need not
+ */
+public record AccessPolicy(
+        Map<String, Authenticator> authenticators,
+        Optional<SaslPolicy> sasl,
+        boolean keepsFailedSasl,
+        CertificateIdentity certificates,
+        Set<String> enforcedSchemes) {
+
+    /**
+     * The identity that every client gets if ACLs are off ({@code skipACL}). The state machine does not know that
+     * setting, so that all replicas decide alike. Clients never see this identity.
+     */
+    public static final Identity UNCHECKED = new Identity(AclScheme.SUPER, "skipACL");
+
+    /** Copies its arguments. */
+    public AccessPolicy {
+        authenticators = Map.copyOf(authenticators);
+        enforcedSchemes = new TreeSet<>(enforcedSchemes);
+    }
+
+    /** Returns whether a client with these identities may send requests. */
+    public boolean suffices(List<Identity> identities) {
+        return enforcedSchemes.isEmpty()
+                || identities.stream().anyMatch(identity -> enforcedSchemes.contains(identity.scheme()));
+    }
+
+    /** Returns whether authentication by SASL is enforced, for which ZooKeeper 3.9.5 has its own error. */
+    public boolean enforcesSasl() {
+        return enforcedSchemes.contains(AclScheme.SASL);
+    }
+}

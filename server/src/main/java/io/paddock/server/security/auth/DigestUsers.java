@@ -1,0 +1,158 @@
+package io.paddock.server.security.auth;
+
+import io.paddock.server.config.AuthSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.CallbackHandler;
+import javax.security.auth.callback.NameCallback;
+import javax.security.auth.callback.PasswordCallback;
+import javax.security.auth.callback.UnsupportedCallbackException;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.sasl.AuthorizeCallback;
+import javax.security.sasl.RealmCallback;
+import javax.security.sasl.Sasl;
+import javax.security.sasl.SaslException;
+import javax.security.sasl.SaslServer;
+
+/**
+ * The users who can authenticate by DIGEST-MD5, with their passwords. Immutable.
+ *
+ * <p>They are listed in the JAAS section in ZooKeeper's format: an entry for {@value #LOGIN_MODULE} with options {@code
+ * user_NAME="PASSWORD"}. The entry is only read. No login module is loaded, so this class does not need to exist.
+ *
+ * @param passwords by user
+ */
+record DigestUsers(Map<String, String> passwords) implements SaslMechanism {
+
+    static final String LOGIN_MODULE = "org.apache.zookeeper.server.auth.DigestLoginModule";
+
+    static final String MECHANISM = "DIGEST-MD5";
+    /** The names of the service and the server that ZooKeeper's clients expect. */
+    private static final String PROTOCOL = "zookeeper";
+
+    private static final String SERVER = "zk-sasl-md5";
+    private static final String USER_PREFIX = "user_";
+    private static final String SUPER = "super";
+
+    DigestUsers {
+        passwords = Map.copyOf(passwords);
+    }
+
+    /**
+     * Reads the users of a JAAS section.
+     *
+     * @param superPassword replaces the password of the user {@code super}, unless empty
+     */
+    static DigestUsers of(List<AppConfigurationEntry> section, String superPassword) {
+        Map<String, String> passwords = new TreeMap<>();
+        for (AppConfigurationEntry entry : section) {
+            entry.getOptions().forEach((option, value) -> {
+                String name = option.substring(Math.min(option.length(), USER_PREFIX.length()));
+                if (option.startsWith(USER_PREFIX)) {
+                    passwords.put(name, String.valueOf(value));
+                } else if (isUser(option)) {
+                    passwords.putIfAbsent(name, String.valueOf(value));
+                }
+            });
+        }
+        if (!superPassword.isEmpty()) {
+            passwords.replace(SUPER, superPassword);
+        }
+        return new DigestUsers(passwords);
+    }
+
+    /** Returns whether an option names a user, in any spelling such as {@code User-bob}. */
+    private static boolean isUser(String option) {
+        return option.replace('-', '_').regionMatches(true, 0, USER_PREFIX, 0, USER_PREFIX.length());
+    }
+
+    /** Returns the options of the section that have no effect, sorted. */
+    static List<String> unknownOptions(List<AppConfigurationEntry> section) {
+        return section.stream()
+                .flatMap(entry -> entry.getOptions().keySet().stream())
+                .filter(option -> !isUser(option))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns errors in the section, each with its remedy. */
+    List<String> mistakes(AuthSettings settings) {
+        if (passwords.isEmpty()) {
+            return List.of("names no users, so nobody can authenticate by SASL: add options user_NAME=\"PASSWORD\"");
+        }
+        List<String> mistakes = new ArrayList<>();
+        for (String superUser : settings.superUsers()) {
+            if (!passwords.containsKey(superUser)) {
+                mistakes.add("has no user " + superUser + ", whom superUser names: add the option " + USER_PREFIX
+                        + superUser + "=\"PASSWORD\"");
+            }
+        }
+        if (!settings.saslSuperPassword().isEmpty() && !passwords.containsKey(SUPER)) {
+            mistakes.add(
+                    "has no user " + SUPER + ", for whom SASLAuthenticationProvider.superPassword is: add the option "
+                            + USER_PREFIX + SUPER + "=\"ANY\"");
+        }
+        return mistakes;
+    }
+
+    @Override
+    public SaslServer newServer() throws SaslException {
+        return newServer(PROTOCOL, SERVER);
+    }
+
+    /** Like {@link #newServer()}, with these names of the service and the server, which the other side must expect. */
+    SaslServer newServer(String protocol, String serverName) throws SaslException {
+        SaslServer server = Sasl.createSaslServer(MECHANISM, protocol, serverName, Map.of(), new Answers());
+        if (server == null) {
+            throw new SaslException("this Java has no " + MECHANISM);
+        }
+        return server;
+    }
+
+    /** Leaves out the passwords. */
+    @Override
+    public String toString() {
+        return "DigestUsers" + passwords.keySet();
+    }
+
+    /** Answers the questions of the mechanism during one conversation. Not thread-safe. */
+    private final class Answers implements CallbackHandler {
+        private String user = "";
+
+        @Override
+        public void handle(Callback[] questions) throws UnsupportedCallbackException {
+            for (Callback question : questions) {
+                if (question instanceof NameCallback name) {
+                    takeName(name);
+                } else if (question instanceof PasswordCallback password) {
+                    givePassword(password);
+                } else if (question instanceof RealmCallback realm) {
+                    realm.setText(realm.getDefaultText());
+                } else if (question instanceof AuthorizeCallback authorize) {
+                    authorize.setAuthorized(true);
+                    authorize.setAuthorizedID(authorize.getAuthenticationID());
+                } else {
+                    throw new UnsupportedCallbackException(question);
+                }
+            }
+        }
+
+        private void takeName(NameCallback question) {
+            if (passwords.containsKey(question.getDefaultName())) {
+                user = question.getDefaultName();
+                question.setName(user);
+            }
+        }
+
+        /** Sets no password for an unknown user, whom the mechanism then refuses. */
+        private void givePassword(PasswordCallback question) {
+            String password = passwords.get(user);
+            if (password != null) {
+                question.setPassword(password.toCharArray());
+            }
+        }
+    }
+}

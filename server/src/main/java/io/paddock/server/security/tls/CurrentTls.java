@@ -1,0 +1,107 @@
+package io.paddock.server.security.tls;
+
+import io.paddock.server.config.KeyStoreSettings;
+import io.paddock.server.config.TextFile;
+import io.paddock.server.config.TlsSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keys and certificates for new connections: those from the start, or newer ones from the same files. Thread-safe.
+ *
+ * <p>Like ZooKeeper's client.certReload and sslQuorumReloadCertFiles, but checks the files regularly instead of
+ * watching their folder. So it also notices a changed link in the path, as in Kubernetes volumes.
+ */
+public final class CurrentTls implements Supplier<TlsMaterial> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CurrentTls.class);
+
+    private final TlsSettings settings;
+    private volatile TlsMaterial material;
+
+    /** The attributes of the files before they were last read. Guarded by this. */
+    private List<Stamp> read;
+
+    /** The attributes that reveal a changed or replaced file. Follows links. */
+    private record Stamp(Path path, FileTime modified, long bytes, String file) {
+
+        static Stamp of(Path path) {
+            try {
+                BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
+                return new Stamp(path, found.lastModifiedTime(), found.size(), String.valueOf(found.fileKey()));
+            } catch (IOException gone) {
+                return new Stamp(path, FileTime.fromMillis(0), -1, gone.toString());
+            }
+        }
+    }
+
+    private CurrentTls(TlsSettings settings) throws IOException {
+        this.settings = settings;
+        this.read = stamps();
+        this.material = TlsMaterial.load(settings);
+    }
+
+    /**
+     * Reads the files.
+     *
+     * @throws IOException like {@link TlsMaterial#load}
+     */
+    public static CurrentTls load(TlsSettings settings) throws IOException {
+        return new CurrentTls(settings);
+    }
+
+    @Override
+    public TlsMaterial get() {
+        return material;
+    }
+
+    /**
+     * Reads the files again if that is enabled and they have changed. Keeps the old keys if the new ones are invalid,
+     * and logs that once. May wait for the disk.
+     */
+    public synchronized void follow() {
+        if (!settings.followsFiles()) {
+            return;
+        }
+        List<Stamp> found = stamps();
+        if (found.equals(read)) {
+            return;
+        }
+        read = found;
+        try {
+            material = TlsMaterial.load(
+                    settings.withStores(withPassword(settings.keyStore()), withPassword(settings.trustStore())));
+            LOG.info("{} has changed: new connections use what it holds now", files());
+        } catch (IOException unusable) {
+            LOG.warn(
+                    "{} has changed but is invalid, so the previous content stays in use: {}",
+                    files(),
+                    unusable.getMessage());
+        }
+    }
+
+    private List<Stamp> stamps() {
+        return files().stream().map(Stamp::of).toList();
+    }
+
+    private List<Path> files() {
+        return Stream.of(settings.keyStore(), settings.trustStore())
+                .flatMap(store -> Stream.of(store.file(), store.passwordFile()))
+                .filter(file -> !file.toString().isEmpty())
+                .toList();
+    }
+
+    private static KeyStoreSettings withPassword(KeyStoreSettings store) throws IOException {
+        return store.passwordFile().toString().isEmpty()
+                ? store
+                : store.withPassword(TextFile.read(store.passwordFile()).strip());
+    }
+}

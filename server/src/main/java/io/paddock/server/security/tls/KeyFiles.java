@@ -1,0 +1,56 @@
+package io.paddock.server.security.tls;
+
+import io.paddock.server.config.TlsSettings;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The keys and certificates of this server. Loads them again when their files change. Any thread. */
+public final class KeyFiles {
+
+    private final List<CurrentTls> loaded = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean isLooking = new AtomicBoolean();
+
+    /**
+     * Loads the configured keys.
+     *
+     * @throws IOException naming the file, if one cannot be read or is invalid
+     */
+    public CurrentTls load(TlsSettings settings) throws IOException {
+        CurrentTls tls = CurrentTls.load(settings);
+        loaded.add(tls);
+        return tls;
+    }
+
+    /** Returns the host names in the current certificates of this server. */
+    public List<String> hostNames() {
+        return loaded.stream()
+                .flatMap(tls -> CertificateNames.of(tls.get().key()))
+                .toList();
+    }
+
+    /** Lets {@code executor} check whether files have changed, unless it is still doing so. */
+    public void follow(Executor executor) {
+        if (loaded.stream().noneMatch(tls -> tls.get().settings().followsFiles())
+                || !isLooking.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            executor.execute(this::look);
+        } catch (RejectedExecutionException stopped) {
+            // The server is being closed: nobody connects any more.
+            isLooking.set(false);
+        }
+    }
+
+    private void look() {
+        try {
+            loaded.forEach(CurrentTls::follow);
+        } finally {
+            isLooking.set(false);
+        }
+    }
+}

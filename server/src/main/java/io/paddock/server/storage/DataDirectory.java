@@ -1,0 +1,189 @@
+package io.paddock.server.storage;
+
+import io.paddock.raft.DurableFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The layout of a data directory: {@code store-N} holds the state, {@code checkpoints} the snapshots, {@code raft} the log and {@code changes} recent changes for readers. While a snapshot
+ * replaces the state, two stores exist. The one with the higher number is valid; it gets its name when it is complete.
+ *
+ * @param root {@code dataDir}
+ * @param logRoot {@code dataLogDir}
+ */
+public record DataDirectory(Path root, Path logRoot) {
+
+    private static final String STORE = "store-";
+    public static final String RAFT = "raft";
+    /** Names the {@code dataLogDir} of the last start. */
+    public static final String LOG_PLACE = "log-directory";
+
+    /** Holds the reason why this data must not be used any more. */
+    private static final String DIVERGED = "diverged";
+
+    /** The remedy for a server whose data differs from that of the majority. */
+    public static final String REPLACE_DATA =
+            "Remove this server's data except myid and start it again: it fetches the state of the other servers";
+
+    /** Where ZooKeeper 3.9.5 has its data. */
+    public static final String ZOOKEEPER = "version-2";
+
+    public Path checkpoints() {
+        return root.resolve("checkpoints");
+    }
+
+    /** A state that is being built to replace the current one. */
+    public Path unfinishedStore() {
+        return root.resolve("restore.unfinished");
+    }
+
+    /** A state that is built only to verify a backup. */
+    public Path trialStore() {
+        return root.resolve("restore.trial");
+    }
+
+    /** Recent changes for readers of the HTTP API. */
+    public Path changes() {
+        return root.resolve("changes");
+    }
+
+    public Path log() {
+        return logRoot.resolve(RAFT);
+    }
+
+    /**
+     * Locks the directory against other servers and checks that this process can write there. Call this first.
+     *
+     * @throws IOException if another server uses the directory, or if it is not writable
+     */
+    public List<DirectoryLock> lock() throws IOException {
+        List<DirectoryLock> locks = new ArrayList<>();
+        try {
+            for (Path directory : new LinkedHashSet<>(List.of(root, logRoot))) {
+                DirectoryCheck.run(directory);
+                locks.add(DirectoryLock.take(directory));
+            }
+            return locks;
+        } catch (IOException refused) {
+            locks.forEach(DirectoryLock::close);
+            throw refused;
+        }
+    }
+
+    /**
+     * Creates missing folders, closes them to other users, and removes the remains of a store that was being replaced.
+     *
+     * @throws IOException also if the directory holds only ZooKeeper's data, or if this state differs from that of the majority
+     */
+    public void prepare() throws IOException {
+        if (Files.exists(root.resolve(DIVERGED))) {
+            throw new IOException(Files.readString(root.resolve(DIVERGED)).strip() + ". " + REPLACE_DATA);
+        }
+        refuseLogElsewhere();
+        if (!Files.exists(log())) {
+            refuseZooKeepers(root);
+            refuseZooKeepers(logRoot);
+        }
+        PrivateFiles.claimFolder(log());
+        PrivateFiles.claimFolder(checkpoints());
+        // Relative, so that a copy of the directory is complete.
+        String place = logRoot.equals(root) ? "." : logRoot.toAbsolutePath().toString();
+        DurableFiles.replace(root.resolve(LOG_PLACE), (place + "\n").getBytes(StandardCharsets.UTF_8));
+        delete(unfinishedStore());
+        delete(trialStore());
+        int newest = newestStore();
+        for (Path old : stores()) {
+            if (!old.equals(store(newest))) {
+                delete(old);
+            }
+        }
+        PrivateFiles.claimFolder(store(newest));
+    }
+
+    /** Makes every later start refuse this data, for this reason. */
+    public void condemn(String reason) throws IOException {
+        DurableFiles.replace(root.resolve(DIVERGED), (reason + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** After a change of dataLogDir, a server would otherwise miss its log or use an old one. */
+    private void refuseLogElsewhere() throws IOException {
+        Path note = root.resolve(LOG_PLACE);
+        Path last = Files.exists(note)
+                ? root.resolve(Files.readString(note).strip()).normalize()
+                : root;
+        Path left = last.resolve(RAFT);
+        boolean isMoved = last.equals(logRoot)
+                || !Files.exists(left)
+                || (Files.exists(logRoot) && Files.isSameFile(last, logRoot));
+        // The first release writes no note.
+        if (isMoved || (!Files.exists(note) && Files.exists(log()))) {
+            return;
+        }
+        String setting = logRoot.equals(root) ? "has no dataLogDir" : "has dataLogDir=" + logRoot;
+        String move = Files.exists(log()) ? "Move the older log away from " + log() + ", then move" : "Move";
+        throw new IOException("the log of this server is still in " + left + ", but the configuration " + setting
+                + ". Nothing is lost. " + move + " it (mv " + left + " " + logRoot + "/), or set dataLogDir=" + last);
+    }
+
+    private static void refuseZooKeepers(Path directory) throws IOException {
+        Path data = directory.resolve(ZOOKEEPER);
+        if (!Files.isDirectory(data)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(data)) {
+            if (files.anyMatch(file -> file.getFileName().toString().matches("(snapshot|log)\\..*"))) {
+                throw new IOException(
+                        data + " holds the data of a ZooKeeper server: bin/import-zookeeper.sh takes it over"
+                                + " (docs/migrate.md). To begin without it, name another dataDir");
+            }
+        }
+    }
+
+    /** The number of the valid store; 1 if none exists. */
+    public int newestStore() throws IOException {
+        return stores().stream().mapToInt(DataDirectory::number).max().orElse(1);
+    }
+
+    public Path store(int number) {
+        return root.resolve(STORE + number);
+    }
+
+    private List<Path> stores() throws IOException {
+        try (Stream<Path> files = Files.list(root)) {
+            return files.filter(file -> number(file) > 0).sorted().toList();
+        }
+    }
+
+    /** The number of a store, 0 for any other file. */
+    private static int number(Path file) {
+        String name = file.getFileName().toString();
+        return name.matches(STORE + "[1-9][0-9]{0,8}") ? Integer.parseInt(name.substring(STORE.length())) : 0;
+    }
+
+    public static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            files.sorted(Comparator.reverseOrder()).forEach(DataDirectory::deleteOne);
+        } catch (UncheckedIOException failed) {
+            throw failed.getCause();
+        }
+    }
+
+    private static void deleteOne(Path file) {
+        try {
+            Files.delete(file);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.paddock.server.storage;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Checks at the start whether this process can use a directory. Otherwise a server would fail later if the disk is full
+ * or another user owns the files.
+ */
+public final class DirectoryCheck {
+
+    /** The files that a server writes there, as opposed to others in the same directory. */
+    private static final Pattern OWN = Pattern.compile(
+            "raft|checkpoints|changes|store-[0-9]+|identity|seen-servers|diverged|damaged|store-is-damaged|log-directory|listed-servers|server\\.lock|paddock\\.(log|out|pid|status|lock)");
+
+    /** About as much as a new server writes before it serves clients. */
+    private static final int PROBE_BYTES = 2 << 20;
+
+    private DirectoryCheck() {}
+
+    /**
+     * Creates the directory if it is missing.
+     *
+     * @throws IOException with the system's reason if a file there cannot be written
+     */
+    public static void run(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+        }
+        probe(directory);
+        List<Path> own;
+        try (Stream<Path> files = Files.list(directory)) {
+            own = files.filter(
+                            file -> OWN.matcher(file.getFileName().toString()).matches())
+                    .toList();
+        }
+        for (Path file : own) {
+            checkTree(file);
+        }
+    }
+
+    private static void probe(Path directory) throws IOException {
+        Path probe = directory.resolve("write-test." + ProcessHandle.current().pid());
+        try {
+            Files.write(probe, new byte[PROBE_BYTES]);
+        } catch (AccessDeniedException | NoSuchFileException named) {
+            throw named;
+        } catch (IOException failed) {
+            // The message of a failed write does not contain the file name.
+            throw new IOException("cannot write in " + directory + ": " + failed.getMessage(), failed);
+        } finally {
+            Files.deleteIfExists(probe);
+        }
+    }
+
+    private static void checkTree(Path root) throws IOException {
+        List<Path> paths;
+        try (Stream<Path> tree = Files.walk(root)) {
+            paths = tree.toList();
+        }
+        for (Path path : paths) {
+            if (!Files.isWritable(path) && Files.exists(path)) {
+                throw new AccessDeniedException(path.toString());
+            }
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.paddock.server.storage.backup;
+
+import io.paddock.acl.Acl;
+import io.paddock.acl.AclEntry;
+import io.paddock.acl.AclScheme;
+import io.paddock.acl.Permission;
+import java.io.ByteArrayInputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.List;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.InputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+
+/** Helpers for reading ZooKeeper's files. */
+final class Archives {
+    /** Allows everybody everything. */
+    static final List<ACL> OPEN = List.of(new ACL(Permission.ALL, new Id(AclScheme.WORLD, AclScheme.ANYONE)));
+
+    private static final int BUFFER_BYTES_MAX = Integer.MAX_VALUE / 2;
+
+    private Archives() {}
+
+    /** Returns an archive without a limit for the length of records, because a ZooKeeper server wrote them. */
+    static InputArchive unbounded(DataInput in) {
+        return new BinaryInputArchive(in, BUFFER_BYTES_MAX, 0);
+    }
+
+    /**
+     * Reads the header of a file, and returns whether it starts with {@code magic}. The version and the database id
+     * never differ.
+     */
+    static boolean begins(InputArchive archive, int magic) throws IOException {
+        boolean isRight = archive.readInt("magic") == magic;
+        archive.readInt("version");
+        archive.readLong("dbid");
+        return isRight;
+    }
+
+    static InputArchive of(byte[] bytes) {
+        return unbounded(new DataInputStream(new ByteArrayInputStream(bytes)));
+    }
+
+    static <T extends Record> T fill(T record, InputArchive archive) throws IOException {
+        record.deserialize(archive, "record");
+        return record;
+    }
+
+    /** Returns the shared object for the most frequent ACL. */
+    static Acl acl(List<ACL> acl) {
+        return acl.equals(OPEN) ? Acl.OPEN : new Acl(entries(acl));
+    }
+
+    static List<AclEntry> entries(List<ACL> acl) {
+        return acl.stream()
+                .map(entry -> new AclEntry(
+                        entry.getPerms(),
+                        entry.getId().getScheme(),
+                        entry.getId().getId()))
+                .toList();
+    }
+}

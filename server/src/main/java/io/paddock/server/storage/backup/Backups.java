@@ -1,0 +1,304 @@
+package io.paddock.server.storage.backup;
+
+import io.paddock.backupfile.SavedZnode;
+import io.paddock.server.config.BackupSettings;
+import io.paddock.server.process.SystemErrors;
+import io.paddock.server.storage.PrivateFiles;
+import io.paddock.store.FrozenTree;
+import io.paddock.store.StoreException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Saves a snapshot of the whole tree at regular intervals, and keeps the newest ones. The schedule continues after a restart: it begins with the age of
+ * the newest file.
+ *
+ * <p>A backup must not harm the server. It pauses most of the time, so the Raft log has the disk for itself, and it gives up before it takes more than
+ * half of the free space.
+ *
+ * <p>Thread-safe. Files are read and written by the worker only.
+ */
+public final class Backups implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
+    private static final long RETRY_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final int PAUSE_FACTOR = 3;
+    private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int STOP_SECONDS = 10;
+
+    /**
+     * The state of this process and its machine.
+     *
+     * @param serves whether this server has data and serves clients; otherwise its data may be old or wrong
+     * @param time the clock for the names of files
+     * @param nanoTime the clock for the schedule
+     * @param freeBytes the free space of the disk with this folder
+     */
+    record Host(BooleanSupplier serves, InstantSource time, LongSupplier nanoTime, ToLongFunction<Path> freeBytes) {}
+
+    private final BackupSettings settings;
+    private final BackupFolder folder;
+    private final Supplier<FrozenTree> freeze;
+    private final String release;
+    private final Host host;
+    private final ExecutorService worker;
+    private final long intervalNanos;
+    /** The series whose next backup is being saved, or waits for the worker. */
+    private final Set<Series> running = ConcurrentHashMap.newKeySet();
+
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    /** The time of the last backup, or of this server's start if there is none. */
+    private volatile long lastNanos;
+    /** When to save the next one. */
+    private volatile long dueNanos;
+
+    private volatile String lastFailure = "";
+
+    /**
+     * Schedules the first backup at once, unless a recent one exists.
+     *
+     * @param server the id of this server
+     * @param freeze freezes the tree; may wait for the disk
+     * @param release the version of this program
+     * @param serves whether this server has data and serves clients
+     * @param worker has one thread, and is shut down by {@link #close}
+     */
+    public static Backups schedule(
+            BackupSettings settings,
+            int server,
+            Supplier<FrozenTree> freeze,
+            String release,
+            BooleanSupplier serves,
+            ExecutorService worker) {
+        Host host = new Host(
+                serves,
+                InstantSource.system(),
+                System::nanoTime,
+                folder -> folder.toFile().getUsableSpace());
+        return new Backups(settings, new BackupFolder(settings.folder(), server), freeze, release, host, worker);
+    }
+
+    Backups(
+            BackupSettings settings,
+            BackupFolder folder,
+            Supplier<FrozenTree> freeze,
+            String release,
+            Host host,
+            ExecutorService worker) {
+        this.settings = settings;
+        this.folder = folder;
+        this.freeze = freeze;
+        this.release = release;
+        this.host = host;
+        this.worker = worker;
+        this.intervalNanos = TimeUnit.HOURS.toNanos(settings.intervalHours());
+        long nowNanos = host.nanoTime().getAsLong();
+        long ageNanos = settings.isScheduled() ? ageOfNewestNanos() : 0;
+        lastNanos = nowNanos - Math.max(0, ageNanos);
+        dueNanos = ageNanos < 0 ? nowNanos : lastNanos + intervalNanos;
+        if (settings.isScheduled()) {
+            checkFolder(nowNanos);
+        }
+    }
+
+    /** Warns while the server starts, when an operator still reads its messages. */
+    private void checkFolder(long nowNanos) {
+        try {
+            PrivateFiles.createFolders(folder.path());
+        } catch (IOException impossible) {
+            lastFailure = SystemErrors.explain(impossible);
+            LOG.warn("backups cannot be saved in {}: {}", folder.path(), lastFailure);
+            dueNanos = nowNanos + RETRY_NANOS;
+        }
+    }
+
+    /** Returns a negative number if there is no backup. */
+    private long ageOfNewestNanos() {
+        try {
+            Instant now = host.time().instant();
+            return folder.newest(now)
+                    .map(time ->
+                            TimeUnit.SECONDS.toNanos(Duration.between(time, now).toSeconds()))
+                    .orElse(-1L);
+        } catch (IOException unreadable) {
+            // The attempt to save a backup will log the reason.
+            return -1;
+        }
+    }
+
+    /** Starts a backup if one is due. Returns at once. */
+    public void runIfDue() {
+        boolean isDue = settings.isScheduled() && host.nanoTime().getAsLong() - dueNanos >= 0;
+        if (isDue && host.serves().getAsBoolean()) {
+            begin(Series.MAIN);
+        }
+    }
+
+    /** Starts a backup, unless one of this series is running. Returns at once; {@link #isRunning} and {@link #lastFailure} have the outcome. */
+    public void begin(Series series) {
+        if (running.add(series)) {
+            worker.execute(() -> run(series));
+        }
+    }
+
+    /** Returns whether a backup is being saved. */
+    public boolean isRunning() {
+        return !running.isEmpty();
+    }
+
+    /** Returns why the last backup failed, or an empty text if it did not. */
+    public String lastFailure() {
+        return lastFailure;
+    }
+
+    /** Returns the folder with the backups. */
+    public Path folder() {
+        return folder.path();
+    }
+
+    /** Returns the backups of this server, the newest first. */
+    public List<SavedBackup> saved() throws IOException {
+        return folder.saved();
+    }
+
+    private void run(Series series) {
+        boolean followsSchedule = series == Series.MAIN;
+        long beginNanos = host.nanoTime().getAsLong();
+        try {
+            Path saved = save(series);
+            if (followsSchedule) {
+                lastNanos = beginNanos;
+                dueNanos = beginNanos + intervalNanos;
+            }
+            lastFailure = "";
+            deleteOldest(saved);
+        } catch (InterruptedIOException stopped) {
+            LOG.info("gave up a backup, because this server stops");
+        } catch (IOException | UncheckedIOException | StoreException failed) {
+            lastFailure = SystemErrors.explain(failed);
+            if (followsSchedule && settings.isScheduled()) {
+                dueNanos = host.nanoTime().getAsLong() + RETRY_NANOS;
+                LOG.warn(
+                        "could not save a backup in {}, the next attempt is in an hour: {}",
+                        folder.path(),
+                        lastFailure);
+            } else {
+                LOG.warn("could not save the requested backup in {}: {}", folder.path(), lastFailure);
+            }
+        } finally {
+            running.remove(series);
+        }
+    }
+
+    private void deleteOldest(Path saved) {
+        try {
+            folder.deleteOldest(settings.kept(), saved);
+        } catch (IOException failed) {
+            LOG.warn("could not delete old backups in {}: {}", folder.path(), SystemErrors.explain(failed));
+        }
+    }
+
+    private Path save(Series series) throws IOException {
+        PrivateFiles.createFolders(folder.path());
+        folder.deleteUnfinished();
+        Instant now = host.time().instant();
+        long beginNanos = host.nanoTime().getAsLong();
+        try (FrozenTree tree = freeze.get()) {
+            Path target = folder.file(now, tree.position().zxid(), series);
+            try (BackupFile file = new BackupFile(target, TreePart.description(tree.position(), release))) {
+                copy(tree, file);
+                if (!host.serves().getAsBoolean()) {
+                    throw new IOException("this server has stopped serving clients, so its data may be wrong");
+                }
+                file.finish(new Pauses()::afterZnode);
+            }
+            LOG.info(
+                    "saved a backup of {} znodes as of zxid 0x{} in {} s: {}",
+                    tree.position().znodes(),
+                    Long.toHexString(tree.position().zxid()),
+                    TimeUnit.NANOSECONDS.toSeconds(host.nanoTime().getAsLong() - beginNanos),
+                    target);
+            return target;
+        }
+    }
+
+    private void copy(FrozenTree tree, BackupFile file) throws IOException {
+        long reservedBytes = host.freeBytes().applyAsLong(folder.path()) / 2;
+        Pauses pauses = new Pauses();
+        TreePart part = TreePart.read(tree, "");
+        while (part.records().length() > 0) {
+            file.add(part.records().array());
+            if (host.freeBytes().applyAsLong(folder.path()) < reservedBytes) {
+                throw new IOException("it would take more than half of the free disk space");
+            }
+            pauses.pause();
+            part = TreePart.read(tree, part.last());
+        }
+    }
+
+    /** Returns the time since the last backup, or since the start of this server if there is none; -1 if no backup is scheduled. */
+    public long ageSeconds() {
+        return settings.isScheduled()
+                ? TimeUnit.NANOSECONDS.toSeconds(host.nanoTime().getAsLong() - lastNanos)
+                : -1;
+    }
+
+    /** Returns the time between two backups, 0 if none is scheduled. */
+    public long intervalSeconds() {
+        return TimeUnit.NANOSECONDS.toSeconds(intervalNanos);
+    }
+
+    /** Gives up an unfinished backup, and waits until its file is deleted. */
+    @Override
+    public void close() {
+        stopping.countDown();
+        worker.shutdown();
+        try {
+            if (!worker.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+                LOG.info("a backup is still waiting for the disk");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Pauses in proportion to the work since the last pause. */
+    private final class Pauses {
+        private long resumedNanos = System.nanoTime();
+
+        void afterZnode(SavedZnode unused) throws InterruptedIOException {
+            if (System.nanoTime() - resumedNanos > WORK_NANOS) {
+                pause();
+            }
+        }
+
+        void pause() throws InterruptedIOException {
+            try {
+                if (stopping.await(PAUSE_FACTOR * (System.nanoTime() - resumedNanos), TimeUnit.NANOSECONDS)) {
+                    throw new InterruptedIOException("the server stops");
+                }
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the server stops");
+            }
+            resumedNanos = System.nanoTime();
+        }
+    }
+}

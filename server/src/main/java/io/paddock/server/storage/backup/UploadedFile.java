@@ -1,0 +1,80 @@
+package io.paddock.server.storage.backup;
+
+import io.paddock.path.ZnodePath;
+import io.paddock.tree.Znode;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.util.Objects;
+
+/**
+ * A file that an operator has uploaded into the tree, in parts: the children of {@link ZnodePath#UPLOAD}, whose names are
+ * sequential numbers. Not thread-safe.
+ */
+public final class UploadedFile extends InputStream {
+
+    /** The number and the version of an upload that does not exist. */
+    public static final long NONE = -1;
+
+    private final CurrentTree tree;
+    private final int parts;
+    private int next;
+    private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
+
+    /** Opens the current upload. The file is empty if there is none. */
+    UploadedFile(CurrentTree tree) {
+        this.tree = tree;
+        parts = tree.znode(ZnodePath.UPLOAD).stat().numChildren();
+    }
+
+    /** Returns the number of the current upload, which is the czxid of its root, or {@link #NONE}. */
+    public static long number(CurrentTree tree) {
+        Znode root = tree.znode(ZnodePath.UPLOAD);
+        return root.exists() ? root.stat().czxid() : NONE;
+    }
+
+    /** Returns the zxid of the last change of the current upload, which identifies its bytes, or {@link #NONE}. */
+    public static long version(CurrentTree tree) {
+        Znode root = tree.znode(ZnodePath.UPLOAD);
+        if (!root.exists()) {
+            return NONE;
+        }
+        long version = root.stat().pzxid();
+        for (int number = 0; number < root.stat().numChildren(); number++) {
+            version = Math.max(version, tree.znode(pathOf(number)).stat().mzxid());
+        }
+        return version;
+    }
+
+    private static String pathOf(int part) {
+        return ZnodePath.withSuffix(ZnodePath.UPLOAD + "/", part);
+    }
+
+    /** Opens the next part if necessary. A missing part ends the file. */
+    private boolean hasMore() {
+        while (part.available() == 0 && next < parts) {
+            String path = pathOf(next);
+            next++;
+            if (!tree.znode(path).exists()) {
+                return false;
+            }
+            part = new ByteArrayInputStream(tree.data(path).array());
+        }
+        return part.available() > 0;
+    }
+
+    @Override
+    public int read() {
+        return hasMore() ? part.read() : -1;
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) {
+        Objects.checkFromIndexSize(offset, length, target.length);
+        return hasMore() ? part.read(target, offset, length) : -1;
+    }
+
+    @Override
+    public int available() {
+        return part.available();
+    }
+}

@@ -1,0 +1,91 @@
+package io.paddock.server.admin.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.metrics.ServerStatistics;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class MetricsPageTest {
+    private static final String VALUE = "(-?\\d+(\\.\\d+)?(E-?\\d+)?|NaN)";
+    private static final String SAMPLE = "[a-z][a-z0-9_]*(\\{([a-z]+=\"[^\"\\\\]+\",?)+\\})? " + VALUE;
+    private static final String TYPE = "# TYPE [a-z][a-z0-9_]* (gauge|counter|summary)";
+
+    private final ServerStatistics statistics = new ServerStatistics();
+    private ObservedServer server;
+
+    @BeforeEach
+    void begin() throws ConfigException {
+        server = new ObservedServer(ObservedServer.STANDALONE);
+    }
+
+    @Test
+    void everyLineIsOneThatPrometheusReadsAndNoneComesTwice() {
+        server.mode = ServerMode.LEADER;
+
+        List<String> lines = metrics(true).lines().toList();
+
+        assertThat(lines).allMatch(line -> line.matches(SAMPLE) || line.matches(TYPE));
+        assertThat(lines.stream().map(line -> line.replaceAll(" " + VALUE + "$", "")))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void whatMntrTellsHasItsNameHereToo() {
+        statistics.updateAnswered(0, 5);
+        statistics.updateAnswered(0, 7);
+
+        assertThat(metrics(false).lines())
+                .contains("# TYPE znode_count gauge", "znode_count 137", "approximate_data_size 13590")
+                .contains("# TYPE commit_count counter", "commit_count 0")
+                .contains(
+                        "# TYPE updatelatency summary",
+                        "updatelatency{quantile=\"0.5\"} 5.0",
+                        "updatelatency{quantile=\"0.99\"} 7.0",
+                        "updatelatency_count 2",
+                        "updatelatency_sum 12")
+                .contains("readlatency{quantile=\"0.5\"} NaN", "readlatency_count 0")
+                .noneMatch(line -> line.contains("jvm_memory"));
+    }
+
+    /** Those of ZooKeeper's page about monitoring; a rule without its metric never fires. */
+    @Test
+    void theAlertRulesOfZooKeeperFindTheirMetrics() {
+        assertThat(metrics(true).lines().map(line -> line.replaceAll("[{ ].*", "")))
+                .contains("znode_count", "num_alive_connections", "approximate_data_size", "watch_count")
+                .contains("election_time_count", "fsynctime_sum", "snapshottime_sum", "open_file_descriptor_count")
+                .contains("jvm_memory_bytes_used", "jvm_threads_current");
+    }
+
+    @Test
+    void sessionsAreCountedWithoutListingThem() {
+        server.sessionCount = 5_000_000;
+
+        assertThat(metrics(false).lines()).contains("global_sessions 5000000");
+    }
+
+    @Test
+    void theProcessIsToldOfIfThatIsWanted() {
+        assertThat(metrics(true))
+                .containsPattern("jvm_memory_bytes_used\\{area=\"heap\"\\} \\d+\n")
+                .containsPattern("process_resident_memory_bytes \\d+\n")
+                .containsPattern("jvm_info\\{runtime=\"[^\"]+\",vendor=\"[^\"]+\",version=\"[^\"]+\"\\} 1\n");
+    }
+
+    @Test
+    void thereIsOnePageAndNothingOnItBeforeTheServerServes() {
+        MetricsPage page = new MetricsPage(true);
+
+        assertThat(page.page("/metrics", Map.of()).status()).isEqualTo(503);
+        assertThat(page.page("/", Map.of()).status()).isEqualTo(404);
+    }
+
+    private String metrics(boolean tellsOfJvm) {
+        MetricsPage page = new MetricsPage(tellsOfJvm);
+        page.serve(server, statistics);
+        return page.page("/metrics", Map.of()).text();
+    }
+}

@@ -1,0 +1,235 @@
+package io.paddock.server.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.paddock.budget.MemoryBudget;
+import io.paddock.command.Command;
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.replica.Leadership;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.SocketBudget;
+import io.paddock.server.request.pipeline.OneServer;
+import io.paddock.server.request.wire.OpCode;
+import io.paddock.server.request.write.ServerRequester;
+import io.paddock.server.security.auth.AccessPlan;
+import io.paddock.session.Owner;
+import io.paddock.tree.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Properties;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Connections behind a gate, whose event loop is the test's thread. */
+class ServerGateTest {
+
+    private static final int ID = 1;
+    private static final long CACHE_BYTES = 1 << 20;
+    private static final int NO_LENGTH = -1;
+    private static final int TIMEOUT_MS = 10_000;
+    private static final int PINGS = 10_000;
+    private static final int WATCHES = 6_000;
+    private static final int PING_XID = -2;
+    private static final int PING_REPLY_BYTES = 20;
+
+    @TempDir
+    private Path folder;
+
+    private OneServer server;
+    private ServerStatistics statistics;
+    private Leadership leadership;
+    private ServerGate gate;
+
+    @BeforeEach
+    void open() throws IOException, ConfigException {
+        server = new OneServer(folder.resolve("store"), CACHE_BYTES);
+        Path file = Files.writeString(folder.resolve("zoo.cfg"), "clientPort=1\ndataDir=" + folder + "\n");
+        ServerConfig config = ConfigLoader.load(new String[] {file.toString()}, new Properties())
+                .config();
+        statistics = server.statistics();
+        leadership = new Leadership(ID, server.batcher(), statistics, () -> {});
+        gate = new ServerGate(
+                config,
+                new ConnectionTable(ConnectionPlan.limits(config), new SocketBudget(1_000)),
+                server.path(),
+                leadership,
+                ID,
+                1,
+                AccessPlan.policy(config, statistics),
+                statistics,
+                new MemoryBudget(CACHE_BYTES),
+                new ServerGate.WordThreads(Runnable::run, Runnable::run));
+    }
+
+    @AfterEach
+    void close() throws InterruptedException {
+        server.close();
+    }
+
+    @Test
+    void whoSeesTheEndOfAConnectionIsNoLongerCountedForIt() throws IOException {
+        List<Boolean> nobodyIsLeft = new ArrayList<>();
+        for (boolean isWord : new boolean[] {true, false}) {
+            ClientConnection connection = new ClientConnection(gate);
+            EmbeddedChannel channel = new EmbeddedChannel(connection);
+            assertThat(gate.connections().all()).containsExactly(connection);
+            channel.closeFuture()
+                    .addListener(closed -> nobodyIsLeft.add(gate.connections().isEmpty()));
+
+            if (isWord) {
+                connection.openReply().close();
+            } else {
+                channel.writeInbound(Unpooled.copyInt(NO_LENGTH));
+            }
+            channel.runPendingTasks();
+
+            assertThat(channel.isOpen()).isFalse();
+        }
+        assertThat(nobodyIsLeft).containsExactly(true, true);
+    }
+
+    /** If it were refused, it would try the other servers, which have no leader either, and then pause. */
+    @Test
+    void aClientWaitsAsLongAsALeaderIsExpected() {
+        EmbeddedChannel channel = new EmbeddedChannel(new ClientConnection(gate));
+        channel.writeInbound(handshake(0, 0, Bytes.of(new byte[16])));
+
+        while (channel.isOpen() && gate.servesSoon()) {
+            channel.runPendingTasks();
+        }
+
+        assertThat(gate.servesSoon()).isFalse();
+    }
+
+    @Test
+    void aSessionMovesHereWithTheEntryThatItsClientHasSeenAlready() {
+        leadership.leaderChanged(OptionalInt.of(ID));
+        leadership.ready();
+        long session = server.makeSession();
+        long seen = server.path().zxid() + 1;
+        server.batcher().add(ServerRequester.write(new Owner(ID, 0), new Command.Sync(), outcome -> {}));
+
+        EmbeddedChannel channel = new EmbeddedChannel(new ClientConnection(gate));
+        channel.writeInbound(handshake(seen, session, OneServer.password(session)));
+        channel.runPendingTasks();
+        server.applyNext();
+        channel.runPendingTasks();
+
+        assertThat(channel.<ByteBuf>readOutbound()).isNotNull();
+    }
+
+    /** Between two turns, the event loop looks at its other connections. */
+    @Test
+    void manyRequestsOfOneClientTakeSeveralTurns() {
+        EmbeddedChannel channel = connect();
+        ByteBuf pings = Unpooled.buffer();
+        for (int i = 0; i < PINGS; i++) {
+            pings.writeInt(2 * Integer.BYTES).writeInt(PING_XID).writeInt(OpCode.PING.number());
+        }
+
+        channel.writeInbound(pings);
+        int sent = sentBytes(channel);
+
+        assertThat(sent).isPositive().isLessThan(PINGS * PING_REPLY_BYTES);
+        while (sent < PINGS * PING_REPLY_BYTES) {
+            channel.runPendingTasks();
+            sent += sentBytes(channel);
+        }
+    }
+
+    @Test
+    void newRequestsAreReadInAnotherTurnThanOldOnesAreAnswered() {
+        EmbeddedChannel channel = connect();
+        int vectors = 3 * Integer.BYTES;
+        ByteBuf watches = Unpooled.buffer()
+                .writeInt(2 * Integer.BYTES + Long.BYTES + vectors + WATCHES * (Integer.BYTES + 1))
+                .writeInt(1)
+                .writeInt(OpCode.SET_WATCHES.number())
+                .writeLong(Long.MAX_VALUE)
+                .writeInt(WATCHES);
+        for (int i = 0; i < WATCHES; i++) {
+            watches.writeInt(1).writeByte('/');
+        }
+        channel.writeInbound(watches.writeInt(0).writeInt(0));
+        assertThat(sentBytes(channel)).isZero();
+        long received = statistics.packetsReceived();
+
+        channel.writeInbound(
+                Unpooled.buffer().writeInt(2 * Integer.BYTES).writeInt(PING_XID).writeInt(OpCode.PING.number()));
+
+        assertThat(statistics.packetsReceived()).isEqualTo(received);
+        int sent = 0;
+        while (sent < 2 * PING_REPLY_BYTES) {
+            channel.runPendingTasks();
+            sent += sentBytes(channel);
+        }
+        assertThat(statistics.packetsReceived()).isEqualTo(received + 1);
+    }
+
+    /** Opens a connection that has a session. */
+    private EmbeddedChannel connect() {
+        leadership.leaderChanged(OptionalInt.of(ID));
+        leadership.ready();
+        long session = server.makeSession();
+        EmbeddedChannel channel = new EmbeddedChannel(new ClientConnection(gate));
+        channel.writeInbound(handshake(0, session, OneServer.password(session)));
+        channel.runPendingTasks();
+        server.applyNext();
+        channel.runPendingTasks();
+        sentBytes(channel);
+        return channel;
+    }
+
+    private static int sentBytes(EmbeddedChannel channel) {
+        int bytes = 0;
+        for (ByteBuf next = channel.readOutbound(); next != null; next = channel.readOutbound()) {
+            bytes += next.readableBytes();
+            next.release();
+        }
+        return bytes;
+    }
+
+    private static ByteBuf handshake(long zxidSeen, long session, Bytes password) {
+        ByteBuf frame =
+                Unpooled.buffer().writeInt(0).writeInt(0).writeLong(zxidSeen).writeInt(TIMEOUT_MS);
+        frame.writeLong(session)
+                .writeInt(password.length())
+                .writeBytes(password.array())
+                .writeByte(0);
+        return frame.setInt(0, frame.readableBytes() - Integer.BYTES);
+    }
+
+    /** As when the timer finds that there was no leader for long just while one comes. */
+    @Test
+    void aServerThatHasALeaderDoesNotBeginToServeReadsOnly() {
+        assertThat(gate.beginReadOnly()).isTrue();
+        assertThat(gate.endReadOnly()).isTrue();
+        leadership.leaderChanged(OptionalInt.of(ID));
+        leadership.ready();
+
+        assertThat(gate.beginReadOnly()).isFalse();
+        assertThat(gate.isReadOnly()).isFalse();
+    }
+
+    @Test
+    void whoHasNotSaidYetWhatHeWantsIsNotSentAway() {
+        EmbeddedChannel silent = new EmbeddedChannel(new ClientConnection(gate));
+
+        gate.connections().sendAllAway("this server serves reads only");
+        silent.runPendingTasks();
+
+        assertThat(silent.isOpen()).isTrue();
+        assertThat(silent.finish()).as("anything was said").isFalse();
+    }
+}

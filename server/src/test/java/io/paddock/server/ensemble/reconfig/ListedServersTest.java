@@ -1,0 +1,62 @@
+package io.paddock.server.ensemble.reconfig;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.raft.RaftMember;
+import io.paddock.server.config.EnsembleMember;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ListedServersTest {
+
+    private static final String OLD = "a:1:2;a:3";
+    private static final String NEW = "b:11:12;b:13";
+
+    @TempDir
+    private Path folder;
+
+    private ListedServers start(String line, boolean reconfigEnabled) throws IOException {
+        return ListedServers.open(folder, List.of(EnsembleMember.parse(1, line)), reconfigEnabled);
+    }
+
+    private static RaftMember member(String line) {
+        return Members.raft(EnsembleMember.parse(1, line));
+    }
+
+    @Test
+    void anAddressThatTheOperatorChangedWinsOverTheLog() throws IOException {
+        start(OLD, true);
+
+        ListedServers servers = start(NEW, true);
+
+        assertThat(servers.current(member(OLD))).isEqualTo(member(NEW));
+        assertThat(servers.moved().current(1, "a:1")).isEqualTo("b:11");
+        assertThat(servers.moved().current(1, "a:2")).isEqualTo("b:12");
+        assertThat(servers.moved().current(2, "a:1")).isEqualTo("a:1");
+    }
+
+    @Test
+    void itStaysSoAtTheNextStartAndWhenTheServerMovesBack() throws IOException {
+        start(OLD, true);
+        start(NEW, true);
+
+        assertThat(start(NEW, true).current(member(OLD))).isEqualTo(member(NEW));
+        assertThat(start(OLD, true).current(member(NEW))).isEqualTo(member(OLD));
+    }
+
+    /** The file of a server need not follow each reconfig. */
+    @Test
+    void anAddressThatClientsChangedWinsOverALineThatStayedAsItWas() throws IOException {
+        start(OLD, true);
+
+        assertThat(start(OLD, true).current(member("c:21:22;c:23"))).isEqualTo(member("c:21:22;c:23"));
+    }
+
+    @Test
+    void withoutReconfigTheConfigurationIsAlwaysRight() throws IOException {
+        assertThat(start(NEW, false).current(member("c:21:22;c:23"))).isEqualTo(member(NEW));
+    }
+}

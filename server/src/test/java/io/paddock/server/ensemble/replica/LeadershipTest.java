@@ -1,0 +1,130 @@
+package io.paddock.server.ensemble.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.command.Batch;
+import io.paddock.command.CommandCodec;
+import io.paddock.server.ensemble.replica.Leadership.Standing;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.request.write.BatchSettings;
+import io.paddock.server.request.write.WriteBatcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+class LeadershipTest {
+
+    private static final int SELF = 1;
+    private static final int OTHER = 2;
+    private static final byte[] BATCH = CommandCodec.encodeBatch(new Batch(OTHER, 1, 1, false, List.of()));
+
+    private final WriteBatcher batcher = new WriteBatcher(
+            new BatchSettings(SELF, 1, false, 1, 1, 1, 1, 1, 1),
+            (entry, done) -> {},
+            batch -> {},
+            request -> 0,
+            () -> 0,
+            (delayNanos, task) -> {},
+            fault -> {});
+    private final ServerStatistics statistics = new ServerStatistics();
+    private final List<Standing> seen = new ArrayList<>();
+    private final Leadership leadership = new Leadership(SELF, batcher, statistics, this::note);
+
+    private void note() {
+        seen.add(leadership.standing());
+    }
+
+    @Test
+    void itBeginsAloneAndTakesNoForwardedBatch() {
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.leader()).isEmpty();
+        assertThat(batcher.addForwarded(BATCH)).isFalse();
+    }
+
+    @Test
+    void itLeadsOnlyOnceAllOfEarlierTermsIsApplied() {
+        leadership.leaderChanged(OptionalInt.of(SELF));
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        leadership.ready();
+        assertThat(leadership.standing()).isEqualTo(Standing.LEADING);
+        assertThat(batcher.addForwarded(BATCH)).isTrue();
+        assertThat(seen).containsExactly(Standing.ALONE, Standing.LEADING);
+    }
+
+    @Test
+    void readinessMayBeToldBeforeWhoLeads() {
+        leadership.ready();
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        leadership.leaderChanged(OptionalInt.of(SELF));
+        assertThat(leadership.standing()).isEqualTo(Standing.LEADING);
+    }
+
+    @Test
+    void itFollowsOnlyALeaderThatItReaches() {
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        leadership.channelUp(OTHER + 1);
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        leadership.channelUp(OTHER);
+        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+    }
+
+    @Test
+    void theEndOfAnOldChannelDoesNotTouchANewOne() {
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+        leadership.channelUp(OTHER);
+        leadership.channelDown(OTHER + 1);
+        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+        leadership.channelDown(OTHER);
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+    }
+
+    @Test
+    void aLeaderThatLostItsOfficeIsAloneUntilItReachesTheNext() {
+        leadership.leaderChanged(OptionalInt.of(SELF));
+        leadership.ready();
+        leadership.lost();
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(batcher.addForwarded(BATCH)).isFalse();
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+        leadership.channelUp(OTHER);
+        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+        leadership.leaderChanged(OptionalInt.empty());
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+    }
+
+    @Test
+    void sinceWhenItStandsSoMovesWithTheStandingOnly() {
+        long alone = leadership.sinceNanos();
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+        assertThat(leadership.sinceNanos()).isEqualTo(alone);
+        leadership.channelUp(OTHER);
+        assertThat(leadership.sinceNanos()).isNotEqualTo(alone);
+    }
+
+    @Test
+    void aConnectionFromBeforeTheServerHadStartedCounts() {
+        LeaderContact contact = new LeaderContact();
+        contact.up(OTHER);
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+
+        contact.reportTo(leadership);
+        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+        contact.down(OTHER);
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+    }
+
+    @Test
+    void aConnectionThatEndedBeforeTheServerHadStartedDoesNotCount() {
+        LeaderContact contact = new LeaderContact();
+        contact.up(OTHER);
+        contact.down(OTHER);
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+
+        contact.reportTo(leadership);
+
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+    }
+}

@@ -1,0 +1,109 @@
+package io.paddock.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.ensemble.FreePorts;
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.admin.monitor.EnvironmentListing;
+import io.paddock.server.admin.monitor.ObservedServer;
+import io.paddock.server.admin.monitor.ProcessWords;
+import io.paddock.server.config.ConfigFixture;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.EventLoops;
+import io.paddock.server.security.tls.KeyFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.Test;
+
+class OperatorPortsTest {
+
+    private static final FatalHandler HALT = (reason, cause) -> {
+        throw new AssertionError(reason, cause);
+    };
+
+    @Test
+    void managementBeansExistOnlyIfJavasSettingsRequestThem() throws Exception {
+        ObjectName bean = new ObjectName("org.apache.ZooKeeperService:name0=StandaloneServer_port42181");
+        ServerConfig without = new ConfigFixture().parseMore("").config();
+        ServerConfig with = new ConfigFixture()
+                .property("com.sun.management.jmxremote.port", "9010")
+                .parseMore("")
+                .config();
+
+        assertThat(isRegisteredWhileServing(without, bean)).isFalse();
+        assertThat(isRegisteredWhileServing(with, bean)).isTrue();
+        assertThat(ManagementFactory.getPlatformMBeanServer().isRegistered(bean))
+                .isFalse();
+    }
+
+    private static boolean isRegisteredWhileServing(ServerConfig config, ObjectName bean) throws Exception {
+        ProcessWords words = new ProcessWords(config, Map::of);
+        try (EventLoops loops = EventLoops.start(1);
+                OperatorPorts ports = new OperatorPorts(config, words, loops, HALT, Runnable::run)) {
+            ports.serve(new ObservedServer(ObservedServer.STANDALONE), new ServerStatistics());
+            return ManagementFactory.getPlatformMBeanServer().isRegistered(bean);
+        }
+    }
+
+    /** Clients whose reads need the disk do not wait for them. */
+    @Test
+    void pagesAreMadeInAThreadOfTheirOwn() throws Exception {
+        int port = FreePorts.next();
+        ServerConfig config = new ConfigFixture()
+                .parseMore("admin.serverAddress=127.0.0.1\nadmin.serverPort=" + port)
+                .config();
+        ProcessWords words = new ProcessWords(
+                config, () -> Map.of("made.by", Thread.currentThread().getName()));
+
+        try (EventLoops loops = EventLoops.start(1);
+                OperatorPorts ports = new OperatorPorts(config, words, loops, HALT, Runnable::run)) {
+            ports.open(new KeyFiles());
+            URI page = URI.create("http://127.0.0.1:" + port + "/commands/environment");
+            for (int i = 0; i < 3; i++) {
+                try (InputStream answer = page.toURL().openStream()) {
+                    assertThat(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
+                            .contains("\"made.by\" : \"operators-1\"");
+                }
+            }
+        }
+    }
+
+    @Test
+    void everyPageRefusesAForeignHostAndAcceptsTheNamesOfTheConfiguration() throws Exception {
+        int port = FreePorts.next();
+        ServerConfig config = new ConfigFixture()
+                .parseMore("clientPortAddress=clients.example\npaddock.httpHosts=listed.example\npaddock.httpApi=true\n"
+                        + "admin.serverAddress=127.0.0.1\nadmin.serverPort=" + port)
+                .config();
+
+        try (EventLoops loops = EventLoops.start(1);
+                OperatorPorts ports =
+                        new OperatorPorts(config, new ProcessWords(config, Map::of), loops, HALT, Runnable::run)) {
+            ports.open(new KeyFiles());
+            for (String path : List.of("/", "/commands/environment", "/v1/openapi.json")) {
+                assertThat(asBrowser(port, path, "other.example")).contains(" 403 ", "paddock.httpHosts");
+                for (String host : List.of("clients.example", "listed.example", EnvironmentListing.hostName())) {
+                    assertThat(asBrowser(port, path, host)).startsWith("HTTP/1.1 200 ");
+                }
+            }
+        }
+    }
+
+    private static String asBrowser(int port, String path, String host) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            String request = "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nOrigin: http://" + host
+                    + "\r\nConnection: close\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

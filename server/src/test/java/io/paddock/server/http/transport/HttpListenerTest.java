@@ -1,0 +1,202 @@
+package io.paddock.server.http.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.server.admin.monitor.Page;
+import io.paddock.server.client.ClientPort;
+import io.paddock.server.process.EventLoops;
+import io.paddock.server.process.SocketBudget;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Over real sockets. */
+class HttpListenerTest {
+    private static final int PATIENCE_MS = 60_000;
+    private static final int CONNECTIONS_MAX = 100;
+    private static final String HEAD = "HTTP/1\\.1 (\\d+) ";
+
+    private final EventLoops loops = EventLoops.start(1);
+    private final ExecutorService answering = Executors.newFixedThreadPool(2);
+    private final AtomicInteger asking = new AtomicInteger();
+    private HttpListener listener;
+
+    @BeforeEach
+    void open() throws IOException {
+        listener = open(PATIENCE_MS);
+    }
+
+    private SocketBudget sockets = new SocketBudget(1_000);
+
+    private HttpListener open(int idleMs) throws IOException {
+        return HttpListener.open(port(0), loops, idleMs, new SiteService(answering, this::page), sockets);
+    }
+
+    private static ClientPort port(int number) {
+        return ClientPort.plain(new InetSocketAddress(InetAddress.getLoopbackAddress(), number));
+    }
+
+    private Page page(String path, Map<String, String> parameters) {
+        if (path.equals("/fault")) {
+            throw new IllegalStateException("expected by a test");
+        }
+        int now = asking.incrementAndGet();
+        try {
+            return new Page(200, "text/plain", path + parameters + " " + now);
+        } finally {
+            asking.decrementAndGet();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        listener.close();
+        answering.shutdownNow();
+        loops.close();
+    }
+
+    @Test
+    void aPageIsAskedForByItsPathAndParameters() throws IOException {
+        assertThat(ask("GET /a%20b?x=1&x=2&y= HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"))
+                .startsWith("HTTP/1.1 200 OK\r\n")
+                .endsWith("\r\n\r\n/a b{x=1, y=} 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void requestsThatComeTogetherAreAnsweredOneAfterTheOther(boolean endsItsSide) throws IOException {
+        StringBuilder requests = new StringBuilder();
+        StringBuilder expected = new StringBuilder();
+        for (int i = 0; i < 100; i++) {
+            requests.append("GET /").append(i).append(" HTTP/1.1\r\nHost: h\r\n\r\n");
+            expected.append("/").append(i).append("{} 1\n");
+        }
+        requests.append("GET /end HTTP/1.1\r\nHost: h\r\n" + (endsItsSide ? "" : "Connection: close\r\n") + "\r\n");
+
+        String answers = ask(requests.toString(), endsItsSide);
+
+        assertThat(answers.replaceAll("HTTP/1\\.1 200 OK\r\n([a-z-]+: [^\r]*\r\n)+\r\n", "\n"))
+                .isEqualTo("\n" + expected + "/end{} 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POST /a HTTP/1.1,405",
+        "DELETE /a HTTP/1.1,405",
+        "GET /%zz HTTP/1.1,400",
+        "NONSENSE,400",
+        "GET /fault HTTP/1.1,500"
+    })
+    void whatCannotBeAnsweredIsRefused(String request, int status) throws IOException {
+        String answer = ask(request + "\r\nHost: h\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+
+        assertThat(answer).containsPattern("^" + HEAD.replace("\\d+", Integer.toString(status)));
+    }
+
+    @Test
+    void requestsThatAreTooLongAreRefused() throws IOException {
+        assertThat(ask("GET /" + "a".repeat(10_000) + " HTTP/1.1\r\n\r\n")).containsPattern("^" + HEAD);
+        assertThat(ask("GET /a HTTP/1.1\r\nContent-Length: 1000000\r\nConnection: close\r\n\r\n"))
+                .startsWith("HTTP/1.1 413 ");
+    }
+
+    @Test
+    void aHeadHasNoBody() throws IOException {
+        assertThat(ask("HEAD /a HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"))
+                .contains("content-length: 6\r\n")
+                .endsWith("\r\n\r\n");
+    }
+
+    @Test
+    void whoEndsItsSideWithoutAskingIsSentAway() throws IOException {
+        assertThat(ask("", true)).isEmpty();
+    }
+
+    @Test
+    void whoSaysNothingIsSentAway() throws IOException {
+        try (HttpListener impatient = open(1);
+                Socket silent = connect(impatient)) {
+            assertThat(silent.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aConnectionIsRefusedWhenNoFileDescriptorIsLeftForIt() throws IOException {
+        sockets = new SocketBudget(1);
+        while (sockets.takeForHttp()) {
+            // Other ports use them all.
+        }
+
+        try (HttpListener starved = open(0);
+                Socket refused = connect(starved)) {
+            assertThat(refused.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void whoComesWhenThereAreTooManyIsSentAway() throws IOException {
+        List<Socket> others = new ArrayList<>();
+        try {
+            for (int i = 0; i < CONNECTIONS_MAX; i++) {
+                others.add(connect(listener));
+            }
+            try (Socket last = connect(listener)) {
+                assertThat(last.getInputStream().read()).isEqualTo(-1);
+            }
+            Socket first = others.get(0);
+            first.getOutputStream().write("GET /a HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(first.getInputStream().read()).isEqualTo('H');
+        } finally {
+            for (Socket other : others) {
+                other.close();
+            }
+        }
+    }
+
+    @Test
+    void aPortThatIsTakenIsNamed() {
+        int taken = listener.address().getPort();
+
+        assertThatThrownBy(
+                        () -> HttpListener.open(port(taken), loops, 1, new SiteService(answering, this::page), sockets))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("cannot listen on")
+                .hasMessageContaining(Integer.toString(taken));
+    }
+
+    /** All that is answered until the server closes. */
+    private String ask(String requests) throws IOException {
+        return ask(requests, false);
+    }
+
+    private String ask(String requests, boolean endsItsSide) throws IOException {
+        try (Socket socket = connect(listener)) {
+            socket.getOutputStream().write(requests.getBytes(StandardCharsets.US_ASCII));
+            if (endsItsSide) {
+                socket.shutdownOutput();
+            }
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static Socket connect(HttpListener to) throws IOException {
+        Socket socket = new Socket(to.address().getAddress(), to.address().getPort());
+        socket.setSoTimeout(PATIENCE_MS);
+        return socket;
+    }
+}

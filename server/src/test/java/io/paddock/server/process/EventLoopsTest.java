@@ -1,0 +1,61 @@
+package io.paddock.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class EventLoopsTest {
+
+    private final EventLoops loops = EventLoops.start(3);
+
+    @AfterEach
+    void close() {
+        loops.close();
+    }
+
+    @Test
+    void aLoopCarriesAsManyAsTheOthersWhoeverCloses() throws Exception {
+        List<Channel> open = new ArrayList<>();
+        for (int i = 0; i < 9; i++) {
+            open.add(register());
+        }
+        EventLoop left = open.get(4).eventLoop();
+        for (Channel channel : List.copyOf(open)) {
+            if (channel.eventLoop() == left) {
+                end(channel);
+                open.remove(channel);
+            }
+        }
+
+        List<Channel> later = List.of(register(), register(), register());
+
+        assertThat(open).hasSize(6).noneMatch(channel -> channel.eventLoop() == left);
+        assertThat(later).allMatch(channel -> channel.eventLoop() == left);
+    }
+
+    @Test
+    void whoIsAloneIsWithTheOtherServers() throws Exception {
+        for (int i = 0; i < 4; i++) {
+            Channel alone = register();
+            assertThat(alone.eventLoop()).isSameAs(loops.first());
+            end(alone);
+        }
+    }
+
+    private Channel register() throws Exception {
+        Channel channel = EventLoops.clientChannel().getConstructor().newInstance();
+        loops.all().register(channel).sync();
+        return channel;
+    }
+
+    /** Closes it, and waits until the loops know. */
+    private static void end(Channel channel) throws InterruptedException {
+        channel.close().sync();
+        channel.eventLoop().submit(() -> {}).sync();
+    }
+}

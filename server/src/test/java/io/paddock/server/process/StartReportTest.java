@@ -1,0 +1,82 @@
+package io.paddock.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Properties;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+class StartReportTest {
+
+    @TempDir
+    private Path folder;
+
+    private Path file;
+    /** A file in its place, which is overwritten with each line. */
+    private Path pipe;
+
+    private final Properties properties = new Properties();
+
+    @BeforeEach
+    void name() {
+        file = folder.resolve("status");
+        pipe = folder.resolve("pipe");
+        properties.setProperty(StartReport.FILE, file.toString());
+        properties.setProperty(StartReport.PIPE, pipe.toString());
+    }
+
+    @Test
+    void theFileHoldsTheNewestStateOnOneLine() throws IOException {
+        StartReport report = StartReport.of(properties);
+
+        report.waitingForPeers();
+        assertThat(file).hasContent("waiting-for-peers\n");
+        report.serving("127.0.0.1:2181");
+        assertThat(file).hasContent("serving 127.0.0.1:2181\n");
+        report.failed("port is taken\n  by another\n");
+        assertThat(file).hasContent("failed: port is taken; by another\n");
+    }
+
+    @Test
+    void theScriptHearsNothingAfterTheFirstState() throws IOException {
+        StartReport report = StartReport.of(properties);
+
+        report.waitingForPeers();
+        report.warning("too late");
+        report.serving("127.0.0.1:2181");
+
+        assertThat(pipe).hasContent("waiting-for-peers\n");
+    }
+
+    @Test
+    void theScriptHearsWhyAlsoWhenNoFileCanBeWritten() {
+        properties.setProperty(
+                StartReport.FILE, folder.resolve("missing/status").toString());
+
+        StartReport.of(properties).failed("no space left");
+
+        assertThat(pipe).hasContent("failed: no space left\n");
+    }
+
+    @Test
+    void aWarningInTheLogReachesTheScript() {
+        StartWarnings.passOnTo(StartReport.of(properties));
+
+        LoggerFactory.getLogger("io.paddock.server.Any").info("all is well");
+        assertThat(pipe).doesNotExist();
+        LoggerFactory.getLogger("io.paddock.server.Any").warn("{} is unknown", "tickTme");
+
+        assertThat(pipe).hasContent("warning: tickTme is unknown\n");
+    }
+
+    @Test
+    void withoutTheSystemPropertiesNothingIsWritten() {
+        StartReport.of(new Properties()).serving("127.0.0.1:2181");
+
+        assertThat(folder).isEmptyDirectory();
+    }
+}
