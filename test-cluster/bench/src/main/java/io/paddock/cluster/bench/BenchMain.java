@@ -50,7 +50,7 @@ public final class BenchMain {
         try {
             Options options = Options.parse(arguments);
             if (options.wantsHelp()) {
-                out.print(Usage.text());
+                out.print(Usage.text(options));
                 return 0;
             }
             return new BenchMain(options, out, progress).run();

@@ -10,105 +10,195 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
-/** The parsed and checked command line. Immutable. */
+/** The parsed and checked command line. It does not change after {@link #parse}. */
+@Command(
+        name = "bin/bench",
+        description = "Measures Paddock, or any servers that speak ZooKeeper's client protocol.",
+        abbreviateSynopsis = true,
+        sortOptions = false,
+        separator = " ",
+        usageHelpWidth = 120)
 final class Options {
     private static final int PORT_MAX = 65_535;
+    private static final String DEFAULT = " (${DEFAULT-VALUE})";
+    private static final Set<String> NOT_DESCRIBED = Set.of("--home", "--help", "--color", "--output", "--svg");
 
-    private final Map<Option, List<String>> given;
+    @Spec
+    private CommandSpec spec;
 
-    private Options(Map<Option, List<String>> given) {
-        this.given = given;
-    }
+    @Option(names = "--servers", paramLabel = "HOST:PORT[,...]", description = "measure these running servers")
+    private String servers = "";
+
+    @Option(names = "--ensemble", paramLabel = "N", description = "start N Paddock servers instead" + DEFAULT)
+    private int ensemble = 1;
+
+    @Option(names = "--against", paramLabel = "WHAT", description = "also measure zookeeper, or a folder's Paddock")
+    private String against = "";
+
+    @Option(names = "--rows", paramLabel = "ROW[,...]", description = "the workloads, see below (all)")
+    private String rows = "";
+
+    @Option(names = "--rounds", paramLabel = "N", description = "repetitions; the table shows medians" + DEFAULT)
+    private int rounds = 3;
+
+    @Option(names = "--seconds", paramLabel = "N", description = "how long to measure each row" + DEFAULT)
+    private int seconds = 6;
+
+    @Option(names = "--warmup", paramLabel = "N", description = "seconds of load after servers start" + DEFAULT)
+    private int warmup = 25;
+
+    @Option(names = "--settle", paramLabel = "N", description = "seconds of each row before it is measured" + DEFAULT)
+    private int settle = 2;
+
+    @Option(names = "--sessions", paramLabel = "N", description = "sessions of the load; 10000 for idle" + DEFAULT)
+    private int sessions = 30;
+
+    @Option(names = "--size", paramLabel = "BYTES", description = "the length of a value; 16k is 16384" + DEFAULT)
+    private String size = "128";
+
+    @Option(names = "--keys", paramLabel = "N", description = "znodes of each session" + DEFAULT)
+    private int keys = 100;
+
+    @Option(names = "--watchers", paramLabel = "N", description = "sessions that watch, in the row watch" + DEFAULT)
+    private int watchers = 10_000;
+
+    @Option(names = "--znodes", paramLabel = "N", description = "for load and snapshot; 1m is a million" + DEFAULT)
+    private int znodes = 1_000_000;
+
+    @Option(names = "--heap", paramLabel = "SIZE", description = "the -Xmx of each started server" + DEFAULT)
+    private String heap = "1g";
+
+    @Option(names = "--config", paramLabel = "KEY=VALUE", description = "a line for Paddock's zoo.cfg; repeatable")
+    private List<String> config = new ArrayList<>();
+
+    @Option(names = "--series", paramLabel = "OF=N[,...]", description = "vary servers, sessions, size or children")
+    private Series series;
+
+    @Option(names = "--special", paramLabel = "NAME", description = "a special run instead of rows, see below")
+    private Special special;
+
+    @Option(
+            names = "--output",
+            arity = "2",
+            paramLabel = "json FILE",
+            hideParamSyntax = true,
+            description = "also write all figures of all rounds")
+    private List<String> output = new ArrayList<>();
+
+    @Option(names = "--svg", paramLabel = "FILE", description = "also draw the medians")
+    private Path svg;
+
+    @Option(names = "--color", paramLabel = "yes|no", description = "colour the table (yes on a terminal)")
+    private String color = "no";
+
+    @Option(names = "--home", paramLabel = "DIR", description = "the Paddock to start (the one with bin/bench)")
+    private Path home = Path.of(".");
+
+    @Option(names = "--help", usageHelp = true, description = "print this")
+    private boolean wantsHelp;
+
+    private Options() {}
 
     /**
-     * Parses a command line.
+     * Parses a command line. If an option is repeated, its last value counts.
      *
      * @throws UsageException when it is invalid, with the reason
      */
     static Options parse(List<String> arguments) {
-        Map<Option, List<String>> given = new EnumMap<>(Option.class);
-        int at = 0;
-        while (at < arguments.size()) {
-            String flag = arguments.get(at);
-            Option option =
-                    Option.named(flag).orElseThrow(() -> new UsageException("there is no option '" + flag + "'"));
-            int end = at + 1 + option.arguments();
-            if (end > arguments.size()) {
-                throw new UsageException(flag + " needs " + option.value());
-            }
-            given.computeIfAbsent(option, each -> new ArrayList<>()).addAll(arguments.subList(at + 1, end));
-            at = end;
+        Options options = new Options();
+        try {
+            new CommandLine(options)
+                    .setOverwrittenOptionsAllowed(true)
+                    .setExpandAtFiles(false)
+                    .registerConverter(int.class, text -> Amount.count(text, 0, "it"))
+                    .registerConverter(Series.class, Series::parse)
+                    .registerConverter(Special.class, Options::specialNamed)
+                    .parseArgs(arguments.toArray(String[]::new));
+        } catch (ParameterException e) {
+            throw new UsageException(e.getMessage());
         }
-        Options options = new Options(given);
-        if (!options.wantsHelp()) {
-            options.check();
+        if (!options.wantsHelp) {
+            options.checkValues();
+            options.checkCombinations();
         }
         return options;
     }
 
-    private void check() {
-        servers();
+    private static Special specialNamed(String name) {
+        return Special.named(name)
+                .orElseThrow(() -> new UsageException(
+                        "there is no special run '" + name + "'; there are " + String.join(", ", Special.names())));
+    }
+
+    private void checkValues() {
+        for (String name :
+                List.of("--ensemble", "--rounds", "--seconds", "--sessions", "--keys", "--watchers", "--znodes")) {
+            int count = spec.findOption(name).getValue();
+            refuseIf(count == 0, name + " must be 1 or more, not 0");
+        }
+        refuseIf(!heap.matches("\\d+[kKmMgG]?"), "--heap needs a size such as 512m, not '" + heap + "'");
+        refuseIf(!color.matches("yes|no"), "--color is yes or no, not '" + color + "'");
+        if (!output.isEmpty()) {
+            refuseIf(!output.get(0).equals("json"), "--output knows the format json, not '" + output.get(0) + "'");
+        }
         setup();
         rows();
-        rounds();
-        span();
-        warmup();
-        sessions();
         keyspace();
-        watchers();
-        znodes();
-        series();
-        special();
-        hasColor();
-        jsonFile();
-        if (special().isPresent() && series().isPresent()) {
-            throw new UsageException("--special and --series do not go together");
+    }
+
+    private void checkCombinations() {
+        if (is("--special")) {
+            refuseIf(is("--series"), "--special and --series do not go together");
+            refuseIf(is("--svg") || is("--rows"), "--rows and --svg are not for --special");
         }
-        if (!servers().isEmpty() && is(Option.ENSEMBLE)) {
-            throw new UsageException("--ensemble is for servers that are started; --servers names some that run");
-        }
-        if (!servers().isEmpty() && special().isPresent()) {
-            throw new UsageException("--special starts, stops and kills servers, so it does not take --servers");
-        }
-        if (!servers().isEmpty()
-                && series().filter(series -> series.of() == Series.Of.SERVERS).isPresent()) {
-            throw new UsageException("--series servers=... starts servers, so it does not take --servers");
-        }
-        if (special().isPresent() && (is(Option.SVG) || is(Option.ROWS))) {
-            throw new UsageException("--rows and --svg are not for --special");
+        if (!servers().isEmpty()) {
+            refuseIf(is("--ensemble"), "--ensemble is for servers that are started; --servers names some that run");
+            refuseIf(is("--special"), "--special starts, stops and kills servers, so it does not take --servers");
+            refuseIf(
+                    is("--series") && series.of() == Series.Of.SERVERS,
+                    "--series servers=... starts servers, so it does not take --servers");
         }
     }
 
-    private boolean is(Option option) {
-        return given.containsKey(option);
+    private static void refuseIf(boolean isInvalid, String reason) {
+        if (isInvalid) {
+            throw new UsageException(reason);
+        }
     }
 
-    private String value(Option option) {
-        List<String> values = given.getOrDefault(option, List.of(option.standard()));
-        return values.get(values.size() - 1);
-    }
-
-    private int count(Option option, int min) {
-        return Amount.count(value(option), min, option.flag());
+    private boolean is(String name) {
+        return spec.commandLine().getParseResult().hasMatchedOption(name);
     }
 
     boolean wantsHelp() {
-        return is(Option.HELP);
+        return wantsHelp;
+    }
+
+    /** Returns the part of the help that describes the options. */
+    String help() {
+        return spec.commandLine().getUsageMessage(CommandLine.Help.Ansi.OFF);
     }
 
     /** Returns the running servers to measure; empty if the benchmark starts its own. */
     List<InetSocketAddress> servers() {
-        String hosts = value(Option.SERVERS);
-        return hosts.isEmpty()
+        return servers.isEmpty()
                 ? List.of()
-                : Arrays.stream(hosts.split(",", -1)).map(Options::address).toList();
+                : Arrays.stream(servers.split(",", -1)).map(Options::address).toList();
     }
 
     private static InetSocketAddress address(String text) {
@@ -122,32 +212,26 @@ final class Options {
 
     /** Returns the settings of the servers that the benchmark starts. */
     ServerSetup setup() {
-        Map<String, String> config = new TreeMap<>();
-        for (String line : given.getOrDefault(Option.CONFIG, List.of())) {
+        Map<String, String> lines = new TreeMap<>();
+        for (String line : config) {
             int at = line.indexOf('=');
-            if (at < 1) {
-                throw new UsageException("--config needs KEY=VALUE, not '" + line + "'");
-            }
-            config.put(line.substring(0, at), line.substring(at + 1));
+            refuseIf(at < 1, "--config needs KEY=VALUE, not '" + line + "'");
+            lines.put(line.substring(0, at), line.substring(at + 1));
         }
-        String heap = value(Option.HEAP);
-        if (!heap.matches("\\d+[kKmMgG]?")) {
-            throw new UsageException("--heap needs a size such as 512m, not '" + heap + "'");
-        }
-        return new ServerSetup(count(Option.ENSEMBLE, 1), heap, config);
+        return new ServerSetup(ensemble, heap, lines);
     }
 
     /** Returns the product to compare with; empty for none. */
     String against() {
-        return value(Option.AGAINST);
+        return against;
     }
 
     /** Returns the rows that the user named, else the usual rows of the series, else all rows. */
     List<Row> rows() {
-        if (!is(Option.ROWS)) {
+        if (!is("--rows")) {
             return series().map(Series::usualRows).orElse(List.of(Row.values()));
         }
-        return Arrays.stream(value(Option.ROWS).split(",", -1))
+        return Arrays.stream(rows.split(",", -1))
                 .map(name -> Row.named(name)
                         .orElseThrow(() -> new UsageException(
                                 "there is no row '" + name + "'; there are " + String.join(", ", Row.names()))))
@@ -155,85 +239,64 @@ final class Options {
     }
 
     int rounds() {
-        return count(Option.ROUNDS, 1);
+        return rounds;
     }
 
     /** Returns how long each row runs. */
     Span span() {
-        return new Span(Duration.ofSeconds(count(Option.SETTLE, 0)), Duration.ofSeconds(count(Option.SECONDS, 1)));
+        return new Span(Duration.ofSeconds(settle), Duration.ofSeconds(seconds));
     }
 
     Duration warmup() {
-        return Duration.ofSeconds(count(Option.WARMUP, 0));
+        return Duration.ofSeconds(warmup);
     }
 
     int sessions() {
-        return count(Option.SESSIONS, 1);
+        return sessions;
     }
 
     /** Returns the number of sessions, if the user has set it. */
     Optional<Integer> sessionsGiven() {
-        return is(Option.SESSIONS) ? Optional.of(sessions()) : Optional.empty();
+        return is("--sessions") ? Optional.of(sessions) : Optional.empty();
     }
 
     Keyspace keyspace() {
-        int size = Amount.bytes(value(Option.SIZE), 0, Option.SIZE.flag());
-        return new Keyspace(count(Option.KEYS, 1), size, false);
+        return new Keyspace(keys, Amount.bytes(size, 0, "--size"), false);
     }
 
     int watchers() {
-        return count(Option.WATCHERS, 1);
-    }
-
-    int znodes() {
-        return count(Option.ZNODES, 1);
+        return watchers;
     }
 
     /** Returns the number of znodes, if the user has set it. */
     Optional<Integer> znodesGiven() {
-        return is(Option.ZNODES) ? Optional.of(znodes()) : Optional.empty();
+        return is("--znodes") ? Optional.of(znodes) : Optional.empty();
     }
 
     Optional<Series> series() {
-        return is(Option.SERIES) ? Optional.of(Series.parse(value(Option.SERIES))) : Optional.empty();
+        return Optional.ofNullable(series);
     }
 
     Optional<Special> special() {
-        if (!is(Option.SPECIAL)) {
-            return Optional.empty();
-        }
-        return Optional.of(Special.named(value(Option.SPECIAL))
-                .orElseThrow(() -> new UsageException("there is no special run '" + value(Option.SPECIAL)
-                        + "'; there are " + String.join(", ", Special.names()))));
+        return Optional.ofNullable(special);
     }
 
     /** Returns the file for the figures in JSON. */
     Optional<Path> jsonFile() {
-        if (!is(Option.OUTPUT)) {
-            return Optional.empty();
-        }
-        List<String> formatAndFile = given.get(Option.OUTPUT);
-        if (!formatAndFile.get(0).equals("json")) {
-            throw new UsageException("--output knows the format json, not '" + formatAndFile.get(0) + "'");
-        }
-        return Optional.of(Path.of(formatAndFile.get(formatAndFile.size() - 1)));
+        return output.isEmpty() ? Optional.empty() : Optional.of(Path.of(output.get(output.size() - 1)));
     }
 
     Optional<Path> svgFile() {
-        return is(Option.SVG) ? Optional.of(Path.of(value(Option.SVG))) : Optional.empty();
+        return Optional.ofNullable(svg);
     }
 
     boolean hasColor() {
-        return switch (value(Option.COLOR)) {
-            case "yes" -> true;
-            case "no" -> false;
-            default -> throw new UsageException("--color is yes or no, not '" + value(Option.COLOR) + "'");
-        };
+        return color.equals("yes");
     }
 
     /** Returns the installation folder of the Paddock to start. */
     Path home() {
-        return Path.of(value(Option.HOME)).toAbsolutePath().normalize();
+        return home.toAbsolutePath().normalize();
     }
 
     /**
@@ -242,13 +305,11 @@ final class Options {
      */
     Map<String, String> described() {
         Map<String, String> all = new LinkedHashMap<>();
-        for (Option option : Option.values()) {
-            switch (option) {
-                case HOME, HELP, COLOR, OUTPUT, SVG -> {}
-                default ->
-                    all.put(
-                            option.flag().substring(2),
-                            String.join(" ", given.getOrDefault(option, List.of(option.standard()))));
+        for (OptionSpec option : spec.options()) {
+            String name = option.longestName();
+            if (!NOT_DESCRIBED.contains(name)) {
+                String standard = option.isMultiValue() ? "" : Objects.toString(option.initialValue(), "");
+                all.put(name.substring(2), is(name) ? String.join(" ", option.originalStringValues()) : standard);
             }
         }
         all.put("rows", String.join(",", rows().stream().map(Row::title).toList()));

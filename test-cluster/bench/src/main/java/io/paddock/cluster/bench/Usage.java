@@ -6,13 +6,6 @@ import java.util.Locale;
 
 /** The text of {@code --help}. */
 final class Usage {
-    private static final String HEAD = """
-        usage: bin/bench [OPTION ...]
-        Measures Paddock, or any servers that speak ZooKeeper's client protocol.
-
-        options:
-        """;
-
     private static final String EXAMPLES = """
 
         examples:
@@ -32,14 +25,8 @@ final class Usage {
     private Usage() {}
 
     /** Returns the whole text. */
-    static String text() {
-        StringBuilder text = new StringBuilder(HEAD);
-        for (Option option : Option.values()) {
-            String name = option.flag() + " " + option.value();
-            String standard =
-                    option.standard().isEmpty() || option == Option.HOME ? "" : " (" + option.standard() + ")";
-            text.append(String.format(Locale.ROOT, "  %-28s %s%s%n", name, option.help(), standard));
-        }
+    static String text(Options options) {
+        StringBuilder text = new StringBuilder(options.help());
         text.append("\nrows (30 sessions by default, spread over the servers):\n");
         for (Row row : Row.values()) {
             text.append(String.format(Locale.ROOT, "  %-28s %s%n", row.title(), row.meaning()));

@@ -1,7 +1,9 @@
 package io.paddock.cluster.bench;
 
-/** The command line is invalid; the message gives the reason. */
-final class UsageException extends RuntimeException {
+import picocli.CommandLine.TypeConversionException;
+
+/** The command line is invalid; the message gives the reason. If a converter throws it, Picocli adds the option. */
+final class UsageException extends TypeConversionException {
     private static final long serialVersionUID = 1L;
 
     UsageException(String message) {

@@ -53,13 +53,11 @@ final class BenchMainTest {
     }
 
     @Test
-    void helpNamesEveryOptionAndRow() {
+    void theHelpListsOptionsRowsAndSpecialRuns() {
         assertThat(run("--help")).isZero();
 
-        for (Option option : Option.values()) {
-            assertThat(out.toString(StandardCharsets.UTF_8)).contains(option.flag());
-        }
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains("w100").contains("failover");
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("--servers HOST:PORT[,...]", "--output json FILE", "medians (3)", "w100", "failover");
     }
 
     @Test

@@ -68,9 +68,10 @@ final class OptionsTest {
 
     @Test
     void theLastOfAnOptionCountsButConfigLinesAddUp() {
-        Options options = parse("--rounds 1 --rounds 2 --config a=1 --config b=x=y --heap 512m");
+        Options options = parse("--rounds 1 --rounds 2 --rows w1 --rows r16 --config a=1 --config b=x=y --heap 512m");
 
         assertThat(options.rounds()).isEqualTo(2);
+        assertThat(options.rows()).containsExactly(Row.R16);
         assertThat(options.setup().config())
                 .containsEntry("a", "1")
                 .containsEntry("b", "x=y")
@@ -88,6 +89,15 @@ final class OptionsTest {
     }
 
     @Test
+    void theRecordOfARunHasTheOptionsAsTypedAndTheDefaults() {
+        assertThat(parse("--home /x --sessions 1k --config a=1 --config b=2 --rows w1 --svg f")
+                        .described())
+                .hasToString("{servers=, ensemble=1, against=, rows=w1, rounds=3, seconds=6, warmup=25, settle=2,"
+                        + " sessions=1k, size=128, keys=100, watchers=10000, znodes=1000000, heap=1g, config=a=1 b=2,"
+                        + " series=, special=}");
+    }
+
+    @Test
     void specialRunsHaveNames() {
         for (String name : Special.names()) {
             assertThat(parse("--special " + name).special().orElseThrow().title())
@@ -97,12 +107,12 @@ final class OptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        --nonsense                         | there is no option '--nonsense'
-        w16                                | there is no option 'w16'
-        --rounds                           | --rounds needs N
+        --nonsense                         | Unknown option: '--nonsense'
+        w16                                | Unmatched argument at index 0: 'w16'
+        --rounds                           | Missing required parameter for option '--rounds' (N)
         --rounds 0                         | --rounds must be 1 or more
-        --rounds many                      | --rounds must be a number, not 'many'
-        --sessions 9999m                   | --sessions must be
+        --rounds many                      | '--rounds': it must be a number, not 'many'
+        --sessions 9999m                   | '--sessions': it must be 0 or more, and below 2^31
         --rows w16,w17                     | there is no row 'w17'; there are w1, w16
         --servers localhost                | --servers needs HOST:PORT, not 'localhost'
         --servers a:99999                  | --servers needs HOST:PORT
@@ -118,7 +128,7 @@ final class OptionsTest {
         --series servers=1,3 --servers a:1 | does not take --servers
         --servers a:1 --ensemble 3         | --ensemble is for servers that are started
         --output xml f                     | --output knows the format json
-        --output json                      | --output needs json FILE
+        --output json                      | option '--output' at index 0 (json FILE) requires at least 2 values
         --color green                      | --color is yes or no
         """)
     void whatIsWrongIsSaid(String line, String reason) {

@@ -16,6 +16,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.ParameterException;
 
 /**
  * The command {@code bin/compare}. Exit status 0: only known differences; 1: another difference, or a script did not
@@ -53,12 +56,21 @@ public final class CompareMain {
     }
 
     static int run(String[] arguments, PrintStream out) throws InterruptedException {
-        CompareOptions options;
+        CompareOptions options = new CompareOptions();
+        CommandLine line =
+                new CommandLine(options).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
         try {
-            options = CompareOptions.parse(arguments);
-        } catch (IllegalArgumentException e) {
-            out.print(e.getMessage() + "\n" + CompareOptions.USAGE);
+            line.parseArgs(arguments);
+            if (options.failovers > 0 && !options.allowsFailovers()) {
+                throw new ParameterException(line, "expected two ensembles of 3 that are started here for --failovers");
+            }
+        } catch (ParameterException e) {
+            out.print(e.getMessage() + "\n" + line.getUsageMessage(Ansi.OFF));
             return 2;
+        }
+        if (options.wantsHelp) {
+            out.print(line.getUsageMessage(Ansi.OFF));
+            return 0;
         }
         return new CompareMain(options, out).compareAllUnlessInterrupted();
     }
@@ -93,16 +105,16 @@ public final class CompareMain {
     }
 
     private boolean compareAll() throws IOException, InterruptedException {
-        try (Contestant left = contestant(options.left());
-                Contestant right = contestant(options.right())) {
+        try (Contestant left = contestant(options.left);
+                Contestant right = contestant(options.right)) {
             Arena arena = new Arena(left, right, KnownDifferences.all());
             if (options.script().isPresent()) {
                 Path file = options.script().get();
                 compare(Script.parse(file.toString(), Files.readString(file)), arena);
             } else {
-                ScriptShape shape = new ScriptShape(options.requests(), arena.isOfEnsembles(), options.failovers());
-                for (int i = 0; i < options.seeds(); i++) {
-                    compare(ScriptGenerator.generate(options.firstSeed() + i, shape), arena);
+                ScriptShape shape = new ScriptShape(options.requests, arena.isOfEnsembles(), options.failovers);
+                for (int i = 0; i < options.seeds; i++) {
+                    compare(ScriptGenerator.generate(options.firstSeed + i, shape), arena);
                 }
             }
         }
@@ -168,11 +180,11 @@ public final class CompareMain {
         return String.format(
                 Locale.ROOT,
                 "  repeat it with: bin/compare --left %s --right %s --seeds 1 --first-seed %s --requests %d --failovers %d%n",
-                options.left(),
-                options.right(),
+                options.left,
+                options.right,
                 script.name().substring(script.name().indexOf(' ') + 1),
-                options.requests(),
-                options.failovers());
+                options.requests,
+                options.failovers);
     }
 
     private void printSummary(String prefix) {

@@ -1,92 +1,65 @@
 package io.paddock.cluster.compare;
 
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/**
- * The options of the command {@code bin/compare}.
- *
- * @param seeds how many scripts to run
- * @param firstSeed the seed of the first script
- * @param requests the number of requests in each script
- * @param failovers how many servers to kill in each script
- * @param script a file with the one script to run instead
- * @param left one side
- * @param right the other side
- * @param isShrinking whether to look for the smallest script that shows a difference
- */
-record CompareOptions(
-        int seeds,
-        long firstSeed,
-        int requests,
-        int failovers,
-        Optional<Path> script,
-        String left,
-        String right,
-        boolean isShrinking) {
-    static final String USAGE = """
-        usage: compare [--seeds N] [--first-seed N] [--requests N] [--failovers N] [--script FILE] [--shrink yes|no]
-            [--left SIDE] [--right SIDE]
-          SIDE is zookeeper or paddock (one server of it is started), zookeeper:3 or paddock:3 (an ensemble is
-          started), or host:port[,host:port...] of servers that run. Default: --left zookeeper --right paddock
-          --failovers N kills the leader or a follower N times in each script, and starts it again; it needs two ensembles.
-          A difference is tried again, and told whether it came again; one that did is shrunk. A script that cannot be run to
-          its end is told with the step, and does not stop the others.
-        """;
+/** The options of the command {@code bin/compare}. Only Picocli sets them. */
+@Command(
+        name = "bin/compare",
+        description = "Runs the same requests on two sides and compares the replies.",
+        footer = {
+            "%nSIDE is zookeeper or paddock (starts one server), zookeeper:3 or paddock:3 (starts an ensemble),",
+            "or host:port[,host:port...] of running servers.",
+            "A script with a difference runs again, and is shrunk if the difference repeats. A script that cannot",
+            "finish is reported with its last step, and does not stop the others."
+        },
+        abbreviateSynopsis = true,
+        sortOptions = false,
+        separator = " ",
+        usageHelpWidth = 120)
+final class CompareOptions {
+    private static final String DEFAULT = " (${DEFAULT-VALUE})";
 
-    /**
-     * Parses the command line.
-     *
-     * @throws IllegalArgumentException if an argument is invalid; the message names it
-     */
-    static CompareOptions parse(String[] arguments) {
-        if (arguments.length % 2 != 0) {
-            throw new IllegalArgumentException("expected options with a value each");
-        }
-        Map<String, String> values = new TreeMap<>(Map.of(
-                "--seeds",
-                "10",
-                "--first-seed",
-                "1",
-                "--requests",
-                "200",
-                "--failovers",
-                "0",
-                "--left",
-                "zookeeper",
-                "--right",
-                "paddock",
-                "--script",
-                "",
-                "--shrink",
-                "yes"));
-        for (int i = 0; i < arguments.length; i += 2) {
-            if (values.replace(arguments[i], arguments[i + 1]) == null) {
-                throw new IllegalArgumentException("unknown option " + arguments[i]);
-            }
-        }
-        if (Integer.parseInt(values.get("--failovers")) > 0
-                && !(isOwnEnsemble(values.get("--left")) && isOwnEnsemble(values.get("--right")))) {
-            throw new IllegalArgumentException("expected two ensembles of 3 that are started here for --failovers");
-        }
-        return new CompareOptions(
-                Integer.parseInt(values.get("--seeds")),
-                Long.parseLong(values.get("--first-seed")),
-                Integer.parseInt(values.get("--requests")),
-                Integer.parseInt(values.get("--failovers")),
-                Optional.of(values.get("--script"))
-                        .filter(name -> !name.isEmpty())
-                        .map(Path::of),
-                values.get("--left"),
-                values.get("--right"),
-                values.get("--shrink").equals("yes"));
+    @Option(names = "--seeds", paramLabel = "N", description = "how many scripts to run" + DEFAULT)
+    int seeds = 10;
+
+    @Option(names = "--first-seed", paramLabel = "N", description = "the seed of the first script" + DEFAULT)
+    long firstSeed = 1;
+
+    @Option(names = "--requests", paramLabel = "N", description = "requests in each script" + DEFAULT)
+    int requests = 200;
+
+    @Option(names = "--failovers", paramLabel = "N", description = "kill and restart N servers in each script")
+    int failovers;
+
+    @Option(names = "--script", paramLabel = "FILE", description = "run this script instead")
+    private String script = "";
+
+    @Option(names = "--shrink", paramLabel = "yes|no", description = "find the smallest script that differs" + DEFAULT)
+    private String shrink = "yes";
+
+    @Option(names = "--left", paramLabel = "SIDE", description = "one side" + DEFAULT)
+    String left = "zookeeper";
+
+    @Option(names = "--right", paramLabel = "SIDE", description = "the other side" + DEFAULT)
+    String right = "paddock";
+
+    @Option(names = "--help", usageHelp = true, description = "print this")
+    boolean wantsHelp;
+
+    /** Returns the file with the one script to run. */
+    Optional<Path> script() {
+        return script.isEmpty() ? Optional.empty() : Optional.of(Path.of(script));
     }
 
-    /** Whether this process starts the side as an ensemble that survives the loss of one server. */
-    private static boolean isOwnEnsemble(String side) {
-        String[] parts = side.split(":", -1);
-        return parts.length == 2 && parts[1].length() == 1 && parts[1].charAt(0) >= '3';
+    boolean isShrinking() {
+        return shrink.equals("yes");
+    }
+
+    /** Whether this process starts both sides as ensembles that survive the loss of one server. */
+    boolean allowsFailovers() {
+        return left.matches("[^:]*:[3-9]") && right.matches("[^:]*:[3-9]");
     }
 }

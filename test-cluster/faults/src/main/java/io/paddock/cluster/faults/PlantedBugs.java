@@ -30,7 +30,7 @@ final class PlantedBugs {
         boolean isAllFound = true;
         for (PlantedBug bug : options.bugs()) {
             out.printf(Locale.ROOT, "%-22s %s%n", bug.title(), bug.meaning());
-            isAllFound &= find(bug, options.withFaults(SoakOptions.kinds(bug.faults())), out);
+            isAllFound &= find(bug, options.withFaults(SoakCommandLine.kinds(bug.faults())), out);
         }
         return isAllFound;
     }

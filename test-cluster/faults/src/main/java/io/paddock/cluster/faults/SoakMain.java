@@ -44,13 +44,13 @@ public final class SoakMain {
 
     static int run(List<String> arguments, PrintStream out, PrintStream progress) {
         try {
-            SoakOptions options = SoakOptions.parse(arguments);
+            SoakOptions options = SoakCommandLine.parse(arguments);
             if (options.task() != SoakOptions.Task.HELP && canIsolate(options, progress)) {
                 return IsolatedRun.run(arguments, options, out, progress);
             }
             return switch (options.task()) {
                 case HELP -> {
-                    out.print(SoakOptions.usage());
+                    out.print(SoakCommandLine.usage());
                     yield 0;
                 }
                 case FIND_PLANTED_BUGS -> PlantedBugs.find(options, out) ? 0 : 1;

@@ -27,9 +27,30 @@ final class SoakMainTest {
     void theCommandThatRepeatsARoundHasAllOptionsThatMatter() {
         String line = "--seconds 1 --seed 9 --servers 5 --observers 1 --tls --linearizable --small-memory --upgrade"
                 + " --waves 2 --faults kill,one-way";
-        SoakOptions options = SoakOptions.parse(List.of(line.split(" ", -1)));
+        SoakOptions options = SoakCommandLine.parse(List.of(line.split(" ", -1)));
 
         assertThat(options.commandFor(9, options.setup().orElseThrow())).isEqualTo("bin/soak " + line);
+    }
+
+    @Test
+    void theSeedDrawsTheEnsembleUnlessAnOptionDescribesIt() {
+        assertThat(SoakCommandLine.parse(List.of("--seed", "1")).setup()).isEmpty();
+        assertThat(SoakCommandLine.parse(List.of("--observers", "0")).setup()).contains(Setup.PLAIN);
+    }
+
+    @Test
+    void theLastValueOfARepeatedOptionCounts() {
+        SoakOptions options = SoakCommandLine.parse(List.of("--faults", "kill", "--faults", "pause,pause"));
+
+        assertThat(options.faults()).containsExactly(FaultKind.PAUSE, FaultKind.PAUSE);
+    }
+
+    @Test
+    void theHelpListsOptionsFaultsAndBugs() {
+        assertThat(run("--help")).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("--seconds N", "this time (60)", "power-cut", "planted bugs:")
+                .doesNotContain(IsolatedRun.OPTION);
     }
 
     @Test
@@ -44,8 +65,8 @@ final class SoakMainTest {
 
     @Test
     void sessionsSurviveTheSlowRecoveryOfAllServers() {
-        assertThat(SoakOptions.parse(List.of()).sessionTimeoutMs()).isEqualTo(40_000);
-        assertThat(SoakOptions.parse(List.of("--recovery", "300")).sessionTimeoutMs())
+        assertThat(SoakCommandLine.parse(List.of()).sessionTimeoutMs()).isEqualTo(40_000);
+        assertThat(SoakCommandLine.parse(List.of("--recovery", "300")).sessionTimeoutMs())
                 .isEqualTo(600_000);
     }
 

@@ -1,0 +1,222 @@
+package io.paddock.cluster.faults;
+
+import io.paddock.cluster.faults.Setup.Feature;
+import io.paddock.cluster.faults.SoakOptions.Hosts;
+import io.paddock.cluster.faults.SoakOptions.Task;
+import io.paddock.cluster.faults.clients.Pace;
+import io.paddock.cluster.faults.planted.PlantedBug;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** The command line of {@code bin/soak}, and its help. */
+@Command(
+        name = "bin/soak",
+        description = "Starts Paddock servers on this machine, disturbs them and their network while clients read and"
+                + " write, and checks that the clients see what docs/guarantees.md promises.",
+        abbreviateSynopsis = true,
+        sortOptions = false,
+        separator = " ",
+        usageHelpWidth = 120)
+final class SoakCommandLine {
+    static final int DEFAULT_WAVES = 5;
+    static final int DEFAULT_PACE_MS = 10;
+
+    private static final int SEED_MAX = 1_000_000;
+    private static final int SERVERS_MAX = 9;
+    private static final int RECOVERY_SECONDS_MAX = 86_400;
+    private static final int PACE_MS_MAX = 1_000;
+    private static final String DEFAULT = " (${DEFAULT-VALUE})";
+
+    @Option(names = "--seconds", paramLabel = "N", description = "begin new rounds for this time" + DEFAULT)
+    private int seconds = 60;
+
+    @Option(names = "--seed", paramLabel = "N", description = "of the first round; it determines the faults (random)")
+    private int seed = new Random().nextInt(SEED_MAX);
+
+    @Option(names = "--waves", paramLabel = "N", description = "waves of faults before a round checks all" + DEFAULT)
+    private int waves = DEFAULT_WAVES;
+
+    @Option(names = "--faults", paramLabel = "LIST", description = "only these faults, separated by commas (all)")
+    private String faults = titles(List.of(FaultKind.values()));
+
+    @Option(names = "--pace", paramLabel = "N", description = "milliseconds between a client's requests" + DEFAULT)
+    private int paceMs = DEFAULT_PACE_MS;
+
+    @Option(
+            names = "--recovery",
+            paramLabel = "N",
+            description =
+                    "each server must accept writes N seconds after the faults; raise it on a busy machine" + DEFAULT)
+    private int recoverySeconds = 10;
+
+    @Option(names = "--unprivileged", description = "even as root, give no server its own network namespace and disk")
+    private boolean isUnprivileged;
+
+    @Option(names = "--planted", description = "test servers with deliberate bugs, and print which check finds each")
+    private boolean isPlanted;
+
+    @Option(names = "--bugs", paramLabel = "LIST", description = "only these planted bugs (all)")
+    private String bugs =
+            Arrays.stream(PlantedBug.values()).map(PlantedBug::title).collect(Collectors.joining(","));
+
+    @Option(names = "--help", usageHelp = true, description = "print this")
+    private boolean wantsHelp;
+
+    @Option(names = "--servers", paramLabel = "N", description = "voting servers, usually 3 or 5" + DEFAULT)
+    private int servers = 3;
+
+    @Option(names = "--observers", paramLabel = "N", description = "observers" + DEFAULT)
+    private int observers;
+
+    @Option(names = "--tls", description = "the servers encrypt their connections to each other")
+    private boolean hasTls;
+
+    @Option(names = "--linearizable", description = "the servers use paddock.linearizableReads; all reads are checked")
+    private boolean isLinearizable;
+
+    @Option(names = "--small-memory", description = "the servers have a tiny heap and cache")
+    private boolean hasSmallMemory;
+
+    @Option(names = "--upgrade", description = "the servers begin with the previous release; the first round upgrades")
+    private boolean upgrades;
+
+    @Option(names = "--home", hidden = true)
+    private Path home = Path.of(".");
+
+    @Option(names = IsolatedRun.OPTION, hidden = true)
+    private boolean isIsolated;
+
+    private SoakCommandLine() {}
+
+    /**
+     * Parses a command line. If an option is repeated, its last value counts.
+     *
+     * @throws UsageException if it is invalid
+     */
+    static SoakOptions parse(List<String> arguments) {
+        SoakCommandLine line = new SoakCommandLine();
+        try {
+            return line.options(new CommandLine(line)
+                    .setOverwrittenOptionsAllowed(true)
+                    .setExpandAtFiles(false)
+                    .parseArgs(arguments.toArray(String[]::new)));
+        } catch (ParameterException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    private SoakOptions options(ParseResult given) {
+        Task task = isPlanted ? Task.FIND_PLANTED_BUGS : Task.TEST;
+        Hosts wanted = isUnprivileged ? Hosts.SHARED : Hosts.BEST;
+        return new SoakOptions(
+                within("--seconds", seconds, 1, Integer.MAX_VALUE),
+                setup(given),
+                within("--seed", seed, 0, Integer.MAX_VALUE),
+                within("--waves", waves, 1, Integer.MAX_VALUE),
+                kinds(faults),
+                new Pace(Duration.ofMillis(within("--pace", paceMs, 1, PACE_MS_MAX))),
+                within("--recovery", recoverySeconds, 1, RECOVERY_SECONDS_MAX),
+                isIsolated ? Hosts.OWN : wanted,
+                home,
+                bugs(),
+                wantsHelp ? Task.HELP : task);
+    }
+
+    private Optional<Setup> setup(ParseResult given) {
+        Set<Feature> features = EnumSet.allOf(Feature.class);
+        features.removeIf(feature -> !has(feature));
+        if (features.isEmpty() && !given.hasMatchedOption("--servers") && !given.hasMatchedOption("--observers")) {
+            return Optional.empty();
+        }
+        return Optional.of(new Setup(
+                within("--servers", servers, 3, SERVERS_MAX),
+                within("--observers", observers, 0, SERVERS_MAX),
+                features));
+    }
+
+    private boolean has(Feature feature) {
+        return switch (feature) {
+            case TLS -> hasTls;
+            case LINEARIZABLE -> isLinearizable;
+            case SMALL_MEMORY -> hasSmallMemory;
+            case UPGRADE -> upgrades;
+        };
+    }
+
+    private static int within(String name, int number, int min, int max) {
+        if (number < min || number > max) {
+            throw new UsageException(name + " needs a number from " + min + " to " + max + ", not " + number);
+        }
+        return number;
+    }
+
+    /** Parses a list of faults. */
+    static List<FaultKind> kinds(String value) {
+        return Arrays.stream(value.split(",", -1))
+                .map(title -> FaultKind.named(title)
+                        .orElseThrow(() -> new UsageException("unknown fault '" + title + "'; the faults are "
+                                + titles(List.of(FaultKind.values())))))
+                .toList();
+    }
+
+    /** Returns a list of faults as users write it. */
+    static String titles(List<FaultKind> kinds) {
+        return kinds.stream().map(FaultKind::title).collect(Collectors.joining(","));
+    }
+
+    private List<PlantedBug> bugs() {
+        return Arrays.stream(bugs.split(",", -1))
+                .map(title ->
+                        PlantedBug.named(title).orElseThrow(() -> new UsageException("unknown bug '" + title + "'")))
+                .toList();
+    }
+
+    /** Returns the text of {@code --help}. */
+    static String usage() {
+        StringBuilder text =
+                new StringBuilder(new CommandLine(new SoakCommandLine()).getUsageMessage(CommandLine.Help.Ansi.OFF));
+        text.append("""
+
+            The options from --servers on describe the ensemble. Without them, the seed draws a new one every ten rounds.
+
+            faults:
+            """);
+        for (FaultKind kind : FaultKind.values()) {
+            text.append(String.format(Locale.ROOT, "  %-22s %s%n", kind.title(), kind.meaning()));
+        }
+        text.append("""
+
+            planted bugs:
+            """);
+        for (PlantedBug bug : PlantedBug.values()) {
+            text.append(String.format(Locale.ROOT, "  %-22s %s%n", bug.title(), bug.meaning()));
+        }
+        return text.append("""
+
+            In half of the waves there is one fault, in the others up to four at once. After each wave all
+            servers must recover. The first violation ends the run. Its logs are kept. Ctrl-C ends the run
+            with the report of the completed rounds.
+
+            examples:
+              bin/soak                                    one minute, all faults
+              bin/soak --seconds 21600 --servers 5 --tls  six hours
+              bin/soak --faults kill,isolate --seed 7     two kinds of faults, always the same ones
+
+            exit status: 0 no violation, or all planted bugs found; 1 a violation, a bug that was not found,
+            or a failure of the test; 2 an invalid command line
+            """).toString();
+    }
+}
