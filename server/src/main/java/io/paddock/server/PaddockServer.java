@@ -144,7 +144,7 @@ public final class PaddockServer implements AutoCloseable {
         changes.ifPresent(feed ->
                 operators.serveApi(gate, feed, overview, new ChildNames(published), new ZnodePermissions(published)));
         membership.peers().membersRemembered(replication.raft().members());
-        peerRequests.open(replication, published, ensemble, figures::lines, overview.inquiries()::answer);
+        peerRequests.open(replication, published, ensemble, figures::last, overview.inquiries()::answer);
         runTimer(ensemble, quarantine);
         repair = new StoreRepair(store, membership, replication.raft(), published, peerRequests);
         repair.start(fatal);

@@ -5,7 +5,7 @@ import io.paddock.command.EntryCodec;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.peer.PeerChannel;
-import io.paddock.server.ensemble.replica.Release;
+import io.paddock.server.ensemble.peer.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +50,10 @@ record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
         List<CompletableFuture<Boolean>> answers = raft.members().stream()
                 .filter(member -> member.id() != self)
                 .map(member -> peers.status(member.id())
-                        .handle((status, failure) -> failure != null || Release.knowsCurrentFormat(status))
+                        .handle((status, failure) -> failure != null
+                                || status.release()
+                                        .filter(Release::knowsCurrentFormat)
+                                        .isPresent())
                         .toCompletableFuture())
                 .toList();
         return answers.stream().allMatch(CompletableFuture::join);

@@ -1,22 +1,23 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.command.EnsembleFormat;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
-import io.paddock.server.ensemble.leader.EnsembleTime;
 import io.paddock.server.ensemble.peer.IdentityMarker;
 import io.paddock.server.ensemble.peer.PeerHandler;
 import io.paddock.server.ensemble.peer.PeerReport;
+import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.peer.Release;
 import io.paddock.server.ensemble.peer.SessionReport;
 import io.paddock.server.ensemble.peer.Standing;
 import io.paddock.server.ensemble.reconfig.MembersLeader;
-import io.paddock.server.ensemble.replica.DigestReport;
 import io.paddock.server.ensemble.replica.LeaderContact;
-import io.paddock.server.ensemble.replica.Release;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.state.PublishedState;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -32,7 +33,7 @@ public final class PeerRequestHandler implements PeerHandler {
             Replication replication,
             PublishedState published,
             EnsembleDuties ensemble,
-            Supplier<String> figures,
+            Supplier<Map<String, Object>> figures,
             UnaryOperator<byte[]> inquiries) {}
 
     private final int batchBytesMax;
@@ -73,7 +74,7 @@ public final class PeerRequestHandler implements PeerHandler {
             Replication replication,
             PublishedState published,
             EnsembleDuties ensemble,
-            Supplier<String> figures,
+            Supplier<Map<String, Object>> figures,
             UnaryOperator<byte[]> inquiries) {
         parts = Optional.of(new Parts(replication, published, ensemble, figures, inquiries));
         contact.reportTo(replication.leadership());
@@ -142,13 +143,13 @@ public final class PeerRequestHandler implements PeerHandler {
     }
 
     @Override
-    public byte[] status() {
-        String text = parts.map(open -> open.replication().raft().status() + "\n"
-                        + open.ensemble().formats().line() + "\n"
-                        + DigestReport.format(open.published().digestSamples())
-                        + open.figures().get())
-                .orElseGet(() -> Release.currentLine(ProductVersion.release()));
-        return (text + "\n" + report().line() + "\n" + EnsembleTime.statusLine()).getBytes(StandardCharsets.UTF_8);
+    public PeerStatus status() {
+        return new PeerStatus(
+                Optional.of(new Release(ProductVersion.release(), EnsembleFormat.CURRENT)),
+                Optional.of(report()),
+                parts.map(open -> open.published().digestSamples()).orElse(List.of()),
+                parts.map(open -> open.figures().get()).orElse(Map.of()),
+                OptionalLong.of(System.currentTimeMillis()));
     }
 
     private PeerReport report() {

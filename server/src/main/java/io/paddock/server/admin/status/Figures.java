@@ -16,10 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * The figures of this server, and their encoding as lines of the status for other servers: {@code figure NAME VALUE}.
+ * The figures of this server, for operators here and at other servers.
  * Values are whole numbers or words. Counts grow from the start of the server, so that readers can compute rates.
  * Thread-safe.
  */
@@ -32,14 +31,13 @@ public final class Figures {
     static final String CLIENT_ADDRESS = "clientAddress";
 
     private static final Pattern PEER_LAG = Pattern.compile("raft_peer_(\\d+)_lag_entries");
-    private static final String WORD = "figure ";
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ServerStatus status;
     private final ServerStatistics statistics;
     private final Executor background;
     private final AtomicBoolean isCollecting = new AtomicBoolean();
-    private volatile String lines = "";
+    private volatile Map<String, Object> last = Map.of();
     private volatile long collectedNanos = System.nanoTime() - FRESH_NANOS;
 
     /** @param background collects figures, which may wait for the disk */
@@ -50,10 +48,10 @@ public final class Figures {
         refresh();
     }
 
-    /** Returns the last figures as lines, and collects them again for the next call. Does not wait. */
-    public String lines() {
+    /** Returns the last figures, and collects them again for the next call. Does not wait. */
+    public Map<String, Object> last() {
         refresh();
-        return lines;
+        return last;
     }
 
     private void refresh() {
@@ -63,9 +61,7 @@ public final class Figures {
         try {
             background.execute(() -> {
                 try {
-                    lines = collect().entrySet().stream()
-                            .map(figure -> WORD + figure.getKey() + " " + figure.getValue() + "\n")
-                            .collect(Collectors.joining());
+                    last = Map.copyOf(collect());
                     collectedNanos = System.nanoTime();
                 } finally {
                     isCollecting.set(false);
@@ -74,18 +70,6 @@ public final class Figures {
         } catch (RejectedExecutionException stopping) {
             isCollecting.set(false);
         }
-    }
-
-    /** Returns the figures in the lines of another server, and ignores its other lines. Older servers send none. */
-    static SortedMap<String, Object> parse(String status) {
-        SortedMap<String, Object> figures = new TreeMap<>();
-        status.lines().filter(line -> line.startsWith(WORD)).forEach(line -> {
-            String[] parts = line.substring(WORD.length()).split(" ", 2);
-            if (parts.length == 2) {
-                figures.put(parts[0], parts[1].matches("-?\\d{1,18}") ? Long.valueOf(parts[1]) : parts[1]);
-            }
-        });
-        return figures;
     }
 
     /** Returns the current figures. May wait for the disk. */

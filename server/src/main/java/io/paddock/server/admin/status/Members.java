@@ -5,11 +5,12 @@ import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Role;
-import java.nio.charset.StandardCharsets;
+import io.paddock.server.ensemble.peer.PeerStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,7 @@ public final class Members {
     private final int self;
     private final ServerStatus status;
     private final Figures own;
-    private final IntFunction<CompletionStage<byte[]>> others;
+    private final IntFunction<CompletionStage<PeerStatus>> others;
 
     @GuardedBy("this")
     private List<Member> last = List.of();
@@ -57,7 +58,7 @@ public final class Members {
      * @param self the id of this server
      * @param others requests the status of another member
      */
-    public Members(int self, ServerStatus status, Figures own, IntFunction<CompletionStage<byte[]>> others) {
+    public Members(int self, ServerStatus status, Figures own, IntFunction<CompletionStage<PeerStatus>> others) {
         this.self = self;
         this.status = status;
         this.own = own;
@@ -90,7 +91,7 @@ public final class Members {
             return CompletableFuture.completedFuture(member(member, Optional.of(own.collect())));
         }
         return others.apply(member.id())
-                .thenApply(Members::parse)
+                .thenApply(Members::figures)
                 .toCompletableFuture()
                 .copy()
                 .completeOnTimeout(Optional.empty(), PATIENCE_MS, TimeUnit.MILLISECONDS)
@@ -113,8 +114,8 @@ public final class Members {
                 member.id(), address.isNone() ? "" : address.toString(), member.role() == Role.PARTICIPANT, figures);
     }
 
-    private static Optional<SortedMap<String, Object>> parse(byte[] status) {
-        return Optional.of(Figures.parse(new String(status, StandardCharsets.UTF_8)));
+    private static Optional<SortedMap<String, Object>> figures(PeerStatus status) {
+        return Optional.of(new TreeMap<>(status.figures()));
     }
 
     private String ownAddress() {

@@ -3,15 +3,13 @@ package io.paddock.server.ensemble.leader;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.peer.PeerChannel;
-import java.nio.charset.StandardCharsets;
-import java.util.OptionalLong;
+import io.paddock.server.ensemble.peer.PeerStatus;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The time that this server writes into the log as the leader, based on its clock and those of the other servers. Any thread. */
 public final class EnsembleTime {
 
-    private static final String CLOCK = "clock ";
     /** The time that a new leader waits for the clocks of the others. */
     private static final long PATIENCE_MS = 200;
 
@@ -31,7 +29,7 @@ public final class EnsembleTime {
                 System::currentTimeMillis,
                 System::nanoTime,
                 tickMs,
-                server -> peers.status(server).thenApply(EnsembleTime::clockMs));
+                server -> peers.status(server).thenApply(PeerStatus::clockMs));
         this.log = new LogClock(clocks::nowMs, System::nanoTime, tickMs);
     }
 
@@ -61,19 +59,5 @@ public final class EnsembleTime {
                 .map(RaftMember::id)
                 .filter(id -> id != self)
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    /** Returns the line with this server's clock, for the status that other servers request. */
-    public static String statusLine() {
-        return CLOCK + System.currentTimeMillis() + "\n";
-    }
-
-    /** The clock of the server that gave this status, in ms since 1970; servers of the first release do not report it. */
-    private static OptionalLong clockMs(byte[] status) {
-        return new String(status, StandardCharsets.UTF_8)
-                .lines()
-                .filter(line -> line.matches(CLOCK + "[0-9]{1,18}"))
-                .mapToLong(line -> Long.parseLong(line.substring(CLOCK.length())))
-                .findFirst();
     }
 }

@@ -156,7 +156,8 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             case STATUS_REQUEST ->
                 Connections.send(
                         context.channel(),
-                        new PeerMessage.StatusReply(Bytes.of(host.handler().status())));
+                        new PeerMessage.StatusReply(
+                                Bytes.of(PeerStatusCodec.encode(host.handler().status()))));
             case QUESTION -> answer(context, (PeerMessage.Question) message);
             case CHANGE_REQUEST -> change(context, (PeerMessage.ChangeRequest) message);
             case REFUSAL -> logExit(context, ((PeerMessage.Refusal) message).reason());

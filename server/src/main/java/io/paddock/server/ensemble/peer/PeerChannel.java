@@ -13,7 +13,6 @@ import io.paddock.server.process.EventLoops;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -148,7 +147,9 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
         PeerCall call = PeerCall.statusRequest();
         dial(server, PeerMessage.Purpose.PROBE, call);
         return call.welcome().thenCombine(call.answer(), (welcome, status) -> {
-            PeerReport report = PeerReport.in(new String(status.array(), StandardCharsets.UTF_8), welcome.standing());
+            PeerReport report = PeerStatusCodec.decode(status.array())
+                    .report()
+                    .orElseGet(() -> PeerReport.starting(welcome.standing()));
             if (!history().isSharedBy(server, report.history())) {
                 throw new UncheckedIOException(new IOException("server " + server + " has another history"));
             }
@@ -297,10 +298,12 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
     }
 
     /** Requests the {@link PeerHandler#status} of another server. */
-    public CompletionStage<byte[]> status(int server) {
+    public CompletionStage<PeerStatus> status(int server) {
         PeerCall call = PeerCall.statusRequest();
         dial(server, PeerMessage.Purpose.PROBE, call);
-        return call.answer().orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS).thenApply(Bytes::array);
+        return call.answer()
+                .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .thenApply(status -> PeerStatusCodec.decode(status.array()));
     }
 
     /** Asks another server, see {@link PeerHandler#answer}. */

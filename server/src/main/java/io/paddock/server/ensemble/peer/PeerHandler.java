@@ -35,9 +35,9 @@ public interface PeerHandler {
     /** This server has had no leader for some seconds. The log names the servers that do not answer. */
     void onWaiting();
 
-    /** Returns this server's status for operators of another server. */
-    byte[] status();
+    /** Returns this server's status for another server. Does not block. */
+    PeerStatus status();
 
-    /** Answers another question of such operators. May wait for the disk. */
+    /** Answers a question that another server asks for an operator. May wait for the disk. */
     byte[] answer(byte[] question);
 }

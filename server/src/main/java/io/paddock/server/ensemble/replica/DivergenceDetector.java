@@ -2,10 +2,10 @@ package io.paddock.server.ensemble.replica;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.peer.PeerStatus;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.state.DigestHistory.Sample;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ public final class DivergenceDetector {
     private final int self;
     private final Supplier<List<Sample>> digests;
     private final Supplier<List<RaftMember>> members;
-    private final IntFunction<CompletionStage<byte[]>> status;
+    private final IntFunction<CompletionStage<PeerStatus>> status;
     private final ServerStatistics statistics;
     private final Executor executor;
     private final Consumer<String> withdraw;
@@ -74,7 +74,7 @@ public final class DivergenceDetector {
             int self,
             Supplier<List<Sample>> digests,
             Supplier<List<RaftMember>> members,
-            IntFunction<CompletionStage<byte[]>> status,
+            IntFunction<CompletionStage<PeerStatus>> status,
             ServerStatistics statistics,
             Executor executor,
             Consumer<String> withdraw) {
@@ -133,7 +133,7 @@ public final class DivergenceDetector {
     /** Returns an empty list for a server that does not answer or sends no digests. */
     private CompletableFuture<List<Sample>> ask(int server) {
         return status.apply(server)
-                .thenApplyAsync(bytes -> DigestReport.parse(new String(bytes, StandardCharsets.UTF_8)), executor)
+                .thenApply(PeerStatus::digests)
                 .exceptionally(failure -> {
                     LOG.debug("server {} does not report its digests", server, failure);
                     return List.of();

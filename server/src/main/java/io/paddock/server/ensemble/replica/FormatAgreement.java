@@ -3,7 +3,8 @@ package io.paddock.server.ensemble.replica;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.outcome.ErrorCode;
-import java.nio.charset.StandardCharsets;
+import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.peer.Release;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ public final class FormatAgreement {
     private final Release own;
     private final boolean isAutomatic;
     private final Supplier<CoordinationMachine> machine;
-    private final IntFunction<CompletionStage<byte[]>> statusOf;
+    private final IntFunction<CompletionStage<PeerStatus>> statusOf;
     private final Predicate<byte[]> proposer;
     private final Map<Integer, Release> releases = new ConcurrentHashMap<>();
     /** The members whose answer is outstanding. */
@@ -61,7 +62,7 @@ public final class FormatAgreement {
             String version,
             boolean isAutomatic,
             Supplier<CoordinationMachine> machine,
-            IntFunction<CompletionStage<byte[]>> statusOf,
+            IntFunction<CompletionStage<PeerStatus>> statusOf,
             Predicate<byte[]> proposer) {
         this.self = self;
         this.own = new Release(version, EnsembleFormat.CURRENT);
@@ -70,11 +71,6 @@ public final class FormatAgreement {
         this.statusOf = statusOf;
         this.proposer = proposer;
         releases.put(self, own);
-    }
-
-    /** This server's line for the status that others ask for. */
-    public String line() {
-        return own.line();
     }
 
     /** Asks for the newest format that this release knows. False when the request is not in the log yet: then ask again. Any thread. */
@@ -141,7 +137,7 @@ public final class FormatAgreement {
         for (int member : members) {
             if (member != self && asking.add(member)) {
                 CompletionStage<?> unused = statusOf.apply(member)
-                        .thenApply(status -> Release.in(new String(status, StandardCharsets.UTF_8)))
+                        .thenApply(PeerStatus::release)
                         // A server that does not answer may come back as another release.
                         .exceptionally(failure -> Optional.empty())
                         .thenAccept(release -> releases.compute(member, (id, before) -> release.orElse(null)))

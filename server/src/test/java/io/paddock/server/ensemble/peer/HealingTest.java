@@ -79,17 +79,4 @@ class HealingTest {
         assertThat(healing.automatic()).isEmpty();
         assertThat(healing.obstacle()).isEqualTo("servers [4, 5] do not take part");
     }
-
-    @Test
-    void aReportIsReadFromTheStatusOfEveryRelease() {
-        PeerReport report = new PeerReport(Phase.LEADING, false, false, true, 7, Set.of(1, 2, 3), 0);
-        String earlier = "RaftStatus[role=LEADER, leader=OptionalInt[2], term=7, lastIndex=12, committedIndex=12, ";
-
-        assertThat(report.line()).startsWith("phase=LEADING lost=false log=true term=7 voters=1,2,3");
-        assertThat(PeerReport.in("x\n" + report.line() + " later=1\n", Standing.MEMBER))
-                .isEqualTo(report);
-        assertThat(PeerReport.in(earlier, Standing.MEMBER))
-                .isEqualTo(new PeerReport(Phase.LEADING, false, false, true, 7, Set.of(), 0));
-        assertThat(PeerReport.in("", Standing.NOT_YET)).isEqualTo(report("S"));
-    }
 }

@@ -61,8 +61,8 @@ class LeaderLinkTest {
         public void onWaiting() {}
 
         @Override
-        public byte[] status() {
-            return new byte[0];
+        public PeerStatus status() {
+            return PeerStatusCodec.decode(new byte[0]);
         }
 
         @Override

@@ -118,7 +118,7 @@ class PeerChannelTest {
 
             Wait.until("the report", () -> leader.events().contains("report 2 " + report));
             assertThat(follower.channel().status(1).toCompletableFuture().join())
-                    .startsWith(bytes("fine"));
+                    .isEqualTo(leader.status());
             assertThat(follower.channel()
                             .ask(1, bytes("why"))
                             .toCompletableFuture()

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -184,11 +185,13 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     }
 
     @Override
-    public byte[] status() {
-        return ("fine\n"
-                        + report.orElseGet(() -> PeerReport.starting(identity, false))
-                                .line())
-                .getBytes(UTF_8);
+    public PeerStatus status() {
+        return new PeerStatus(
+                Optional.empty(),
+                report.or(() -> Optional.of(PeerReport.starting(identity, false))),
+                List.of(),
+                Map.of("health", "fine"),
+                OptionalLong.empty());
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.paddock.server.ensemble.replica;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.peer.PeerStatus;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.state.DigestHistory.Sample;
@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,7 @@ class DivergenceDetectorTest {
     private final List<String> withdrawals = new ArrayList<>();
     private final List<Integer> asked = new ArrayList<>();
     /** What the servers answer; no answer if there is none. */
-    private final Map<Integer, String> answers = new HashMap<>();
+    private final Map<Integer, PeerStatus> answers = new HashMap<>();
 
     private List<Sample> own = List.of(new Sample(10, 1, 7));
 
@@ -39,15 +41,15 @@ class DivergenceDetectorTest {
         return new RaftMember(id, "127.0.0.1", 1000 + id, 2000 + id, false, "");
     }
 
-    private CompletionStage<byte[]> ask(int server) {
+    private CompletionStage<PeerStatus> ask(int server) {
         asked.add(server);
         return answers.containsKey(server)
-                ? CompletableFuture.completedFuture(answers.get(server).getBytes(UTF_8))
+                ? CompletableFuture.completedFuture(answers.get(server))
                 : CompletableFuture.failedFuture(new IOException("it is down"));
     }
 
-    private static String holding(Sample... samples) {
-        return "RaftStatus[term=1]\n" + DigestReport.format(List.of(samples));
+    private static PeerStatus holding(Sample... samples) {
+        return new PeerStatus(Optional.empty(), Optional.empty(), List.of(samples), Map.of(), OptionalLong.empty());
     }
 
     @Test
@@ -86,8 +88,8 @@ class DivergenceDetectorTest {
 
     @Test
     void aServerOfTheFirstReleaseIsNotCompared() {
-        answers.put(2, "RaftStatus[term=1]");
-        answers.put(3, "RaftStatus[term=1]");
+        answers.put(2, holding());
+        answers.put(3, holding());
 
         detector.compare();
 

@@ -13,6 +13,8 @@ import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.Wait;
+import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.peer.PeerStatusCodec;
 import io.paddock.session.Owner;
 import io.paddock.store.StoreSettings;
 import io.paddock.store.WriteBehindStore;
@@ -38,7 +40,8 @@ class FormatAgreementTest {
     private static final List<Integer> MEMBERS = List.of(1, 2, 3);
     private static final int ROUNDS = 5;
     private static final String THIS_RELEASE = "release=test format=" + EnsembleFormat.CURRENT;
-    private static final String FIRST_RELEASE = "RaftStatus[role=FOLLOWER]";
+    private static final String FIRST_RELEASE =
+            "RaftStatus[role=FOLLOWER, leader=OptionalInt[1], term=1, lastIndex=1, committedIndex=1]";
 
     @TempDir
     private Path folder;
@@ -77,11 +80,11 @@ class FormatAgreementTest {
         apply(CommandCodec.encodeBatch(new Batch(1, 1, 1, false, List.of(refusal))));
     }
 
-    private CompletionStage<byte[]> statusOf(int server) {
+    private CompletionStage<PeerStatus> statusOf(int server) {
         String status = statuses.get(server);
         return status == null
                 ? CompletableFuture.failedFuture(new IllegalStateException("down"))
-                : CompletableFuture.completedFuture(status.getBytes(StandardCharsets.UTF_8));
+                : CompletableFuture.completedFuture(PeerStatusCodec.decode(status.getBytes(StandardCharsets.UTF_8)));
     }
 
     private FormatAgreement agreement(boolean isAutomatic) {
@@ -152,7 +155,7 @@ class FormatAgreementTest {
         applyTransaction();
         statuses.put(2, FIRST_RELEASE);
         List<Integer> asked = new ArrayList<>();
-        IntFunction<CompletionStage<byte[]>> thirdIsSlow = server -> {
+        IntFunction<CompletionStage<PeerStatus>> thirdIsSlow = server -> {
             asked.add(server);
             return server == 3 ? new CompletableFuture<>() : statusOf(server);
         };

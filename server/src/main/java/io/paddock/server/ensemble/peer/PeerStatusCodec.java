@@ -1,0 +1,122 @@
+package io.paddock.server.ensemble.peer;
+
+import io.paddock.server.ensemble.peer.PeerReport.Phase;
+import io.paddock.server.request.state.DigestHistory.Sample;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Encodes a {@link PeerStatus} as lines of UTF-8, and decodes the status of every release. A reader skips the lines that it
+ * does not know, so a release may add lines but must not change one.
+ */
+public final class PeerStatusCodec {
+
+    private static final int HEX = 16;
+    private static final Pattern RELEASE = line("release=(\\S{1,100}) format=(\\d{1,9})$");
+    /** Later releases may add fields at the end. */
+    private static final Pattern REPORT = line("phase=(STARTING|RUNNING|LEADING) lost=(\\w+) log=(\\w+)"
+            + " term=(\\d{1,18}) voters=([\\d,]*) damaged=(\\w+) history=(\\p{XDigit}{1,16})");
+    /** The number identifies the algorithm, so that digests of another one are never compared with these. */
+    private static final Pattern DIGEST = line("digest1 (-?\\d{1,18}) (-?\\d{1,18}) (\\p{XDigit}{1,16})$");
+
+    private static final Pattern FIGURE = line("figure (\\S+) (.*)$");
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
+    private static final Pattern CLOCK = line("clock (\\d{1,18})$");
+    /** How running servers of 0.1.0 and 0.2.0 begin their status. Neither needs this line from later releases. */
+    private static final Pattern EARLIER =
+            Pattern.compile("^RaftStatus\\[role=(\\w+), leader=\\S+, term=(\\d{1,18}), lastIndex=(-?\\d{1,18}),");
+
+    private PeerStatusCodec() {}
+
+    private static Pattern line(String pattern) {
+        return Pattern.compile("^" + pattern, Pattern.MULTILINE);
+    }
+
+    /** Returns the bytes of a status. */
+    public static byte[] encode(PeerStatus status) {
+        List<String> lines = new ArrayList<>();
+        status.release()
+                .ifPresent(release -> lines.add("release=" + release.version() + " format=" + release.format()));
+        for (Sample sample : status.digests()) {
+            lines.add("digest1 " + sample.index() + " " + sample.term() + " " + Long.toHexString(sample.digest()));
+        }
+        new TreeMap<>(status.figures()).forEach((name, value) -> lines.add("figure " + name + " " + value));
+        status.report().ifPresent(report -> lines.add(encode(report)));
+        status.clockMs().ifPresent(clockMs -> lines.add("clock " + clockMs));
+        return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String encode(PeerReport report) {
+        String voters =
+                new TreeSet<>(report.voters()).stream().map(String::valueOf).collect(Collectors.joining(","));
+        return "phase=" + report.phase() + " lost=" + report.isLost() + " log=" + report.hasLog() + " term="
+                + report.term() + " voters=" + voters + " damaged=" + report.isDamaged() + " history="
+                + Long.toHexString(report.history());
+    }
+
+    /** Returns the status in these bytes. */
+    public static PeerStatus decode(byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        Optional<MatchResult> earlier = all(EARLIER, text).findFirst();
+        Optional<Release> release = all(RELEASE, text)
+                .map(line -> new Release(line.group(1), Integer.parseInt(line.group(2))))
+                .findFirst()
+                .or(() -> earlier.map(line -> Release.FIRST));
+        Optional<PeerReport> report = all(REPORT, text)
+                .map(PeerStatusCodec::report)
+                .findFirst()
+                .or(() -> earlier.map(PeerStatusCodec::earlierReport));
+        List<Sample> digests = all(DIGEST, text)
+                .map(line -> new Sample(number(line, 1), number(line, 2), Long.parseUnsignedLong(line.group(3), HEX)))
+                .toList();
+        Map<String, Object> figures = new HashMap<>();
+        all(FIGURE, text).forEach(line -> figures.put(line.group(1), figure(line.group(2))));
+        OptionalLong clockMs =
+                all(CLOCK, text).mapToLong(line -> number(line, 1)).findFirst();
+        return new PeerStatus(release, report, digests, figures, clockMs);
+    }
+
+    private static Stream<MatchResult> all(Pattern line, String text) {
+        return line.matcher(text).results();
+    }
+
+    private static long number(MatchResult line, int group) {
+        return Long.parseLong(line.group(group));
+    }
+
+    private static Object figure(String value) {
+        return NUMBER.matcher(value).matches() ? Long.valueOf(value) : value;
+    }
+
+    private static PeerReport report(MatchResult line) {
+        return new PeerReport(
+                Phase.valueOf(line.group(1)),
+                Boolean.parseBoolean(line.group(2)),
+                Boolean.parseBoolean(line.group(6)),
+                Boolean.parseBoolean(line.group(3)),
+                number(line, 4),
+                Arrays.stream(line.group(5).split(","))
+                        .filter(id -> !id.isEmpty())
+                        .map(Integer::valueOf)
+                        .collect(Collectors.toSet()),
+                Long.parseUnsignedLong(line.group(7), HEX));
+    }
+
+    private static PeerReport earlierReport(MatchResult line) {
+        Phase phase = line.group(1).equals("LEADER") ? Phase.LEADING : Phase.RUNNING;
+        return new PeerReport(phase, false, false, number(line, 3) >= 0, number(line, 2), Set.of(), 0);
+    }
+}

@@ -1,0 +1,20 @@
+package io.paddock.server.ensemble.peer;
+
+import io.paddock.command.EnsembleFormat;
+
+/**
+ * The release that a server runs.
+ *
+ * @param version its version, for people
+ * @param format the newest {@link EnsembleFormat} that it reads and writes
+ */
+public record Release(String version, int format) {
+
+    /** The first release does not report itself. */
+    static final Release FIRST = new Release("0.1.0", EnsembleFormat.FIRST);
+
+    /** Returns whether the release reads the newest format of this program. */
+    public boolean knowsCurrentFormat() {
+        return format >= EnsembleFormat.CURRENT;
+    }
+}

@@ -1,0 +1,85 @@
+package io.paddock.server.ensemble.peer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.ensemble.peer.PeerReport.Phase;
+import io.paddock.server.request.state.DigestHistory.Sample;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class PeerStatusCodecTest {
+
+    private static final PeerStatus STATUS = new PeerStatus(
+            Optional.of(new Release("0.3.0", 4)),
+            Optional.of(new PeerReport(Phase.LEADING, false, true, true, 7, Set.of(3, 1, 2), 0xabc)),
+            List.of(new Sample(10, 7, -2), new Sample(12, 7, 5)),
+            Map.of("role", "leader", "lagOf2", 0L),
+            OptionalLong.of(1798113600000L));
+
+    private static final String GOLDEN = """
+            release=0.3.0 format=4
+            digest1 10 7 fffffffffffffffe
+            digest1 12 7 5
+            figure lagOf2 0
+            figure role leader
+            phase=LEADING lost=false log=true term=7 voters=1,2,3 damaged=true history=abc
+            clock 1798113600000
+            """;
+
+    private static final String FIRST_RELEASE = "RaftStatus[role=LEADER, leader=OptionalInt[2], term=7, lastIndex=12,"
+            + " committedIndex=12, appliedIndex=12, firstIndex=0, snapshotIndex=-1, bytesSinceSnapshot=900, peers=[]]";
+
+    private static final PeerReport EARLIER_REPORT = new PeerReport(Phase.LEADING, false, false, true, 7, Set.of(), 0);
+
+    private static PeerStatus decode(String text) {
+        return PeerStatusCodec.decode(text.getBytes(UTF_8));
+    }
+
+    @Test
+    void aStatusHasTheGoldenBytes() {
+        assertThat(new String(PeerStatusCodec.encode(STATUS), UTF_8)).isEqualTo(GOLDEN);
+        assertThat(decode(GOLDEN)).isEqualTo(STATUS);
+    }
+
+    @Test
+    void linesAndFieldsOfLaterReleasesAreSkipped() {
+        assertThat(decode("digest2 1 2 3\n" + GOLDEN.replace("history=abc", "history=abc later=1") + "other line\n"))
+                .isEqualTo(STATUS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\nrelease= format=2", "\nrelease=1 format=99999999999"})
+    void aRunningServerWithoutAReleaseLineRunsTheFirstRelease(String rest) {
+        PeerStatus status = decode(FIRST_RELEASE + rest);
+
+        assertThat(status.release()).contains(Release.FIRST);
+        assertThat(status.report()).contains(EARLIER_REPORT);
+        assertThat(status.clockMs()).isEmpty();
+    }
+
+    @Test
+    void theStatusOfTheSecondReleaseIsDecoded() {
+        PeerStatus status = decode(FIRST_RELEASE
+                + "\nrelease=0.1.0-SNAPSHOT format=3\ndigest1 12 7 5\nfigure role leader\n\nclock 1798113600000\n");
+
+        assertThat(status.release()).contains(new Release("0.1.0-SNAPSHOT", 3));
+        assertThat(status.report()).contains(EARLIER_REPORT);
+        assertThat(status.digests()).containsExactly(new Sample(12, 7, 5));
+        assertThat(status.figures()).containsExactly(Map.entry("role", "leader"));
+        assertThat(status.clockMs()).hasValue(1798113600000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "clock 1798113600000\n"})
+    void aStartingServerIsNotTakenForTheFirstRelease(String text) {
+        assertThat(decode(text).release()).isEmpty();
+        assertThat(decode(text).report()).isEmpty();
+    }
+}
