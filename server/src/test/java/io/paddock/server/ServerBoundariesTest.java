@@ -1,5 +1,6 @@
 package io.paddock.server;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -42,6 +43,12 @@ class ServerBoundariesTest {
     @ArchTest
     static final ArchRule SUBPACKAGES_HAVE_NO_CYCLES =
             slices().matching(SERVER + "(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule FILES_OF_THE_API_HAVE_NO_CYCLES = slices().assignedFrom(
+                    new SourceFiles(resideInAPackage(SERVER + "http.api")))
+            .should()
+            .beFreeOfCycles();
 
     @ArchTest
     static final ArchRule NO_CLASS_OF_A_ZOOKEEPER_SERVER = noClasses()

@@ -12,8 +12,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.paddock.server.SourceFiles;
 
 /** The layers of the request path: each knows only those below it, and no two files know each other. */
 @AnalyzeClasses(packages = "io.paddock.server", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -25,7 +24,7 @@ class RequestLayersTest {
 
     @ArchTest
     static final ArchRule FILES_HAVE_NO_CYCLES =
-            slices().assignedFrom(new Files()).should().beFreeOfCycles();
+            slices().assignedFrom(new SourceFiles(LAYERS)).should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule EACH_LAYER_KNOWS_ONLY_THOSE_BELOW = layeredArchitecture()
@@ -61,24 +60,4 @@ class RequestLayersTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.netty..", "io.paddock.raft..", "io.paddock.server.client..");
-
-    /** One slice for each source file. */
-    private static final class Files implements SliceAssignment {
-        @Override
-        public SliceIdentifier getIdentifierOf(JavaClass type) {
-            if (!LAYERS.test(type)) {
-                return SliceIdentifier.ignore();
-            }
-            JavaClass outermost = type;
-            while (outermost.getEnclosingClass().isPresent()) {
-                outermost = outermost.getEnclosingClass().get();
-            }
-            return SliceIdentifier.of(outermost.getName());
-        }
-
-        @Override
-        public String getDescription() {
-            return "the source files of the request path";
-        }
-    }
 }

@@ -36,13 +36,14 @@ final class EnsembleRoutes {
                                 + " without it, address and watches are empty.",
                         Ensemble::session),
                 new Route(
-                        "DELETE",
-                        SESSIONS + "/{session}",
-                        "endSession",
-                        "Ends a session and deletes its ephemerals. Only for operators.",
-                        List.of(Parameter.SESSION),
-                        Route.Body.NONE,
-                        "Nothing.",
+                        new Operation(
+                                "DELETE",
+                                SESSIONS + "/{session}",
+                                "endSession",
+                                "Ends a session and deletes its ephemerals. Only for operators.",
+                                List.of(Parameter.SESSION),
+                                Operation.Body.NONE,
+                                "Nothing."),
                         Ensemble::endSession),
                 read(
                         "/v1/watches/{path}",
@@ -61,13 +62,14 @@ final class EnsembleRoutes {
                                 + " files of the other servers.",
                         Ensemble::backups),
                 new Route(
-                        "POST",
-                        BACKUPS,
-                        "saveBackup",
-                        "Starts to save a backup of the whole tree on this server. Only for operators.",
-                        List.of(),
-                        Route.Body.NONE,
-                        "The same as listBackups. saving is true until the backup is complete or has failed.",
+                        new Operation(
+                                "POST",
+                                BACKUPS,
+                                "saveBackup",
+                                "Starts to save a backup of the whole tree on this server. Only for operators.",
+                                List.of(),
+                                Operation.Body.NONE,
+                                "The same as listBackups. saving is true until the backup is complete or has failed."),
                         Ensemble::save));
     }
 
@@ -78,6 +80,7 @@ final class EnsembleRoutes {
             List<Parameter> parameters,
             String replies,
             Route.Handler handler) {
-        return new Route("GET", template, name, summary, parameters, Route.Body.NONE, replies, handler);
+        return new Route(
+                new Operation("GET", template, name, summary, parameters, Operation.Body.NONE, replies), handler);
     }
 }

@@ -5,7 +5,6 @@ import io.paddock.budget.MemoryBudget;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.admin.status.Overview;
-import io.paddock.server.http.api.HttpApi.Served;
 import io.paddock.server.http.api.Parameter.Place;
 import io.paddock.server.http.api.Sessions.Session;
 import io.paddock.server.http.transport.HttpRequest;
@@ -35,9 +34,9 @@ final class Exchange implements AutoCloseable {
     /** The number of copies of a long reply in memory: received, decoded, as text, as JSON, and encoded. */
     private static final int COPIES = 6;
 
-    private final Route route;
+    private final Operation operation;
     private final HttpRequest request;
-    private final Served server;
+    private final Backend server;
     private final Sessions.Key key;
     private Optional<List<Identity>> identities = Optional.empty();
     private long heldBytes;
@@ -47,8 +46,8 @@ final class Exchange implements AutoCloseable {
      *
      * @param key the session that executes the request, which opens when it is needed
      */
-    Exchange(Route route, HttpRequest request, Served server, Sessions.Key key) throws Failure {
-        this.route = route;
+    Exchange(Operation operation, HttpRequest request, Backend server, Sessions.Key key) throws Failure {
+        this.operation = operation;
         this.request = request;
         this.server = server;
         this.key = key;
@@ -58,19 +57,19 @@ final class Exchange implements AutoCloseable {
             }
         }
         for (Parameter condition : List.of(Parameter.IF_MATCH, Parameter.IF_NONE_MATCH)) {
-            if (!route.method().equals("GET")
+            if (!operation.method().equals("GET")
                     && has(condition)
-                    && !route.parameters().contains(condition)) {
+                    && !operation.parameters().contains(condition)) {
                 throw Failure.badRequest("this operation does not support " + condition.text());
             }
         }
-        if (route.body().equals(Route.Body.NONE) && request.body().length > 0) {
+        if (operation.body().equals(Operation.Body.NONE) && request.body().length > 0) {
             throw Failure.badRequest("this operation has no body");
         }
     }
 
     private boolean accepts(Place place, String name) {
-        return route.parameters().stream()
+        return operation.parameters().stream()
                 .anyMatch(known -> known.place() == place && known.text().equals(name));
     }
 
@@ -80,7 +79,7 @@ final class Exchange implements AutoCloseable {
 
     /** Returns the path of the znode. Only for a sequential znode, it may end with a slash. */
     String path(boolean isSequential) throws Failure {
-        return legal(route.znode(request.path()), isSequential);
+        return legal(operation.znode(request.path()), isSequential);
     }
 
     /** Returns a path after checking it. Only for a sequential znode, it may end with a slash. */
@@ -103,7 +102,7 @@ final class Exchange implements AutoCloseable {
 
     /** Returns the last part of the path if it does not name a znode. */
     String name() {
-        return route.znode(request.path()).substring(1);
+        return operation.znode(request.path()).substring(1);
     }
 
     byte[] body() {
@@ -116,8 +115,8 @@ final class Exchange implements AutoCloseable {
     }
 
     Optional<String> text(Parameter parameter) throws Failure {
-        if (!route.parameters().contains(parameter)) {
-            throw new IllegalStateException(route.name() + " does not list " + parameter);
+        if (!operation.parameters().contains(parameter)) {
+            throw new IllegalStateException(operation.name() + " does not list " + parameter);
         }
         String value = parameter.place() == Place.HEADER
                 ? request.header(Names.lower(parameter.text()))

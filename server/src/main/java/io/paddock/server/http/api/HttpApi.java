@@ -40,17 +40,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
     private final Executor threads;
     private final Limits limits;
     private final Routes routes = new Routes();
-    private volatile Optional<Served> served = Optional.empty();
-
-    /** The parts that exist once the server has started. */
-    record Served(
-            ClientGate gate,
-            LocalPort port,
-            Sessions sessions,
-            ChangeFeed changes,
-            Overview overview,
-            ChildNames children,
-            ZnodePermissions permissions) {}
+    private volatile Optional<Backend> served = Optional.empty();
 
     /**
      * Creates the API of a server that does not serve clients yet.
@@ -70,7 +60,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
             ClientGate gate, ChangeFeed changes, Overview overview, ChildNames children, ZnodePermissions permissions) {
         LocalPort port = LocalPort.open(gate);
         served = Optional.of(
-                new Served(gate, port, new Sessions(port, threads), changes, overview, children, permissions));
+                new Backend(gate, port, new Sessions(port, threads), changes, overview, children, permissions));
     }
 
     /** Returns whether the API answers requests for this path. */
@@ -96,15 +86,15 @@ public final class HttpApi implements HttpService, AutoCloseable {
             CrossSite.check(request);
             if (!request.path().equals(Routes.DOCUMENT)) {
                 Route route = routes.find(request.method(), request.path());
-                Served server = served.orElseThrow(() -> unavailable("this server is starting"));
+                Backend server = served.orElseThrow(() -> unavailable("this server is starting"));
                 Sessions.Key key = key(server, request);
-                Executor turns = route.isStream()
+                Executor turns = route.operation().isStream()
                         ? Runnable::run
                         : server.sessions().of(key).turns();
                 turns.execute(() -> then.accept(run(route, request, server, key)));
                 return;
             }
-            reply = HttpReply.text(200, "application/json", OpenApi.document(routes.all()));
+            reply = HttpReply.text(200, "application/json", OpenApi.document(routes.operations()));
         } catch (Failure failure) {
             reply = Json.failure(failure);
         } catch (RuntimeException fault) {
@@ -113,15 +103,15 @@ public final class HttpApi implements HttpService, AutoCloseable {
         then.accept(reply);
     }
 
-    private static Sessions.Key key(Served server, HttpRequest request) throws Failure {
+    private static Sessions.Key key(Backend server, HttpRequest request) throws Failure {
         Caller caller = Caller.of(request, server.gate().access().certificates());
         String lease = request.header(Names.lower(Parameter.LEASE.text()));
         return new Sessions.Key(caller, lease.isEmpty() ? Optional.empty() : Optional.of(Lease.of(lease)));
     }
 
-    private static HttpReply run(Route route, HttpRequest request, Served server, Sessions.Key key) {
+    private static HttpReply run(Route route, HttpRequest request, Backend server, Sessions.Key key) {
         ClientGate gate = server.gate();
-        try (Exchange exchange = new Exchange(route, request, server, key)) {
+        try (Exchange exchange = new Exchange(route.operation(), request, server, key)) {
             exchange.checkLogin();
             if (request.body().length > gate.limits().frameBytesMax() - HEADER_BYTES) {
                 throw new Failure(Failure.TOO_LONG, "RequestTooLong", "jute.maxbuffer does not allow so much data");

@@ -16,11 +16,11 @@ final class OpenApi {
 
     private OpenApi() {}
 
-    static String document(List<Route> routes) {
+    static String document(List<Operation> operations) {
         Map<String, Map<String, Object>> paths = new LinkedHashMap<>();
-        for (Route route : routes) {
-            paths.computeIfAbsent(route.template(), first -> new LinkedHashMap<>())
-                    .put(route.method().toLowerCase(Locale.ROOT), operation(route));
+        for (Operation described : operations) {
+            paths.computeIfAbsent(described.template(), first -> new LinkedHashMap<>())
+                    .put(described.method().toLowerCase(Locale.ROOT), operation(described));
         }
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("openapi", "3.0.3");
@@ -31,24 +31,24 @@ final class OpenApi {
         return JsonText.of(document).orElseThrow();
     }
 
-    private static Map<String, Object> operation(Route route) {
+    private static Map<String, Object> operation(Operation described) {
         Map<String, Object> operation = new LinkedHashMap<>();
-        operation.put("operationId", route.name());
-        operation.put("summary", route.summary());
+        operation.put("operationId", described.name());
+        operation.put("summary", described.summary());
         operation.put(
                 "parameters",
-                route.parameters().stream().map(OpenApi::parameter).toList());
-        if (!route.body().equals(Route.Body.NONE)) {
+                described.parameters().stream().map(OpenApi::parameter).toList());
+        if (!described.body().equals(Operation.Body.NONE)) {
             operation.put(
                     "requestBody",
                     Map.of(
-                            "description", route.body().description(),
-                            "content", Map.of(route.body().type(), Map.of())));
+                            "description", described.body().description(),
+                            "content", Map.of(described.body().type(), Map.of())));
         }
         operation.put(
                 "responses",
                 Map.of(
-                        "2XX", Map.of("description", route.replies()),
+                        "2XX", Map.of("description", described.replies()),
                         "default", Map.of("$ref", "#/components/responses/Failure")));
         return operation;
     }

@@ -30,198 +30,215 @@ final class Routes {
 
     private static List<Route> login() {
         return List.of(new Route(
-                "GET",
-                "/v1/login",
-                "readLogin",
-                "Returns whether you are the super user or an operator.",
-                List.of(),
-                Route.Body.NONE,
-                "super and operator, and whether this server lets operators save and restore the whole tree.",
+                new Operation(
+                        "GET",
+                        "/v1/login",
+                        "readLogin",
+                        "Returns whether you are the super user or an operator.",
+                        List.of(),
+                        Operation.Body.NONE,
+                        "super and operator, and whether this server lets operators save and restore the whole tree."),
                 Rights::describe));
     }
 
     private static List<Route> znodes() {
         return List.of(
                 new Route(
-                        "GET",
-                        Names.ZNODES + "/{path}",
-                        "readZnode",
-                        "Returns the stat and data of a znode, and its children in pages.",
-                        List.of(
-                                Parameter.PATH,
-                                Parameter.ENCODING,
-                                Parameter.CHILDREN,
-                                Parameter.LIMIT,
-                                Parameter.AFTER,
-                                Parameter.LINEARIZABLE,
-                                Parameter.LEASE),
-                        Route.Body.NONE,
-                        "With Accept: application/octet-stream, only the data.",
+                        new Operation(
+                                "GET",
+                                Names.ZNODES + "/{path}",
+                                "readZnode",
+                                "Returns the stat and data of a znode, and its children in pages.",
+                                List.of(
+                                        Parameter.PATH,
+                                        Parameter.ENCODING,
+                                        Parameter.CHILDREN,
+                                        Parameter.LIMIT,
+                                        Parameter.AFTER,
+                                        Parameter.LINEARIZABLE,
+                                        Parameter.LEASE),
+                                Operation.Body.NONE,
+                                "With Accept: application/octet-stream, only the data."),
                         Znodes::get),
                 new Route(
-                        "DELETE",
-                        Names.ZNODES + "/{path}",
-                        "deleteZnode",
-                        "Deletes a znode, and on request its descendants.",
-                        List.of(Parameter.PATH, Parameter.IF_MATCH, Parameter.RECURSIVE, Parameter.LEASE),
-                        Route.Body.NONE,
-                        "Nothing.",
+                        new Operation(
+                                "DELETE",
+                                Names.ZNODES + "/{path}",
+                                "deleteZnode",
+                                "Deletes a znode, and on request its descendants.",
+                                List.of(Parameter.PATH, Parameter.IF_MATCH, Parameter.RECURSIVE, Parameter.LEASE),
+                                Operation.Body.NONE,
+                                "Nothing."),
                         Znodes::delete));
     }
 
     private static List<Route> search() {
         return List.of(new Route(
-                "GET",
-                "/v1/search/{path}",
-                "findZnodes",
-                "Finds znodes below a znode by a part of their name.",
-                List.of(Parameter.PATH, Parameter.NAME, Parameter.LIMIT, Parameter.AFTER, Parameter.LEASE),
-                Route.Body.NONE,
-                "The paths, and the number of visited znodes. A search takes at most a second; to continue, request the next"
-                        + " page.",
+                new Operation(
+                        "GET",
+                        "/v1/search/{path}",
+                        "findZnodes",
+                        "Finds znodes below a znode by a part of their name.",
+                        List.of(Parameter.PATH, Parameter.NAME, Parameter.LIMIT, Parameter.AFTER, Parameter.LEASE),
+                        Operation.Body.NONE,
+                        "The paths, and the number of visited znodes. A search takes at most a second; to continue, request the next"
+                                + " page."),
                 Search::run));
     }
 
     private static List<Route> writes() {
         return List.of(
                 new Route(
-                        "PUT",
-                        Names.ZNODES + "/{path}",
-                        "putZnode",
-                        "Sets the data of a znode, or creates the znode.",
-                        List.of(
-                                Parameter.PATH,
-                                Parameter.IF_MATCH,
-                                Parameter.IF_NONE_MATCH,
-                                Parameter.PARENTS,
-                                Parameter.CONTAINER,
-                                Parameter.EPHEMERAL,
-                                Parameter.LEASE,
-                                Parameter.TTL,
-                                Parameter.ACL),
-                        Route.Body.DATA,
-                        "The stat. Status 201 if the znode was created.",
+                        new Operation(
+                                "PUT",
+                                Names.ZNODES + "/{path}",
+                                "putZnode",
+                                "Sets the data of a znode, or creates the znode.",
+                                List.of(
+                                        Parameter.PATH,
+                                        Parameter.IF_MATCH,
+                                        Parameter.IF_NONE_MATCH,
+                                        Parameter.PARENTS,
+                                        Parameter.CONTAINER,
+                                        Parameter.EPHEMERAL,
+                                        Parameter.LEASE,
+                                        Parameter.TTL,
+                                        Parameter.ACL),
+                                Operation.Body.DATA,
+                                "The stat. Status 201 if the znode was created."),
                         Znodes::put),
                 new Route(
-                        "POST",
-                        Names.ZNODES + "/{path}",
-                        "createZnode",
-                        "Creates a znode.",
-                        List.of(
-                                Parameter.PATH,
-                                Parameter.SEQUENTIAL,
-                                Parameter.PARENTS,
-                                Parameter.CONTAINER,
-                                Parameter.EPHEMERAL,
-                                Parameter.LEASE,
-                                Parameter.TTL,
-                                Parameter.ACL),
-                        Route.Body.DATA,
-                        "The path with its number, and the stat.",
+                        new Operation(
+                                "POST",
+                                Names.ZNODES + "/{path}",
+                                "createZnode",
+                                "Creates a znode.",
+                                List.of(
+                                        Parameter.PATH,
+                                        Parameter.SEQUENTIAL,
+                                        Parameter.PARENTS,
+                                        Parameter.CONTAINER,
+                                        Parameter.EPHEMERAL,
+                                        Parameter.LEASE,
+                                        Parameter.TTL,
+                                        Parameter.ACL),
+                                Operation.Body.DATA,
+                                "The path with its number, and the stat."),
                         Znodes::post));
     }
 
     private static List<Route> copies() {
         return List.of(
                 new Route(
-                        "GET",
-                        "/v1/acls/{path}",
-                        "readAcl",
-                        "Returns the ACL of a znode.",
-                        List.of(Parameter.PATH, Parameter.LEASE),
-                        Route.Body.NONE,
-                        "The ACL, and your permissions on the znode and its parent. Only users with the permission a see"
-                                + " the hashes of passwords.",
+                        new Operation(
+                                "GET",
+                                "/v1/acls/{path}",
+                                "readAcl",
+                                "Returns the ACL of a znode.",
+                                List.of(Parameter.PATH, Parameter.LEASE),
+                                Operation.Body.NONE,
+                                "The ACL, and your permissions on the znode and its parent. Only users with the permission a see"
+                                        + " the hashes of passwords."),
                         Acls::get),
                 new Route(
-                        "POST",
-                        "/v1/copies/{path}",
-                        "copyZnode",
-                        "Creates a copy of a znode with its ACL, and on request of its descendants. Leaves out ephemerals.",
-                        List.of(Parameter.PATH, Parameter.FROM, Parameter.RECURSIVE, Parameter.LEASE),
-                        Route.Body.NONE,
-                        "The number of copied znodes, and of ephemerals.",
+                        new Operation(
+                                "POST",
+                                "/v1/copies/{path}",
+                                "copyZnode",
+                                "Creates a copy of a znode with its ACL, and on request of its descendants. Leaves out ephemerals.",
+                                List.of(Parameter.PATH, Parameter.FROM, Parameter.RECURSIVE, Parameter.LEASE),
+                                Operation.Body.NONE,
+                                "The number of copied znodes, and of ephemerals."),
                         Copies::copy));
     }
 
     private static List<Route> transactions() {
         return List.of(new Route(
-                "POST",
-                "/v1/transactions",
-                "runTransaction",
-                "Executes all steps or none.",
-                List.of(Parameter.LEASE),
-                new Route.Body(
-                        "application/json",
-                        "An object with a list of steps. A step has create, set, delete or check with the path. version is"
-                                + " the expected one. data has the encoding text or base64. A creation may have sequential,"
-                                + " container, ephemeral, ttl and acl."),
-                "An object with a list of results, in the order of the steps.",
+                new Operation(
+                        "POST",
+                        "/v1/transactions",
+                        "runTransaction",
+                        "Executes all steps or none.",
+                        List.of(Parameter.LEASE),
+                        new Operation.Body(
+                                "application/json",
+                                "An object with a list of steps. A step has create, set, delete or check with the path. version is"
+                                        + " the expected one. data has the encoding text or base64. A creation may have sequential,"
+                                        + " container, ephemeral, ttl and acl."),
+                        "An object with a list of results, in the order of the steps."),
                 Transactions::run));
     }
 
     private static List<Route> leases() {
         return List.of(
                 new Route(
-                        "POST",
-                        LEASES,
-                        "openLease",
-                        "Opens a session for ephemerals.",
-                        List.of(Parameter.TIMEOUT),
-                        Route.Body.NONE,
-                        "The lease, which is a secret, and its timeout in ms.",
+                        new Operation(
+                                "POST",
+                                LEASES,
+                                "openLease",
+                                "Opens a session for ephemerals.",
+                                List.of(Parameter.TIMEOUT),
+                                Operation.Body.NONE,
+                                "The lease, which is a secret, and its timeout in ms."),
                         Leases::open),
                 new Route(
-                        "PUT",
-                        LEASES,
-                        "renewLease",
-                        "Resets the timeout of a lease.",
-                        List.of(Parameter.LEASE),
-                        Route.Body.NONE,
-                        "The timeout in ms.",
+                        new Operation(
+                                "PUT",
+                                LEASES,
+                                "renewLease",
+                                "Resets the timeout of a lease.",
+                                List.of(Parameter.LEASE),
+                                Operation.Body.NONE,
+                                "The timeout in ms."),
                         Leases::renew),
                 new Route(
-                        "DELETE",
-                        LEASES,
-                        "closeLease",
-                        "Ends a lease, and deletes its ephemerals.",
-                        List.of(Parameter.LEASE),
-                        Route.Body.NONE,
-                        "Nothing.",
+                        new Operation(
+                                "DELETE",
+                                LEASES,
+                                "closeLease",
+                                "Ends a lease, and deletes its ephemerals.",
+                                List.of(Parameter.LEASE),
+                                Operation.Body.NONE,
+                                "Nothing."),
                         Leases::close));
     }
 
     private static List<Route> changes() {
         return List.of(new Route(
-                "GET",
-                Names.CHANGES + "/{path}",
-                "followChanges",
-                "Streams all changes of a znode and its descendants, in order.",
-                List.of(Parameter.PATH, Parameter.SINCE, Parameter.LAST_EVENT_ID),
-                Route.Body.NONE,
-                "Server-Sent Events without an end.",
+                new Operation(
+                        "GET",
+                        Names.CHANGES + "/{path}",
+                        "followChanges",
+                        "Streams all changes of a znode and its descendants, in order.",
+                        List.of(Parameter.PATH, Parameter.SINCE, Parameter.LAST_EVENT_ID),
+                        Operation.Body.NONE,
+                        "Server-Sent Events without an end."),
                 Changes::follow));
     }
 
-    List<Route> all() {
-        return routes;
+    List<Operation> operations() {
+        return routes.stream().map(Route::operation).toList();
     }
 
     /** Returns the operation of a request. */
     Route find(String method, String path) throws Failure {
-        List<Route> here = routes.stream().filter(route -> route.isAt(path)).toList();
+        List<Route> here =
+                routes.stream().filter(route -> route.operation().isAt(path)).toList();
         if (here.isEmpty()) {
             throw new Failure(404, "NoOperation", "there is no such operation; " + DOCUMENT + " lists them");
         }
         String wanted = method.equals("HEAD") ? "GET" : method;
         return here.stream()
-                .filter(route -> route.method().equals(wanted))
+                .filter(route -> route.operation().method().equals(wanted))
                 .findFirst()
                 .orElseThrow(() -> new Failure(
                         405,
                         "NoOperation",
                         "the methods are "
                                 + String.join(
-                                        ", ", here.stream().map(Route::method).toList())));
+                                        ", ",
+                                        here.stream()
+                                                .map(route -> route.operation().method())
+                                                .toList())));
     }
 }

@@ -121,11 +121,11 @@ class HiddenZnodesTest {
                 "client.portUnification=true",
                 "ssl.trustStore.location=src/test/resources/io/paddock/server/security/tls/identity.pem",
                 "ssl.keyStore.location=src/test/resources/io/paddock/server/security/tls/identity.pem")) {
-            for (Route route : new Routes().all()) {
-                String path = route.template().replace("/v1", "").replaceFirst("\\{.*", "0x1");
+            for (Operation operation : new Routes().operations()) {
+                String path = operation.template().replace("/v1", "").replaceFirst("\\{.*", "0x1");
 
-                assertThat(strict.send(route.method() + " " + path, "").statusCode())
-                        .as(route.name())
+                assertThat(strict.send(operation.method() + " " + path, "").statusCode())
+                        .as(operation.name())
                         .isEqualTo(401);
             }
         }

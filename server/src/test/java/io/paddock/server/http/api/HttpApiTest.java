@@ -292,12 +292,14 @@ class HttpApiTest {
     void theDocumentListsAllOperationsAndTheServerOffersThem() throws Exception {
         String document = compact(server.sendAs("", "GET /openapi.json", new byte[0]));
 
-        for (Route route : new Routes().all()) {
-            assertThat(document).contains("\"" + route.template() + "\":{", "\"operationId\":\"" + route.name() + "\"");
-            route.parameters()
+        for (Operation operation : new Routes().operations()) {
+            assertThat(document)
+                    .contains("\"" + operation.template() + "\":{", "\"operationId\":\"" + operation.name() + "\"");
+            operation
+                    .parameters()
                     .forEach(parameter -> assertThat(document).contains("\"name\":\"" + parameter.text() + "\""));
-            String path = route.template().substring("/v1".length()).replaceAll("\\{\\w+}", "a");
-            assertThat(send(route.method() + " " + path + "?unknown=1", "").body())
+            String path = operation.template().substring("/v1".length()).replaceAll("\\{\\w+}", "a");
+            assertThat(send(operation.method() + " " + path + "?unknown=1", "").body())
                     .contains("unknown parameter");
         }
     }
