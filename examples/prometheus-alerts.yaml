@@ -62,7 +62,7 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B left"
           action: Free some space or enlarge the disk. A server stops when it cannot write.
-          docs: docs/operate.md#recover
+          docs: docs/troubleshooting.md#recover
 
       - alert: PaddockClientMemoryNearlyUsed
         expr: client_memory_bytes / client_memory_bytes_max > 0.7
@@ -71,7 +71,7 @@ groups:
         annotations:
           summary: "Clients use {{ $value | humanizePercentage }} of their memory on {{ $labels.instance }}"
           action: From 75 % on, the server refuses watches and ephemerals of clients with many. Raise PADDOCK_HEAP or paddock.clientBytesMax.
-          docs: docs/operate.md#memory-and-other-limits
+          docs: docs/limits.md#memory
 
       - alert: PaddockBackupOld
         expr: backup_age_seconds > 2 * backup_interval_seconds
@@ -80,7 +80,7 @@ groups:
         annotations:
           summary: "The last backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} old"
           action: The log has the reason, after "could not save a backup".
-          docs: docs/operate.md#scheduled-backups
+          docs: docs/backups.md#scheduled-backups
 
       - alert: PaddockRefusesConnections
         expr: increase(connection_rejected[5m]) > 0
@@ -115,4 +115,4 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} still writes the format of the previous release"
           action: When you are sure that you stay with the new release, run "bin/shell.sh upgrade finalize".
-          docs: docs/operate.md#upgrade
+          docs: docs/upgrades.md

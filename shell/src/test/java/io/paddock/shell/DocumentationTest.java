@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @OnAServer
 class DocumentationTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```$");
-    private static final Pattern STATUS = Pattern.compile("# ends with (\\d+)$");
+    private static final Pattern STATUS = Pattern.compile("# exits with (\\d+)$");
     private static final long TIMEOUT_S = 120;
 
     @TempDir

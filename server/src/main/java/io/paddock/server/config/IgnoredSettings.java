@@ -18,45 +18,48 @@ final class IgnoredSettings {
     private record Group(String reason, List<String> names) {}
 
     private static final List<Group> GROUPS = List.of(
-            new Group("the shell exports and restores data", List.of("admin.rateLimiterIntervalInMS")),
+            new Group(
+                    "the admin server has no commands snapshot and restore", List.of("admin.rateLimiterIntervalInMS")),
             new Group("the HTTP server uses HTTP/1.1", List.of("admin.httpVersion")),
             new Group(
                     "metrics need no threads or queues",
                     List.of(
                             "metricsProvider.maxQueueSize",
                             "metricsProvider.numWorkerThreads",
-                            "metricsProvider.workerShutdownTimeoutMs",
-                            "pathStats.",
-                            "messageTracker.",
-                            "jmx.log4j.disable",
-                            "jvm.pause.")),
+                            "metricsProvider.workerShutdownTimeoutMs")),
+            new Group("the server keeps no statistics of paths or messages", List.of("pathStats.", "messageTracker.")),
+            new Group("the server always measures pauses as jvm_pause_time_ms", List.of("jvm.pause.")),
             new Group(
-                    "Raft always flushes and purges its log and snapshots",
+                    "PADDOCK_LOG_DIR and the files in conf configure logging",
+                    List.of("jmx.log4j.disable", "log.", "root.logger")),
+            new Group(
+                    "the server always creates its folders and files", List.of("datadir.autocreate", "db.autocreate")),
+            new Group("servers always compare digests of their state", List.of("digest.enabled")),
+            new Group(
+                    "every server always flushes its log before it acknowledges a write",
+                    List.of("forceSync", "observer.syncEnabled", "syncEnabled")),
+            new Group("the warning about a stalled disk has no setting", List.of("fsync.warningthresholdms")),
+            new Group(
+                    "writes are batched without a delay, up to paddock.batchBytesMax",
+                    List.of("flushDelay", "maxBatchSize", "maxWriteQueuePollTime")),
+            new Group(
+                    "paddock.snapshotLogBytes sets when the server makes a snapshot",
+                    List.of("snapCount", "snapSizeLimitInKb")),
+            new Group(
+                    "a follower catches up from the log as far as paddock.logEntriesKept allows",
+                    List.of("commitLogCount", "forceSnapshotSync", "snapshotSizeFactor")),
+            new Group(
+                    "the server does not write ZooKeeper's log and snapshot files",
                     List.of(
-                            "commitLogCount",
-                            "datadir.autocreate",
-                            "db.autocreate",
-                            "digest.enabled",
-                            "flushDelay",
-                            "forceSnapshotSync",
-                            "forceSync",
-                            "fsync.warningthresholdms",
-                            "log.",
-                            "maxBatchSize",
-                            "maxWriteQueuePollTime",
+                            "closeSessionTxn.enabled",
                             "preAllocSize",
                             "serializeLastProcessedZxid.enabled",
-                            "snapCount",
                             "snapshot.",
-                            "snapshotSizeFactor",
-                            "snapSizeLimitInKb",
-                            "syncEnabled",
                             "txnLogSizeLimitInKb")),
             new Group(
-                    "elections and replication follow Raft",
+                    "Raft replaces ZooKeeper's protocols between servers",
                     List.of(
                             "cnxTimeout",
-                            "connectToLearnerMasterLimit",
                             "electionAlg",
                             "electionPortBindRetry",
                             "fastleader.",
@@ -64,65 +67,71 @@ final class IgnoredSettings {
                             "forward_learner_requests_to_commit_processor_disabled",
                             "leader.",
                             "leaderConnectDelayDuringRetryMs",
-                            "leaderServes",
                             "learner.",
-                            "multiAddress.",
                             "observer.election.DelayMs",
                             "observer.reconnectDelayMs",
-                            "observer.syncEnabled",
-                            "observerMaster.",
-                            "observerMasterPort",
-                            "oraclePath",
-                            "portUnification",
                             "quorum.cnxn.threads.size",
                             "quorumCnxnTimeoutMs",
-                            "ssl.quorum.handshakeDetectionTimeoutMillis",
                             "tcpKeepAlive")),
+            new Group("the leader always serves clients", List.of("leaderServes")),
+            new Group("each server has one address", List.of("multiAddress.")),
             new Group(
-                    "all clients share a few event loops, see paddock.eventLoopThreads",
+                    "observers get the log from the leader",
+                    List.of("connectToLearnerMasterLimit", "observerMaster.", "observerMasterPort")),
+            new Group("a quorum is always a majority of the voters", List.of("oraclePath")),
+            new Group(
+                    "the ports between servers use either TLS or plain text",
+                    List.of("portUnification", "ssl.quorum.handshakeDetectionTimeoutMillis")),
+            new Group(
+                    "all clients share the threads of paddock.eventLoopThreads",
                     List.of(
-                            "clientCnxnSocket",
-                            "client.secure",
-                            "clientTcpKeepAlive",
                             "commitProcessor.",
-                            "disableAutoWatchReset",
-                            "intBufferStartingSizeBytes",
-                            "jute.maxbuffer.extrasize",
-                            "netty.",
-                            "nio.directBufferBytes",
                             "nio.numSelectorThreads",
                             "nio.numWorkerThreads",
                             "nio.shutdownTimeout",
-                            "request.timeout",
                             "request_throttler.shutdownTimeout",
-                            "serverCnxnFactory",
-                            "ssl.handshakeDetectionTimeoutMillis")),
+                            "serverCnxnFactory")),
             new Group(
-                    "there is no response cache, and one kind of watch table",
+                    "the server chooses the size of its buffers",
+                    List.of("intBufferStartingSizeBytes", "jute.maxbuffer.extrasize", "nio.directBufferBytes")),
+            new Group("the server has its own flow control and does not throttle TLS handshakes", List.of("netty.")),
+            new Group(
+                    "nio.sessionlessCnxnTimeout limits the time until a client's handshake",
+                    List.of("ssl.handshakeDetectionTimeoutMillis")),
+            new Group("session time-outs detect dead clients", List.of("clientTcpKeepAlive")),
+            new Group(
+                    "the server caches no replies", List.of("maxGetChildrenResponseCacheSize", "maxResponseCacheSize")),
+            new Group(
+                    "the server has one kind of watch table, which needs no tuning",
                     List.of(
                             "bitHashCacheSize",
-                            "maxGetChildrenResponseCacheSize",
                             "maxInProcessingDeadWatchers",
-                            "maxResponseCacheSize",
                             "watcherCleanIntervalInSeconds",
                             "watcherCleanThreadsNum",
                             "watcherCleanThreshold",
                             "watchManagerName")),
             new Group(
-                    "clients or Java use these settings",
+                    "only clients use these settings",
                     List.of(
-                            "kerberos.canonicalizeHostNames",
-                            "kerberos.minReLoginTimeMs",
-                            "kinit",
-                            "requireKerberosConfig",
+                            "clientCnxnSocket",
+                            "client.secure",
+                            "disableAutoWatchReset",
+                            "request.timeout",
                             "sasl.client",
                             "sasl.client.",
                             "sasl.clientconfig",
                             "server.principal",
                             "server.realm")),
-            new Group("Java's own TLS is used", List.of("fips-mode", "ssl.sslProvider")),
             new Group(
-                    "addresses are not resolved to names",
+                    "the server leaves Kerberos tickets and host names to Java",
+                    List.of(
+                            "kerberos.canonicalizeHostNames",
+                            "kerberos.minReLoginTimeMs",
+                            "kinit",
+                            "requireKerberosConfig")),
+            new Group("the server uses Java's own TLS", List.of("fips-mode", "ssl.sslProvider")),
+            new Group(
+                    "the server never resolves addresses to names",
                     List.of("ssl.allowReverseDnsLookup", "ssl.quorum.allowReverseDnsLookup")),
             new Group("each write checks the ACL once", List.of("enableEagerACLCheck")),
             new Group("Log4j writes the audit log", List.of("audit.impl.class")),
@@ -130,13 +139,10 @@ final class IgnoredSettings {
                     "every session belongs to the whole ensemble",
                     List.of("connection_throttle_local_session_weight", "localSessionsUpgradingEnabled")),
             new Group(
-                    "Paddock has no such component",
-                    List.of(
-                            "closeSessionTxn.enabled",
-                            "controllerPort",
-                            "emulate353TTLNodes",
-                            "IPAuthenticationProvider.usexforwardedfor",
-                            "root.logger")));
+                    "the server never takes a client's address from an HTTP header",
+                    List.of("IPAuthenticationProvider.usexforwardedfor")),
+            new Group("Paddock does not emulate ZooKeeper 3.5.3", List.of("emulate353TTLNodes")),
+            new Group("Paddock has no controller for tests", List.of("controllerPort")));
 
     private IgnoredSettings() {}
 

@@ -26,7 +26,7 @@ class SettingsPageTest {
 
             Settings are lines `name=value` in `zoo.cfg`. [The sample](../conf/zoo_sample.cfg) shows them by subject. Each can also be a Java system property, with `zookeeper.` in front unless it begins with `paddock.`: `SERVER_JVMFLAGS="-Dzookeeper.maxCnxns=1000"`. A line in the file wins.
 
-            The start logs unknown settings and those without effect. It fails for wrong values and for a restriction of access that would have no effect, and names the file, line and setting. [Operate](operate.md#start-and-stop) lists the environment variables. This page is generated from the code.
+            At its start, a server logs unknown settings and those without effect. It exits if a value is invalid, or if a restriction of access would have no effect, and names the file, line and setting. [Install and run](install.md#environment-variables) lists the environment variables. This page is generated from the code.
 
             ## Paddock's own settings
 
@@ -57,9 +57,9 @@ class SettingsPageTest {
      * A setting as the list has it.
      *
      * @param key its name
-     * @param value one that is not what it is anyway
-     * @param needed lines that it makes sense with only
-     * @param remark what the page is to say besides
+     * @param value a value other than the default
+     * @param needed other lines that it needs
+     * @param remark additional text for the page
      */
     record Known(String key, String value, List<String> needed, String remark) {
         static Known parse(String line) {
@@ -166,10 +166,7 @@ class SettingsPageTest {
                         .append("` | " + parts[2] + " | " + parts[3] + " |\n"));
         page.append(ZOOKEEPERS);
         for (Known known : settings()) {
-            String verdict = verdict(known, fixture(), known.key() + "=" + known.value());
-            List<String> said = new ArrayList<>(List.of(verdict.isEmpty() ? "as ZooKeeper" : verdict, known.remark()));
-            said.removeIf(String::isEmpty);
-            page.append("| `" + known.key() + "` | " + String.join("; ", said) + " |\n");
+            page.append("| `" + known.key().replaceFirst("\\.1$", ".N") + "` | " + description(known) + " |\n");
         }
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.writeString(PAGE, page);
@@ -178,7 +175,17 @@ class SettingsPageTest {
         assertThat(PAGE).hasContent(page.toString());
     }
 
-    /** Nothing when it is honoured, else what becomes of it and why. */
+    /** A refusal concerns the test's value, so the remark must document which values work. */
+    private static String description(Known known) {
+        String verdict = verdict(known, fixture(), known.key() + "=" + known.value());
+        if (verdict.startsWith("refused")) {
+            assertThat(known.remark()).as(known.key()).contains("refused");
+            return known.remark();
+        }
+        return (verdict.isEmpty() ? "as ZooKeeper" : verdict) + (known.remark().isEmpty() ? "" : "; " + known.remark());
+    }
+
+    /** Returns an empty text if the setting is honoured, otherwise the reason why it is ignored or refused. */
     private static String verdict(Known known, ConfigFixture fixture, String line) {
         try {
             return fixture.parse(text(known, line)).notices().stream()

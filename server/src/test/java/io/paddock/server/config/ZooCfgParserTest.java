@@ -310,7 +310,7 @@ class ZooCfgParserTest {
                 autopurge.purgeInterval=1
                 autopurge.snapRetainCount=3
                 snapCount=5
-                commitLogCount=5
+                snapSizeLimitInKb=5
                 admin.enableServer=false
                 admin.httpVersion=11
                 localSessionsEnabled=true
@@ -319,8 +319,8 @@ class ZooCfgParserTest {
         assertThat(parsed.notices())
                 .containsExactlyInAnyOrder(
                         Notice.info("ignored, because the HTTP server uses HTTP/1.1: admin.httpVersion"),
-                        Notice.info("ignored, because Raft always flushes and purges its log and snapshots:"
-                                + " commitLogCount, snapCount"),
+                        Notice.info("ignored, because paddock.snapshotLogBytes sets when the server makes a snapshot:"
+                                + " snapCount, snapSizeLimitInKb"),
                         Notice.info("autopurge.* has no effect: log and snapshots are always purged"),
                         Notice.warning(
                                 "conf/zoo.cfg:9: localSessionsEnabled has no effect: every session belongs to the"

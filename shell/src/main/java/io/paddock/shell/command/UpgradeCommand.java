@@ -13,6 +13,9 @@ import org.apache.zookeeper.KeeperException;
 /** Prints the format of each server, and finalises an upgrade. */
 final class UpgradeCommand implements ShellCommand {
     private static final String FINALIZE = "finalize";
+    /** Release 0.1.0 has the same version, but does not report it among its features. */
+    private static final String VERSION_OF_0_2_0 = "0.1.0-SNAPSHOT";
+
     private static final String ROW = "%-24s %-14s %6s %9s";
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long PAUSE_MS = 200;
@@ -44,6 +47,9 @@ final class UpgradeCommand implements ShellCommand {
             all = finalizeUpgrade(call, all);
         }
         print(call, all);
+        if (all.stream().anyMatch(one -> one.release().equals(VERSION_OF_0_2_0))) {
+            call.output().remark("The servers that report " + VERSION_OF_0_2_0 + " run release 0.2.0");
+        }
         int written = all.stream().mapToInt(Formats::written).min().orElse(0);
         int known = all.stream().mapToInt(Formats::known).min().orElse(0);
         if (written > 0 && known > written) {

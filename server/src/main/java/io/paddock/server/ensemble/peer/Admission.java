@@ -164,7 +164,7 @@ final class Admission {
                 logged = healing.obstacle();
                 LOG.warn(
                         "this server waits until the others have a leader without it: {}. If a majority has lost its"
-                                + " data, see paddock.allowWipedServer in docs/operate.md",
+                                + " data, see paddock.allowWipedServer in docs/troubleshooting.md",
                         logged);
             }
             TimeUnit.MILLISECONDS.sleep(ROUND_MS);

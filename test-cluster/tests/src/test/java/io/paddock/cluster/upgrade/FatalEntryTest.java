@@ -26,7 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Follows "An entry stops every server" in {@code docs/operate.md}, with a log that the first release wrote. */
+/** Follows "An entry stops every server" in {@code docs/troubleshooting.md}, with a log that the first release wrote. */
 final class FatalEntryTest {
 
     private static final int TIMEOUT_MS = 40_000;
