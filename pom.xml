@@ -35,7 +35,6 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jctools.version>4.0.7</jctools.version>
     <jline.version>3.30.13</jline.version>
-    <jqwik.version>1.10.1</jqwik.version>
     <js-yaml.version>4.1.0</js-yaml.version>
     <junit.version>5.14.4</junit.version>
     <log4j.version>2.25.5</log4j.version>
@@ -161,11 +160,6 @@
         <version>${assertj.version}</version>
       </dependency>
       <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
@@ -187,11 +181,6 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -230,11 +219,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <!-- Much of a test with real servers is waiting. ${surefire.forkNumber} keeps apart what two JVMs would both write. -->
+            <!-- Much of a test with real servers is waiting. -->
             <forkCount>${surefire.forks}</forkCount>
             <!-- The longest tests, of upgrades and TLS, must not begin last and alone. -->
             <runOrder>reversealphabetical</runOrder>
-            <argLine>${surefire.jvm.args} -Djqwik.database=${project.build.directory}/jqwik-${surefire.forkNumber}.db</argLine>
+            <argLine>${surefire.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoTests>false</failIfNoTests>
           </configuration>

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class BackupCheckTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final int REQUEST_BYTES = 10_000;
 
     @TempDir
@@ -68,7 +69,7 @@ final class BackupCheckTest {
     void everyMissingParentInARandomTreeIsFound() throws IOException {
         // These names sort before and after the slash, and are prefixes of each other.
         List<String> names = List.of("a", "a-", "a.b", "a0", "aa", "b", "é");
-        for (int seed = 0; seed < 200; seed++) {
+        for (long seed = SEED; seed < SEED + 200; seed++) {
             Random random = new Random(seed);
             List<String> paths = new ArrayList<>(List.of(""));
             TreeSet<String> parents = new TreeSet<>();

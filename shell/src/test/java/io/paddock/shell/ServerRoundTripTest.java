@@ -1,6 +1,7 @@
 package io.paddock.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.provision.Export;
@@ -12,43 +13,39 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
-import net.jqwik.api.lifecycle.AfterContainer;
-import net.jqwik.api.lifecycle.BeforeContainer;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 /** What is applied to a server is exported from it to the byte, whatever the tree. */
-@Tag("server")
+@OnAServer
 class ServerRoundTripTest {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+    private static final List<Export.Format> FORMATS = List.of(Export.Format.values());
     private static final String ANN = "ann:RYbu6l5aZwqon8VWmkcGvezdzfc=";
-    private static final List<ServerUnderTest.Server> RUNNING = new ArrayList<>();
 
-    @BeforeContainer
-    static void startServer() {
-        RUNNING.add(ServerUnderTest.Server.start());
+    @Test
+    void anAppliedTreeIsExportedToTheByte(ServerUnderTest.Server server) {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 30; i++) {
+            NavigableMap<String, Znode> tree = tree(random);
+            Export.Format format = FORMATS.get(i % FORMATS.size());
+
+            assertAll(
+                    "seed " + SEED + ": " + format + ", " + tree.keySet(), () -> assertExported(server, tree, format));
+        }
     }
 
-    @AfterContainer
-    static void stopServer() {
-        RUNNING.remove(0).close();
-    }
-
-    @Property(tries = 30)
-    void anAppliedTreeIsExportedToTheByte(
-            @ForAll("trees") NavigableMap<String, Znode> tree, @ForAll Export.Format format) throws Exception {
+    private static void assertExported(
+            ServerUnderTest.Server server, NavigableMap<String, Znode> tree, Export.Format format) throws Exception {
         String text = Export.text(format, "/r", tree.values());
         Path file = Files.createTempFile("tree", "." + format.name().toLowerCase(Locale.ROOT));
         Files.writeString(file, text);
         ShellUnderTest shell = new ShellUnderTest(
-                Map.of("PADDOCK_SERVERS", RUNNING.get(0).addressOfEmptyTree(), "PADDOCK_AUTH", "digest:ann:pw"));
+                Map.of("PADDOCK_SERVERS", server.addressOfEmptyTree(), "PADDOCK_AUTH", "digest:ann:pw"));
 
         ExitStatus applied = shell.run("apply", file.toString(), "--root", "/r", "--yes", "--no-backup");
         ExitStatus plannedAgain = shell.run("plan", file.toString(), "--root", "/r");
@@ -61,16 +58,13 @@ class ServerRoundTripTest {
     }
 
     /** With an identity that this shell has, and without ACLs that would forbid to make what lies below. */
-    @Provide
-    Arbitrary<NavigableMap<String, Znode>> trees() {
-        return RoundTripTest.generated().map(tree -> {
-            tree.replaceAll((path, znode) -> {
-                String acl =
-                        isLeaf(tree, path) ? AclText.text(znode.acl()).replace("ann:x=", ANN) : "world:anyone:cdrwa";
-                return new Znode(path, znode.content(), AclText.parse(acl), znode.stat());
-            });
-            return tree;
+    private static NavigableMap<String, Znode> tree(Random random) {
+        NavigableMap<String, Znode> tree = RoundTripTest.randomTree(random);
+        tree.replaceAll((path, znode) -> {
+            String acl = isLeaf(tree, path) ? AclText.text(znode.acl()).replace("ann:x=", ANN) : "world:anyone:cdrwa";
+            return new Znode(path, znode.content(), AclText.parse(acl), znode.stat());
         });
+        return tree;
     }
 
     private static boolean isLeaf(NavigableMap<String, Znode> tree, String path) {

@@ -1,6 +1,7 @@
 package io.paddock.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.paddock.acl.AclEntry;
 import io.paddock.acl.Identity;
@@ -10,120 +11,136 @@ import io.paddock.session.Owner;
 import io.paddock.tree.Bytes;
 import java.nio.ByteBuffer;
 import java.util.List;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** What is encoded comes back, whatever it is. */
 class CommandCodecPropertyTest {
 
-    @Property(tries = 500)
-    void aBatchComesBackAsItWas(@ForAll("batches") Batch batch) {
-        byte[] bytes = CommandCodec.encodeBatch(batch);
+    private static final long SEED = Long.getLong("paddock.seed", 1);
 
-        assertThat(CommandCodec.decodeBatch(bytes)).isEqualTo(batch);
-        assertThat(CommandCodec.decodeBatch(ByteBuffer.wrap(bytes))).isEqualTo(batch);
-        assertThat(CommandCodec.decodeHead(bytes).requests())
-                .isEqualTo(batch.requests().size());
+    private final Random random = new Random(SEED);
+
+    @Test
+    void aBatchComesBackAsItWas() {
+        for (int i = 0; i < 500; i++) {
+            Batch batch = batch();
+
+            assertAll("seed " + SEED + ": " + batch, () -> {
+                byte[] bytes = CommandCodec.encodeBatch(batch);
+                assertThat(CommandCodec.decodeBatch(bytes)).isEqualTo(batch);
+                assertThat(CommandCodec.decodeBatch(ByteBuffer.wrap(bytes))).isEqualTo(batch);
+                assertThat(CommandCodec.decodeHead(bytes).requests())
+                        .isEqualTo(batch.requests().size());
+            });
+        }
     }
 
-    @Property(tries = 200)
-    void anEntryComesBackAsItWas(@ForAll long timeMs, @ForAll("batches") Batch one, @ForAll("batches") Batch other) {
-        byte[] bytes =
-                EntryCodec.encodeEntry(timeMs, List.of(CommandCodec.encodeBatch(one), CommandCodec.encodeBatch(other)));
+    @Test
+    void anEntryComesBackAsItWas() {
+        for (int i = 0; i < 200; i++) {
+            long timeMs = anyLong();
+            List<Batch> batches = List.of(batch(), batch());
 
-        assertThat(EntryCodec.decodeEntry(ByteBuffer.wrap(bytes))).isEqualTo(new Entry(timeMs, List.of(one, other)));
+            assertAll("seed " + SEED + ": " + timeMs + ", " + batches, () -> {
+                byte[] bytes = EntryCodec.encodeEntry(
+                        timeMs, batches.stream().map(CommandCodec::encodeBatch).toList());
+                assertThat(EntryCodec.decodeEntry(ByteBuffer.wrap(bytes))).isEqualTo(new Entry(timeMs, batches));
+            });
+        }
     }
 
-    @Property(tries = 500)
-    void noRequestMakesABatchLongerThanItsBoundSays(@ForAll("batches") Batch batch) {
-        int empty = CommandCodec.encodeBatch(without(batch)).length;
-        long bound =
-                batch.requests().stream().mapToLong(CommandCodec::lengthMax).sum();
+    @Test
+    void noRequestMakesABatchLongerThanItsBoundSays() {
+        for (int i = 0; i < 500; i++) {
+            Batch batch = batch();
 
-        assertThat((long) CommandCodec.encodeBatch(batch).length).isLessThanOrEqualTo(empty + bound);
+            assertAll("seed " + SEED + ": " + batch, () -> {
+                int empty = CommandCodec.encodeBatch(without(batch)).length;
+                long bound = batch.requests().stream()
+                        .mapToLong(CommandCodec::lengthMax)
+                        .sum();
+                assertThat((long) CommandCodec.encodeBatch(batch).length).isLessThanOrEqualTo(empty + bound);
+            });
+        }
     }
 
     private static Batch without(Batch batch) {
         return new Batch(batch.server(), batch.incarnation(), batch.sequence(), batch.enforcesQuotas(), List.of());
     }
 
-    @Provide
-    Arbitrary<Batch> batches() {
-        return Combinators.combine(
-                        Arbitraries.integers().between(1, 254),
-                        Arbitraries.longs(),
-                        Arbitraries.longs(),
-                        Arbitraries.of(true, false),
-                        requests().list().ofMaxSize(12))
-                .as(Batch::new);
+    private Batch batch() {
+        return new Batch(random.nextInt(1, 255), anyLong(), anyLong(), random.nextBoolean(), upTo(12, this::request));
     }
 
-    private static Arbitrary<Request> requests() {
-        Arbitrary<List<Identity>> identities =
-                Combinators.combine(texts(), texts()).as(Identity::new).list().ofMaxSize(3);
-        return Combinators.combine(Arbitraries.longs().between(-3, 3), owners(), identities, commands())
-                .as(Request::new);
+    private Request request() {
+        return new Request(random.nextLong(-3, 4), owner(), upTo(3, () -> new Identity(text(), text())), command());
     }
 
-    private static Arbitrary<Owner> owners() {
-        return Combinators.combine(Arbitraries.integers().between(1, 3), Arbitraries.longs())
-                .as(Owner::new);
+    private Owner owner() {
+        return new Owner(random.nextInt(1, 4), anyLong());
     }
 
-    private static Arbitrary<Command> commands() {
-        Arbitrary<Command> part = parts();
-        return Arbitraries.oneOf(
-                part,
-                part.list().ofMaxSize(5).map(Command.Multi::new),
-                Combinators.combine(texts(), acls(), Arbitraries.integers()).as(Command.SetAcl::new),
-                Combinators.combine(data(), Arbitraries.integers()).as(Command.CreateSession::new),
-                Combinators.combine(data(), Arbitraries.integers()).as(Command.AttachSession::new),
-                Combinators.combine(Arbitraries.longs(), owners()).as(Command.ExpireSession::new),
-                texts().map(Command.RemoveUnused::new),
-                data().map(Command.SetEnsemble::new),
-                Arbitraries.of(new Command.Sync(), new Command.CloseSession()));
+    private Command command() {
+        return switch (random.nextInt(10)) {
+            case 0 -> new Command.Multi(upTo(5, this::part));
+            case 1 -> new Command.SetAcl(text(), acl(), anyInt());
+            case 2 -> new Command.CreateSession(data(), anyInt());
+            case 3 -> new Command.AttachSession(data(), anyInt());
+            case 4 -> new Command.ExpireSession(anyLong(), owner());
+            case 5 -> new Command.RemoveUnused(text());
+            case 6 -> new Command.SetEnsemble(data());
+            case 7 -> random.nextBoolean() ? new Command.Sync() : new Command.CloseSession();
+            default -> part();
+        };
     }
 
-    private static Arbitrary<Command> parts() {
-        return Arbitraries.oneOf(
-                creates(),
-                Combinators.combine(texts(), Arbitraries.integers()).as(Command.Delete::new),
-                Combinators.combine(texts(), data(), Arbitraries.integers()).as(Command.SetData::new),
-                Combinators.combine(texts(), Arbitraries.integers()).as(Command.Check::new),
-                Arbitraries.of(ErrorCode.values()).map(Command.Refused::new));
+    private Command part() {
+        return switch (random.nextInt(5)) {
+            case 0 -> new Command.Delete(text(), anyInt());
+            case 1 -> new Command.SetData(text(), data(), anyInt());
+            case 2 -> new Command.Check(text(), anyInt());
+            case 3 -> new Command.Refused(oneOf(List.of(ErrorCode.values())));
+            default -> {
+                CreateForm form = oneOf(List.of(CreateForm.values()));
+                yield new Command.Create(form, text(), data(), acl(), anyInt(), form == CreateForm.TTL ? anyLong() : 0);
+            }
+        };
     }
 
-    private static Arbitrary<Command> creates() {
-        return Combinators.combine(
-                        Arbitraries.of(CreateForm.values()),
-                        texts(),
-                        data(),
-                        acls(),
-                        Arbitraries.integers(),
-                        Arbitraries.longs())
-                .as((form, path, data, acl, flags, ttlMs) ->
-                        new Command.Create(form, path, data, acl, flags, form == CreateForm.TTL ? ttlMs : 0));
-    }
-
-    private static Arbitrary<List<AclEntry>> acls() {
-        return Combinators.combine(Arbitraries.integers(), texts(), texts())
-                .as(AclEntry::new)
-                .list()
-                .ofMaxSize(3);
+    private List<AclEntry> acl() {
+        return upTo(3, () -> new AclEntry(anyInt(), text(), text()));
     }
 
     /** Few enough that some repeat, with chars of one and of two bytes and halves of pairs. */
-    private static Arbitrary<String> texts() {
-        return Arbitraries.strings().withChars("/a\u00ff\u0100\ud800\udc00\0").ofMaxLength(4);
+    private String text() {
+        return String.join("", upTo(4, () -> oneOf(List.of("/", "a", "\u00ff", "\u0100", "\ud800", "\udc00", "\0"))));
     }
 
-    private static Arbitrary<Bytes> data() {
-        return Arbitraries.oneOf(
-                Arbitraries.just(Bytes.NULL),
-                Arbitraries.bytes().array(byte[].class).ofMaxSize(200).map(Bytes::of));
+    private Bytes data() {
+        byte[] bytes = new byte[random.nextInt(201) >> random.nextInt(4)];
+        random.nextBytes(bytes);
+        return random.nextBoolean() ? Bytes.NULL : Bytes.of(bytes);
+    }
+
+    /** Of any magnitude, and often an extreme. */
+    private long anyLong() {
+        return random.nextInt(8) == 0
+                ? oneOf(List.of(Long.MIN_VALUE, -1L, 0L, Long.MAX_VALUE))
+                : random.nextLong() >> random.nextInt(Long.SIZE);
+    }
+
+    private int anyInt() {
+        return (int) (anyLong() >> (random.nextBoolean() ? Integer.SIZE : 0));
+    }
+
+    private <T> List<T> upTo(int sizeMax, Supplier<T> element) {
+        return Stream.generate(element).limit(random.nextInt(sizeMax + 1)).toList();
+    }
+
+    private <T> T oneOf(List<T> values) {
+        return values.get(random.nextInt(values.size()));
     }
 }

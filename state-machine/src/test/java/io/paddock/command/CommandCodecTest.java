@@ -23,14 +23,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandCodecTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final Path GOLDEN = Path.of("src/test/resources/golden/command");
     private static final Bytes DATA = Bytes.of("data".getBytes(StandardCharsets.US_ASCII));
     private static final Bytes PASSWORD = Bytes.of("0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
@@ -221,8 +222,12 @@ class CommandCodecTest {
                 .hasMessageContaining("version 2");
     }
 
+    static LongStream seeds() {
+        return LongStream.range(SEED, SEED + 3);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void randomBytesAreRefusedAndNothingElseHappens(long seed) {
         Random random = new Random(seed);
         Command[] all =

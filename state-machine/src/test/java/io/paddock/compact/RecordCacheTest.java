@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordCacheTest {
 
@@ -20,8 +20,9 @@ class RecordCacheTest {
 
     /** What is found is what was put last, whatever was dropped meanwhile. */
     @ParameterizedTest
-    @CsvSource({"1, 0", "2, 511", "3, 512", "4, 5000", "5, 70000", "6, 3000000"})
-    void aRecordIsTheLastOneOrNone(long seed, long bytesMax) {
+    @ValueSource(longs = {0, 511, 512, 5_000, 70_000, 3_000_000})
+    void aRecordIsTheLastOneOrNone(long bytesMax) {
+        long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         RecordCache cache = new RecordCache(bytesMax);
         Map<String, String> model = new HashMap<>();

@@ -11,14 +11,15 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SlotTableTest {
 
     /** With few different hashes nearly all slots are in one run, which may go round the end of the table. */
     @ParameterizedTest
-    @CsvSource({"1, 3", "2, 20", "3, 1000000"})
-    void allPlacesOfAHashAreFound(long seed, int hashes) {
+    @ValueSource(ints = {3, 20, 1_000_000})
+    void allPlacesOfAHashAreFound(int hashes) {
+        long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         SlotTable table = new SlotTable();
         Map<Integer, Integer> hashOf = new HashMap<>();

@@ -11,14 +11,21 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class TextSetTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+
+    static LongStream seeds() {
+        return LongStream.range(SEED, SEED + 4);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void aSetOfTextsDoesWhatASetDoes(long seed) {
         Random random = new Random(seed);
         List<String> texts = texts(random, 3_000);
@@ -46,7 +53,7 @@ class TextSetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void aFrozenCopyStaysAsItIsWhateverBecomesOfTheSet(long seed) {
         Random random = new Random(seed);
         List<String> texts = texts(random, 2_000);

@@ -20,12 +20,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Commands of every kind with arguments that nobody checked: none may throw, and the state must stay whole. */
 class DecideFuzzTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final String[] TEXTS = {
         "",
         "/",
@@ -104,10 +106,14 @@ class DecideFuzzTest {
     };
 
     private final Map<ErrorCode, Integer> counts = new EnumMap<>(ErrorCode.class);
-    private Random random = new Random();
+    private Random random = new Random(SEED);
+
+    static LongStream seeds() {
+        return LongStream.range(SEED, SEED + 6);
+    }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @MethodSource("seeds")
     void nothingThrowsWhateverIsAsked(long seed) {
         random = new Random(seed);
         InMemoryStateStore store = new InMemoryStateStore();

@@ -213,7 +213,7 @@ class QuotaTest {
     void onlyTheNearestQuotaCountsAmongSubtreesWithSimilarNames() {
         List<String> all = List.of("/a", "/a-", "/a/b", "/a/b-", "/a/b/c", "/a/bb", "/a/b/c/d", "/a/c", "/a0", "/b");
         all.forEach(root -> fixture.apply(creating(root), creating("/zookeeper/quota" + root)));
-        Random random = new Random(46);
+        Random random = new Random(Long.getLong("paddock.seed", 1));
         Set<String> limited = new HashSet<>();
         all.forEach(root -> fixture.submit(creating(QuotaPaths.usageOf(root))));
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RandomOperationsTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final int ENTRIES = 400;
     private static final int SEEDS = 25;
     private static final Bytes PASSWORD = Bytes.of(new byte[] {1, 2, 3});
@@ -57,7 +58,7 @@ class RandomOperationsTest {
     private final List<Long> digests = new ArrayList<>();
     private InMemoryStateStore replicaStore = new InMemoryStateStore();
     private CoordinationMachine replica = CoordinationMachine.open(replicaStore);
-    private Random random = new Random();
+    private Random random = new Random(SEED);
     private long sequence;
     private long incarnation = 1;
     private long term = 1;
@@ -69,7 +70,7 @@ class RandomOperationsTest {
     @ValueSource(ints = {1, 2, 3, 4})
     void theMachineDoesWhatTheModelDoes(int round) {
         for (int i = 0; i < SEEDS; i++) {
-            long seed = 1_000L * round + i;
+            long seed = SEED - 1 + 1_000L * round + i;
             try {
                 new RandomOperationsTest().run(seed);
             } catch (AssertionError | RuntimeException e) {

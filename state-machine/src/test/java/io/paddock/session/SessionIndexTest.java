@@ -6,14 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SessionIndexTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+
+    static LongStream seeds() {
+        return LongStream.range(SEED, SEED + 3);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void theIndexDoesWhatAMapDoes(long seed) {
         Random random = new Random(seed);
         SessionIndex<String> index = new SessionIndex<>("absent");

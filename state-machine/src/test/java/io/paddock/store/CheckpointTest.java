@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checkpoints: made while the state changes, opened elsewhere, left alone by both. */
 final class CheckpointTest {
 
-    private static final long SEED = 20;
+    private static final long SEED = Long.getLong("paddock.seed", 1);
 
     @TempDir
     Path directory;

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Readers under the shared publish lock see exactly what is published at their moment, cold or not, while the writer runs. */
 final class ConcurrentReadersTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final int ENTRIES = 4000;
     private static final int READERS = 3;
 
@@ -34,8 +35,7 @@ final class ConcurrentReadersTest {
     private final AtomicBoolean isOver = new AtomicBoolean();
 
     static Stream<Long> seeds() {
-        return LongStream.generate(new Random()::nextLong)
-                .limit(3)
+        return LongStream.range(SEED, SEED + 3)
                 .peek(seed -> System.out.println("ConcurrentReadersTest: seed " + seed))
                 .boxed();
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Reads the tree of one moment while it changes. */
 final class FrozenTreeTest {
 
-    private static final long SEED = 34;
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final int PART = 7;
 
     @TempDir

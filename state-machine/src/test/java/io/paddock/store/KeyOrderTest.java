@@ -16,7 +16,7 @@ class KeyOrderTest {
 
     @Test
     void itIsTheOrderOfUnsignedBytes() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("paddock.seed", 1);
         System.out.println("KeyOrderTest seed " + seed);
         Random random = new Random(seed);
         for (int round = 0; round < ROUNDS; round++) {

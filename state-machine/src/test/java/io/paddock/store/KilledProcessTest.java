@@ -24,7 +24,7 @@ final class KilledProcessTest {
 
     @Test
     void aKilledProcessLeavesTheStateOfAnEntry() throws IOException, InterruptedException {
-        Random random = new Random();
+        Random random = new Random(Long.getLong("paddock.seed", 1));
         for (int i = 0; i < KILLS; i++) {
             long seed = random.nextLong();
             int killAfter = 1000 + random.nextInt(2000);

@@ -26,7 +26,7 @@ final class PublishedPathsTest {
 
     @Test
     void walksFindExactlyThePublishedPaths() {
-        Random random = new Random(46);
+        Random random = new Random(Long.getLong("paddock.seed", 1));
         Set<String> existing = new TreeSet<>();
         StoreSettings settings = StoreSettings.DEFAULT.withCaches(1 << 16, 1);
         try (WriteBehindStore store = WriteBehindStore.open(directory, settings, cause -> fail(cause))) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Random entries against a naive model, while the writer runs as it likes. */
 final class RandomOperationsTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final int ENTRIES = 1500;
 
     /** Next to no cache, generations of a few records, flushes all the time: everything that can happen does. */
@@ -25,8 +26,7 @@ final class RandomOperationsTest {
             .withRocks(1 << 20, 1 << 16, 10);
 
     static Stream<Long> seeds() {
-        return LongStream.generate(new Random()::nextLong)
-                .limit(4)
+        return LongStream.range(SEED, SEED + 4)
                 .peek(seed -> System.out.println("RandomOperationsTest: seed " + seed))
                 .boxed();
     }

@@ -16,13 +16,16 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WatchTableTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final List<WatchKind> KINDS = List.of(WatchKind.values());
     private static final int DEPTH = 10_000;
     private static final int CHANGES_OF_DEEP_PATH = 1_000;
@@ -187,9 +190,13 @@ class WatchTableTest {
         assertThat(table.summary()).isEqualTo(new WatchTable.Summary(0, 0, 0));
     }
 
+    static LongStream seeds() {
+        return LongStream.range(SEED, SEED + 8);
+    }
+
     /** Against sets of triples, which is what the table means. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @MethodSource("seeds")
     void theTableDoesWhatSetsWould(long seed) {
         Random random = new Random(seed);
         Map<String, Map<String, EnumSet<WatchKind>>> model = new HashMap<>();

@@ -1,35 +1,47 @@
 package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class EnsembleMemberTest {
 
-    @Property(tries = 300)
-    void whatIsWrittenIsReadAgain(@ForAll("members") EnsembleMember member) {
-        assertThat(EnsembleMember.parse(member.id(), member.text())).isEqualTo(member);
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+    private static final List<String> HOSTS = List.of("localhost", "10.0.0.1", "::1", "fe80::1:2", "zk-1.example.org");
+
+    @Test
+    void whatIsWrittenIsReadAgain() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 300; i++) {
+            EnsembleMember member = member(random);
+
+            assertAll(
+                    "seed " + SEED + ": " + member,
+                    () -> assertThat(EnsembleMember.parse(member.id(), member.text()))
+                            .isEqualTo(member));
+        }
     }
 
-    @Provide
-    Arbitrary<EnsembleMember> members() {
-        Arbitrary<String> hosts = Arbitraries.of("localhost", "10.0.0.1", "::1", "fe80::1:2", "zk-1.example.org");
-        Arbitrary<Integer> ports = Arbitraries.integers().between(0, 65534);
-        Arbitrary<HostPort> clients = Combinators.combine(hosts, ports).as(HostPort::new);
-        return Combinators.combine(
-                        Arbitraries.integers().between(1, 254),
-                        hosts,
-                        ports,
-                        Arbitraries.of(Role.values()),
-                        Arbitraries.oneOf(clients, Arbitraries.just(HostPort.NONE)))
-                .as((id, host, port, role, client) ->
-                        new EnsembleMember(id, new HostPort(host, port), new HostPort(host, port + 1), role, client));
+    private static EnsembleMember member(Random random) {
+        HostPort peer = address(random);
+        return new EnsembleMember(
+                upTo(253, random) + 1,
+                peer,
+                new HostPort(peer.host(), peer.port() + 1),
+                List.of(Role.values()).get(random.nextInt(Role.values().length)),
+                random.nextBoolean() ? address(random) : HostPort.NONE);
+    }
+
+    private static HostPort address(Random random) {
+        return new HostPort(HOSTS.get(random.nextInt(HOSTS.size())), upTo(65534, random));
+    }
+
+    /** One number in five is 0 or {@code max}. */
+    private static int upTo(int max, Random random) {
+        return random.nextInt(5) == 0 ? max * random.nextInt(2) : random.nextInt(max + 1);
     }
 
     @Test

@@ -2,32 +2,43 @@ package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Assume;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PropertyLinesTest {
 
-    /** java.util.Properties is the judge; jqwik prints the seed of a text that it reads differently. */
-    @Property(tries = 2000)
-    void everyTextMeansWhatItMeansToProperties(@ForAll("texts") String text) throws IOException, ConfigException {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+
+    /** java.util.Properties is the judge. */
+    @Test
+    void everyTextMeansWhatItMeansToProperties() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 2_000; i++) {
+            String text = text(random);
+
+            assertAll("seed " + SEED + ": " + text, () -> assertReadAsByProperties(text));
+        }
+    }
+
+    private static void assertReadAsByProperties(String text) throws IOException, ConfigException {
         Properties judge = new Properties();
         judge.load(new StringReader(text));
         Map<String, String> expected = new LinkedHashMap<>();
         judge.forEach((key, value) ->
                 expected.put(key.toString().trim(), value.toString().trim()));
         // Keys that differ in escaped blanks only: Properties forgets which of them came last.
-        Assume.that(expected.size() == judge.size());
+        if (expected.size() != judge.size()) {
+            return;
+        }
 
         Map<String, String> read = new LinkedHashMap<>();
         for (PropertyLines.Line line : PropertyLines.read("f", text)) {
@@ -37,14 +48,13 @@ class PropertyLinesTest {
         assertThat(read).containsExactlyInAnyOrderEntriesOf(expected);
     }
 
-    @Provide
-    Arbitrary<String> texts() {
-        return Arbitraries.of(
-                        "a", "b", "=", ":", "#", "!", "\\", "\\\n", "\n", "\r", "\r\n", " ", "\t", "\f", "\\u0041",
-                        "x=y")
-                .list()
-                .ofMaxSize(25)
-                .map(parts -> String.join("", parts).replace("\\u0041", "<u>").replaceAll("\\\\+<u>", "<u>"));
+    private static String text(Random random) {
+        List<String> parts =
+                List.of("a", "b", "=", ":", "#", "!", "\\", "\\\n", "\n", "\r", "\r\n", " ", "\t", "\f", "<u>", "x=y");
+        return random.ints(random.nextInt(26), 0, parts.size())
+                .mapToObj(parts::get)
+                .collect(Collectors.joining())
+                .replaceAll("\\\\+<u>", "<u>");
     }
 
     @Test

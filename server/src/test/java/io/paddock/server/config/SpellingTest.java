@@ -1,15 +1,17 @@
 package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.AlphaChars;
-import net.jqwik.api.constraints.StringLength;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SpellingTest {
+
+    private static final long SEED = Long.getLong("paddock.seed", 1);
 
     @ParameterizedTest
     @CsvSource({"abc,abc,0", "abc,abd,1", "abc,ab,1", "abc,xabc,1", "abc,acb,1", "'',abc,3", "kitten,sitting,3"})
@@ -17,12 +19,27 @@ class SpellingTest {
         assertThat(Spelling.distance(a, b)).isEqualTo(distance);
     }
 
-    @Property(tries = 200)
-    void itIsTheSameBothWaysAndAtMostTheLongerWord(
-            @ForAll @AlphaChars @StringLength(max = 8) String a, @ForAll @AlphaChars @StringLength(max = 8) String b) {
-        int distance = Spelling.distance(a, b);
+    @Test
+    void itIsTheSameBothWaysAndAtMostTheLongerWord() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 200; i++) {
+            String a = word(random);
+            String b = word(random);
 
-        assertThat(distance).isEqualTo(Spelling.distance(b, a)).isLessThanOrEqualTo(Math.max(a.length(), b.length()));
-        assertThat(distance == 0).isEqualTo(a.equals(b));
+            assertAll("seed " + SEED + ": " + a + ", " + b, () -> {
+                int distance = Spelling.distance(a, b);
+                assertThat(distance)
+                        .isEqualTo(Spelling.distance(b, a))
+                        .isLessThanOrEqualTo(Math.max(a.length(), b.length()));
+                assertThat(distance == 0).isEqualTo(a.equals(b));
+            });
+        }
+    }
+
+    /** Few letters, so that words resemble each other. */
+    private static String word(Random random) {
+        return random.ints(random.nextInt(9), 'a', 'd')
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
     }
 }

@@ -2,15 +2,14 @@ package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -18,6 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ZooCfgParserTest {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+
     private final ConfigFixture fixture = new ConfigFixture();
 
     @Test
@@ -128,14 +129,22 @@ class ZooCfgParserTest {
         assertThat(sessions.timeoutMaxMs()).isEqualTo(max);
     }
 
-    @Property(tries = 100)
-    void aClampedTimeoutIsWithinItsBounds(@ForAll int requested, @ForAll @IntRange(min = 1, max = 100_000) int tick)
-            throws ConfigException {
-        SessionSettings sessions =
-                new ConfigFixture().parseMore("tickTime=" + tick).config().sessions();
+    @Test
+    void aClampedTimeoutIsWithinItsBounds() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 100; i++) {
+            int requested = random.nextInt() >> random.nextInt(Integer.SIZE);
+            int tick = 1 + (random.nextInt(100_000) >> random.nextInt(18));
 
-        assertThat(sessions.clamp(requested)).isBetween(sessions.timeoutMinMs(), sessions.timeoutMaxMs());
-        assertThat(sessions.clamp(sessions.timeoutMinMs() + 1)).isEqualTo(sessions.timeoutMinMs() + 1);
+            assertAll("seed " + SEED + ": " + requested + " with tickTime " + tick, () -> {
+                SessionSettings sessions = new ConfigFixture()
+                        .parseMore("tickTime=" + tick)
+                        .config()
+                        .sessions();
+                assertThat(sessions.clamp(requested)).isBetween(sessions.timeoutMinMs(), sessions.timeoutMaxMs());
+                assertThat(sessions.clamp(sessions.timeoutMinMs() + 1)).isEqualTo(sessions.timeoutMinMs() + 1);
+            });
+        }
     }
 
     static Stream<Arguments> settings() {

@@ -1,19 +1,19 @@
 package io.paddock.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.LongStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.LongRange;
-import net.jqwik.api.constraints.NotEmpty;
 import org.junit.jupiter.api.Test;
 
 class ServerStatisticsTest {
+
+    private static final long SEED = Long.getLong("paddock.seed", 1);
 
     @Test
     void nothingCountedIsShownAsZero() {
@@ -24,8 +24,17 @@ class ServerStatisticsTest {
         assertThat(summary.average()).isZero();
     }
 
-    @Property(tries = 200)
-    void aSummaryIsThatOfItsValues(@ForAll @NotEmpty List<@LongRange(min = 0, max = 1_000_000) Long> values) {
+    @Test
+    void aSummaryIsThatOfItsValues() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 200; i++) {
+            List<Long> values = values(random, 1_000_000);
+
+            assertAll("seed " + SEED + ": " + values, () -> assertSummarized(values));
+        }
+    }
+
+    private static void assertSummarized(List<Long> values) {
         Summary summary = new Summary();
         values.forEach(summary::add);
         LongStream all = values.stream().mapToLong(Long::longValue);
@@ -38,9 +47,27 @@ class ServerStatisticsTest {
         assertThat(summary.average()).isBetween(judge.getAverage() - 0.00005001, judge.getAverage() + 0.00005001);
     }
 
-    @Property(tries = 200)
-    void aQuantileIsWithinASixteenthOfTheTrueOne(
-            @ForAll @NotEmpty List<@LongRange(min = 0, max = Long.MAX_VALUE) Long> values) {
+    @Test
+    void aQuantileIsWithinASixteenthOfTheTrueOne() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 200; i++) {
+            List<Long> values = values(random, Long.MAX_VALUE);
+
+            assertAll("seed " + SEED + ": " + values, () -> assertQuantiles(values));
+        }
+    }
+
+    /** Returns at least one number. The numbers have all magnitudes and include 0 and {@code max}. */
+    private static List<Long> values(Random random, long max) {
+        int bits = Long.SIZE - Long.numberOfLeadingZeros(max);
+        return LongStream.generate(
+                        () -> random.nextInt(20) == 0 ? max : random.nextLong(max) >> random.nextInt(bits + 1))
+                .limit(1 + random.nextInt(1 << random.nextInt(9)))
+                .boxed()
+                .toList();
+    }
+
+    private static void assertQuantiles(List<Long> values) {
         Quantiles quantiles = new Quantiles();
         values.forEach(quantiles::add);
         List<Long> sorted = new ArrayList<>(values);

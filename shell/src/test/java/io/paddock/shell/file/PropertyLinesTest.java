@@ -3,23 +3,33 @@ package io.paddock.shell.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PropertyLinesTest {
-    @Property(tries = 5_000)
-    void everyTextIsReadAsJavaReadsIt(@ForAll("texts") String text) throws IOException {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+
+    @Test
+    void everyTextIsReadAsJavaReadsIt() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 5_000; i++) {
+            String text = text(random);
+
+            assertAll("seed " + SEED + ": " + text, () -> assertReadAsByJava(text));
+        }
+    }
+
+    private static void assertReadAsByJava(String text) throws IOException {
         Properties expected = new Properties();
         expected.load(new StringReader(text));
 
@@ -32,13 +42,15 @@ class PropertyLinesTest {
         assertThat(found).isEqualTo(expected);
     }
 
-    @Provide
-    Arbitrary<String> texts() {
-        Arbitrary<String> parts = Arbitraries.of(
+    private static String text(Random random) {
+        List<String> parts = List.of(
                 "a", "b", "=", ":", " ", "\t", "\f", "#", "!", "\n", "\r", "\r\n", "\\", "\\\n", "\\\\", "\\u00e4", "ü",
                 "\\n", "\\=", "\\ ");
         // Java takes a backslash before a u for a code, whatever follows; here a code is always whole.
-        return parts.list().ofMaxSize(30).map(list -> String.join("", list).replaceAll("\\\\(?=u(?!00e4))", ""));
+        return random.ints(random.nextInt(31), 0, parts.size())
+                .mapToObj(parts::get)
+                .collect(Collectors.joining())
+                .replaceAll("\\\\(?=u(?!00e4))", "");
     }
 
     @Test

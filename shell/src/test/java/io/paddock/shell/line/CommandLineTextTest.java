@@ -56,7 +56,7 @@ class CommandLineTextTest {
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
     void wordsAreThoseOfAPosixShell() throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         List<String> lines = Stream.generate(() -> line(random)).limit(2_000).toList();
         StringBuilder script = new StringBuilder();

@@ -1,6 +1,7 @@
 package io.paddock.shell.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Content;
@@ -9,25 +10,34 @@ import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What is exported is read back to the byte, whatever the tree. */
 public class RoundTripTest {
-    @Property(tries = 150)
-    void aFileOfAnyFormatIsReadBackAsTheTreeItWasWrittenFrom(
-            @ForAll("trees") NavigableMap<String, Znode> tree, @ForAll Export.Format format) {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+    private static final List<Export.Format> FORMATS = List.of(Export.Format.values());
+
+    @Test
+    void aFileOfAnyFormatIsReadBackAsTheTreeItWasWrittenFrom() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 150; i++) {
+            NavigableMap<String, Znode> tree = randomTree(random);
+            Export.Format format = FORMATS.get(i % FORMATS.size());
+
+            assertAll("seed " + SEED + ": " + format + ", " + tree.keySet(), () -> assertReadBack(tree, format));
+        }
+    }
+
+    private static void assertReadBack(NavigableMap<String, Znode> tree, Export.Format format) {
         String text = Export.text(format, "/r", tree.values());
 
         SourceNode parsed = switch (format) {
@@ -39,63 +49,76 @@ public class RoundTripTest {
         assertSame(tree, DesiredTree.over(DesiredTree.empty(), parsed, reading(true)), text);
     }
 
-    @Property(tries = 40)
-    void aDirectoryIsReadBackAsTheTreeItWasWrittenFrom(@ForAll("trees") NavigableMap<String, Znode> tree)
-            throws IOException {
-        Path directory = Files.createTempDirectory("round-trip");
-        try {
-            DirectoryExport.write(directory, "/r", tree.values());
+    @Test
+    void aDirectoryIsReadBackAsTheTreeItWasWrittenFrom(@TempDir Path folder) throws IOException {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 40; i++) {
+            NavigableMap<String, Znode> tree = randomTree(random);
+            Path directory = Files.createDirectory(folder.resolve("tree" + i));
 
-            SourceNode parsed = DirectorySource.read(directory);
-
-            assertSame(tree, DesiredTree.over(DesiredTree.empty(), parsed, reading(false)), "");
-        } finally {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            assertAll("seed " + SEED + ": " + tree.keySet(), () -> {
+                DirectoryExport.write(directory, "/r", tree.values());
+                SourceNode parsed = DirectorySource.read(directory);
+                assertSame(tree, DesiredTree.over(DesiredTree.empty(), parsed, reading(false)), "");
+            });
         }
     }
 
-    @Provide
-    Arbitrary<NavigableMap<String, Znode>> trees() {
-        return generated();
+    /** Draws a tree with every kind of name, data and ACL under a root {@code /r}. */
+    public static NavigableMap<String, Znode> randomTree(Random random) {
+        List<Znode> znodes = Stream.generate(
+                        () -> new Znode(path(random), content(random), AclText.parse(acl(random)), new Stat()))
+                .limit(random.nextInt(9))
+                .toList();
+        return tree(znodes, content(random));
     }
 
-    /** Trees with every kind of name, data and ACL under a root {@code /r}. */
-    public static Arbitrary<NavigableMap<String, Znode>> generated() {
-        Arbitrary<String> simple = Arbitraries.of("a", "b", "null", "yes", "1.0", "<<", "$data", "$", "_data", ".hid");
-        Arbitrary<String> wild = Arbitraries.strings()
-                .withChars("aZ09 .:=#!%$-_'\"\\{}[],&*?|>@`~+äß漢")
-                .ofMinLength(1)
-                .ofMaxLength(8)
-                .filter(name -> !name.equals(".") && !name.equals(".."));
-        Arbitrary<String> relative = Arbitraries.oneOf(simple, wild)
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(4)
-                .map(names -> "/r/" + String.join("/", names));
-        Arbitrary<Content> texts = Arbitraries.strings()
-                .withChars("ab \t\n\r:#-'\"\\${}|>%äß漢\u0000\u0085\u2028")
-                .ofMaxLength(24)
-                .map(Content::of);
-        Arbitrary<Content> bytes =
-                Arbitraries.bytes().array(byte[].class).ofMaxSize(16).map(Content::ofNullable);
-        Arbitrary<Content> contents = Arbitraries.oneOf(
-                texts,
-                bytes,
-                Arbitraries.of(Content.NULL, Content.of(""), Content.of("${HOME}"), Content.of("𝄞\n\n")));
+    private static String path(Random random) {
+        return Stream.generate(() -> name(random))
+                .filter(name -> !name.equals(".") && !name.equals(".."))
+                .limit(1 + random.nextInt(4))
+                .collect(Collectors.joining("/", "/r/", ""));
+    }
+
+    private static String name(Random random) {
+        return random.nextBoolean()
+                ? oneOf(random, List.of("a", "b", "null", "yes", "1.0", "<<", "$data", "$", "_data", ".hid"))
+                : text(random, 1 + random.nextInt(8), "aZ09 .:=#!%$-_'\"\\{}[],&*?|>@`~+äß漢");
+    }
+
+    private static Content content(Random random) {
+        return switch (random.nextInt(3)) {
+            case 0 -> Content.of(text(random, random.nextInt(25), "ab \t\n\r:#-'\"\\${}|>%äß漢\u0000\u0085\u2028"));
+            case 1 -> {
+                byte[] bytes = new byte[random.nextInt(17)];
+                random.nextBytes(bytes);
+                yield Content.ofNullable(bytes);
+            }
+            default ->
+                oneOf(random, List.of(Content.NULL, Content.of(""), Content.of("${HOME}"), Content.of("𝄞\n\n")));
+        };
+    }
+
+    private static String acl(Random random) {
         // Certificates have such names; no server knows their scheme without TLS, so here a digest has them.
         String certificate = "digest:CN=Backup Agent,OU=eng+L=x,O=A\\, B:x=:r";
-        Arbitrary<String> acls = Arbitraries.of(
-                "world:anyone:cdrwa",
-                "world:anyone:r",
-                "digest:ann:x=:cdrwa,world:anyone:r",
-                "digest:ann:x=:cdrwa," + certificate + ",world:anyone:r");
-        Arbitrary<Znode> znodes = Combinators.combine(relative, contents, acls)
-                .as((path, content, acl) -> new Znode(path, content, AclText.parse(acl), new Stat()));
-        return Combinators.combine(znodes.list().ofMaxSize(8), contents).as(RoundTripTest::tree);
+        return oneOf(
+                random,
+                List.of(
+                        "world:anyone:cdrwa",
+                        "world:anyone:r",
+                        "digest:ann:x=:cdrwa,world:anyone:r",
+                        "digest:ann:x=:cdrwa," + certificate + ",world:anyone:r"));
+    }
+
+    private static String text(Random random, int length, String chars) {
+        return random.ints(length, 0, chars.length())
+                .mapToObj(at -> chars.substring(at, at + 1))
+                .collect(Collectors.joining());
+    }
+
+    private static <T> T oneOf(Random random, List<T> values) {
+        return values.get(random.nextInt(values.size()));
     }
 
     /** With the znodes above, which a tree has. */

@@ -1,15 +1,16 @@
 package io.paddock.shell.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Chars;
-import net.jqwik.api.constraints.StringLength;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.common.PathUtils;
 import org.junit.jupiter.api.Test;
 
 class WorkingPathTest {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+
     private final WorkingPath here = new WorkingPath();
 
     @Test
@@ -41,13 +42,24 @@ class WorkingPathTest {
         assertThat(here.resolve("/")).isEqualTo("/");
     }
 
-    @Property
-    void whateverIsTypedOfPlainLettersMeansALegalPath(
-            @ForAll @Chars({'/', '.', 'a', 'b'}) @StringLength(max = 20) String start,
-            @ForAll @Chars({'/', '.', 'a', 'b'}) @StringLength(max = 20) String typed) {
-        WorkingPath path = new WorkingPath();
-        path.moveTo(path.resolve(start));
+    @Test
+    void whateverIsTypedOfPlainLettersMeansALegalPath() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 1_000; i++) {
+            String start = text(random);
+            String typed = text(random);
 
-        PathUtils.validatePath(path.resolve(typed));
+            assertAll("seed " + SEED + ": " + start + ", " + typed, () -> {
+                WorkingPath path = new WorkingPath();
+                path.moveTo(path.resolve(start));
+                PathUtils.validatePath(path.resolve(typed));
+            });
+        }
+    }
+
+    private static String text(Random random) {
+        return random.ints(random.nextInt(21), 0, 4)
+                .mapToObj(at -> "/.ab".substring(at, at + 1))
+                .collect(Collectors.joining());
     }
 }

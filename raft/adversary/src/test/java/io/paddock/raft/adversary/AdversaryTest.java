@@ -42,8 +42,7 @@ class AdversaryTest {
             OldInstallation.ONE_AT_A_TIME,
             Fault.LOSE_LEADER_DURING_SNAPSHOT));
 
-    /** Fixed, so that builds do not fail at random. Long runs choose their own seed. */
-    private final long seed = Long.getLong("paddock.adversary.seed", 1);
+    private final long seed = Long.getLong("paddock.seed", 1);
 
     @Test
     void raftKeepsItsPromisesWhateverFails() throws IOException, InterruptedException {

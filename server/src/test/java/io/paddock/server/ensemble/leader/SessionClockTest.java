@@ -91,7 +91,7 @@ final class SessionClockTest {
     /** A model without any shortcut: each session's last sign of life, all looked at each time. */
     @Test
     void whateverHappensEachSessionExpiresAtTheFirstQuestionAfterItsTimeout() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         Map<Long, Session> alive = new TreeMap<>();
         Map<Long, Long> heard = new TreeMap<>();

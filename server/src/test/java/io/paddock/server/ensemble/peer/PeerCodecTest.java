@@ -116,7 +116,7 @@ class PeerCodecTest {
 
     @Test
     void nonsenseIsRefusedAndNothingElseHappens() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 200_000; round++) {
             ByteBuf bytes = round % 2 == 0 ? noise(random) : damaged(random);

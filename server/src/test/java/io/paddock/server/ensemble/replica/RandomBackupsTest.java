@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Saves random trees, and restores them on servers with different, tiny caches. {@code -Dseed} selects other trees. */
+/** Saves random trees, and restores them on servers with different, tiny caches. */
 final class RandomBackupsTest {
 
-    private static final long SEED = Long.getLong("seed", 1);
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final long TIME_MS = 1_800_000_000_000L;
 
     @TempDir

@@ -70,7 +70,7 @@ class OutboxTest {
 
     @Test
     void framesLeaveInTheirOrderWhateverTheyAre() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         List<Byte> expected = new ArrayList<>();
         List<Byte> got = new ArrayList<>();

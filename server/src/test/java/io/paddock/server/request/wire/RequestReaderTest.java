@@ -174,7 +174,7 @@ final class RequestReaderTest {
 
     @Test
     void randomBytesNeverThrow() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("paddock.seed", 1);
         System.err.println("seed " + seed);
         Random random = new Random(seed);
 

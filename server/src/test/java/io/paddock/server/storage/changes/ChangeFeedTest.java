@@ -192,7 +192,7 @@ class ChangeFeedTest {
 
     @Test
     void everyReaderReceivesEachOfItsChangesOnce() throws InterruptedException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < 2000; i++) {

@@ -21,14 +21,16 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ChangeLogTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final Path GOLDEN = Path.of("src/test/resources/golden/changes-1.txt");
     private static final int BYTES_MAX = 1 << 20;
     private static final Acl PRIVATE = new Acl(List.of(
@@ -88,9 +90,13 @@ class ChangeLogTest {
         }
     }
 
+    static LongStream seeds() {
+        return LongStream.range(SEED, SEED + 20);
+    }
+
     /** Against a list in memory. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+    @MethodSource("seeds")
     void noChangeIsMissingOrDoubledAfterCrashesAtAnyPoint(long seed) throws Exception {
         try (Trial trial = new Trial(new Random(seed))) {
             for (int i = 0; i < 300; i++) {

@@ -17,13 +17,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class LaterAclsTest {
 
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final long BYTES_MAX = 1 << 20;
     private static final List<Identity> ANN = List.of(new Identity("sasl", "ann"));
     private static final List<Acl> ACLS = List.of(Acl.OPEN, Acl.OPEN, only("ann"), only("bob"));
@@ -55,8 +57,12 @@ final class LaterAclsTest {
                 .toList();
     }
 
+    static LongStream seeds() {
+        return LongStream.range(SEED, SEED + 5);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @MethodSource("seeds")
     void aReaderSeesOnlyChangesThatTheLastAclPermitsAlsoAfterARestart(long seed) throws IOException {
         addRandomChanges(new Random(seed));
         List<Cursor> seen;

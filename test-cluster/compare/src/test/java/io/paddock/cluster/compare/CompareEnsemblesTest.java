@@ -22,8 +22,6 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares ensembles of three while servers die, and checks that the comparison finds planted defects. */
 final class CompareEnsemblesTest {
@@ -53,9 +51,9 @@ final class CompareEnsemblesTest {
     }
 
     /** This test kills the leader; {@link #aWriteThatIsLostWhenAServerDiesIsFound} kills a follower. */
-    @ParameterizedTest
-    @ValueSource(longs = 1)
-    void bothShowTheSameAlsoWhenAServerDies(long seed) throws IOException, InterruptedException {
+    @Test
+    void bothShowTheSameAlsoWhenAServerDies() throws IOException, InterruptedException {
+        long seed = Long.getLong("paddock.seed", 1);
         Script script = ScriptGenerator.generate(seed, ScriptShape.ensemble(REQUESTS, 1));
         Optional<Difference> found = difference(script);
         if (found.isPresent()) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares Paddock with ZooKeeper for the seeds that every build runs; {@code bin/compare} runs more. */
 final class CompareTest {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final int SEEDS = 60;
     private static final int REQUESTS = 200;
 
@@ -61,6 +62,6 @@ final class CompareTest {
     }
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, SEEDS);
+        return LongStream.range(SEED, SEED + SEEDS);
     }
 }

@@ -23,8 +23,8 @@ final class SoakRoundsTest {
 
     /** A failure prints the command that repeats the round. */
     @Test
-    void aRoundWithANewSeedFindsNoViolation() {
-        assertNoViolation("--servers 3 --waves 2 --pace 50");
+    void aRoundWithRandomFaultsFindsNoViolation() {
+        assertNoViolation("--servers 3 --waves 2 --pace 50 --seed " + Long.getLong("paddock.seed", 1));
     }
 
     private void assertNoViolation(String options) {

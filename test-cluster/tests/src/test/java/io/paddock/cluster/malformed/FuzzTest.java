@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Sends randomly damaged requests to an ensemble of Paddock. The test prints its seed; {@code -Dfuzz.seed} repeats it.
+ * Sends randomly damaged requests to an ensemble of Paddock.
  */
 final class FuzzTest {
     @RegisterExtension
@@ -35,8 +35,8 @@ final class FuzzTest {
 
     @Test
     void noRequestWhateverItsBytesStopsAServerOrMakesReplicasDiffer() throws IOException, InterruptedException {
-        long seed = Long.getLong("fuzz.seed", System.nanoTime());
-        System.out.println("repeat with -Dfuzz.seed=" + seed);
+        long seed = Long.getLong("paddock.seed", 1);
+        System.out.println("repeat with -Dpaddock.seed=" + seed);
         Random random = new Random(seed);
         List<ServerProcess> servers = PADDOCK.ensemble().servers();
         List<Long> pids = servers.stream().map(ServerProcess::pid).toList();

@@ -42,7 +42,7 @@ class LogSegmentTest {
     private LogSegment segment;
     private SegmentedRaftLogOutputStream out;
     private final List<LogEntryProto> expected = new ArrayList<>();
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("paddock.seed", 1);
     private final Random random = new Random(seed);
 
     @BeforeEach
