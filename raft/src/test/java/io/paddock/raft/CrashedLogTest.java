@@ -60,7 +60,7 @@ class CrashedLogTest {
     }
 
     @Test
-    void aTruncationThatWasCutShortIsCompleted() throws IOException {
+    void anInterruptedTruncationIsCompleted() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode follower = ensemble.node(3);
             follower.start(StartMode.FOUNDING);
@@ -84,7 +84,7 @@ class CrashedLogTest {
     }
 
     @Test
-    void aSegmentWhoseNewNameWasLostGetsItAgain() throws IOException {
+    void aSegmentWhoseRenamingWasLostIsRenamedAgain() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode follower = ensemble.node(3);
             follower.start(StartMode.FOUNDING);

@@ -61,7 +61,7 @@ final class FailedTransferTest {
     }
 
     @Test
-    void aLeaderAcceptsWritesAfterItCouldNotHandOverToAServerThatIsDown() throws Exception {
+    void aLeaderAcceptsWritesAfterAFailedTransferToAServerThatIsDown() throws Exception {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, TIMEOUTS)) {
             List<PlayedFollower> followers = Stream.of(1, 2)
                     .map(id -> new PlayedFollower(ensemble.peer(id)))

@@ -36,7 +36,7 @@ class HaltTest {
     }
 
     @Test
-    void aCleanStopHaltsNothing() throws IOException {
+    void aCleanStopDoesNotHaltTheProcess() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
 
@@ -84,7 +84,7 @@ class HaltTest {
     }
 
     @Test
-    void damageToWhatTheStateHasAppliedIsNoTornTail() throws IOException {
+    void damageToAnAppliedEntryIsNotATornTail() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
             TestNode only = ensemble.leader();
             RaftNodeTest.writeMany(only, "x", 10);

@@ -15,7 +15,7 @@ final class InlineCommitTest {
     private Path directory;
 
     @Test
-    void aLeaderThatIsTheOnlyVoterNeedsNoObserver() throws Exception {
+    void theOnlyVoterCommitsWithoutItsObserver() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
             assertThat(leader.write("with")).isEqualTo(SubmitOutcome.APPLIED);
@@ -26,7 +26,7 @@ final class InlineCommitTest {
     }
 
     @Test
-    void oneFollowerOfTwoIsEnoughWhicheverItIs() throws Exception {
+    void eitherOfTwoFollowersIsEnoughForACommit() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             leaveOutEachFollower(ensemble);
         }
@@ -37,7 +37,7 @@ final class InlineCommitTest {
      * enough for a majority.
      */
     @Test
-    void itIsEnoughAlsoWhereNobodyListensToEither() throws Exception {
+    void eitherFollowerIsEnoughAlsoIfNeitherHasClients() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             ensemble.running().forEach(node -> node.state().loseClients());
             ensemble.awaitEverywhere(RaftNodeTest.writeMany(ensemble.leader(), "x", 200));

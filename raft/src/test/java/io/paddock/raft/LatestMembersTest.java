@@ -45,7 +45,7 @@ class LatestMembersTest {
     }
 
     @Test
-    void aServerThatCannotWriteDownItsMembersStops() throws IOException {
+    void aServerThatCannotStoreItsMembersStops() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL)) {
             TestNode node = ensemble.node(1);
             node.start(StartMode.FOUNDING);
@@ -57,7 +57,7 @@ class LatestMembersTest {
     }
 
     @Test
-    void damagedMembersStopTheStart() throws IOException {
+    void aDamagedFileOfMembersStopsTheStart() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
             TestNode node = ensemble.leader();
             node.write("a");

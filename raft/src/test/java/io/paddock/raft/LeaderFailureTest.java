@@ -33,7 +33,7 @@ class LeaderFailureTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
-    void aLeaderWhoseConnectionsEndAndWhosePortRefusesIsFollowedAtOnce(int voters) throws IOException {
+    void aLeaderWhoseConnectionsEndAndWhosePortRefusesIsReplacedAtOnce(int voters) throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, voters, 1, LogLimits.USUAL, SILENT).start()) {
             TestNode first = ensemble.leader();
             List<String> written = new ArrayList<>(RaftNodeTest.writeMany(first, "x", 5));
@@ -53,7 +53,7 @@ class LeaderFailureTest {
     }
 
     @Test
-    void oneLeaderAfterTheOtherIsFollowed() throws IOException {
+    void severalDeadLeadersInARowAreReplaced() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL, SILENT).start()) {
             List<String> written = new ArrayList<>();
             for (int round = 0; round < 4; round++) {
@@ -68,7 +68,7 @@ class LeaderFailureTest {
     }
 
     @Test
-    void aFollowerThatIsCutOffFromALeaderThatOthersHaveDoesNotDeposeIt() throws IOException {
+    void aFollowerThatAloneLosesTheLeaderDoesNotDeposeIt() throws IOException {
         Map<Route, CuttableProxy> ways = new HashMap<>();
         try (TestEnsemble ensemble = TestEnsemble.withBooks(
                         directory, 3, SILENT, (id, members) -> book(ways, id, members))
@@ -121,7 +121,7 @@ class LeaderFailureTest {
     }
 
     @Test
-    void aLeaderThatIsToStopHandsOver() throws Exception {
+    void aStoppingLeaderTransfersTheLeadership() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 1, LogLimits.USUAL, SILENT).start()) {
             TestNode first = ensemble.leader();
             List<String> written = new ArrayList<>(RaftNodeTest.writeMany(first, "x", 5));
@@ -138,7 +138,7 @@ class LeaderFailureTest {
     }
 
     @Test
-    void whoDoesNotLeadOrIsAloneHandsNothingOver() throws Exception {
+    void aFollowerOrASingleServerTransfersNoLeadership() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL, SILENT).start()) {
             TestNode leader = ensemble.leader();
 

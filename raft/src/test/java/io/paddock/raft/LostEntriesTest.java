@@ -21,7 +21,7 @@ final class LostEntriesTest {
     private Path directory;
 
     @Test
-    void anEntryThatAFollowerHasLostIsNotCountedOnIt() throws Exception {
+    void theLeaderDoesNotCountAnEntryThatAFollowerHasLost() throws Exception {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 5, TIMEOUTS)) {
             List<PlayedFollower> followers = Stream.of(1, 2, 3, 4)
                     .map(id -> new PlayedFollower(ensemble.peer(id)))

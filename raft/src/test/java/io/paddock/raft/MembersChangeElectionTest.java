@@ -57,7 +57,7 @@ final class MembersChangeElectionTest {
     }
 
     @Test
-    void aVoterThatIsToLeaveCanStillLead() throws Exception {
+    void aLeavingVoterCanStillLead() throws Exception {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
             List<RaftMember> old = ensemble.members();
 
@@ -107,7 +107,7 @@ final class MembersChangeElectionTest {
     }
 
     @Test
-    void aVoterThatIsToLeaveVotesAfterARestart() throws Exception {
+    void aLeavingVoterVotesAfterARestart() throws Exception {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
             List<RaftMember> old = ensemble.members();
             append(ensemble, membersEntry(1, 2, List.of(old.get(0), old.get(1), four), old));

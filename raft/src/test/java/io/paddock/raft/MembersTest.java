@@ -36,7 +36,7 @@ class MembersTest {
     }
 
     @Test
-    void aFollowerThatNobodyListensToLearnsOfItTooALittleLater() throws IOException {
+    void aFollowerWithoutClientsLearnsOfACommitAfterADelay() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL, SILENT).start()) {
             Wait.until("the only voter to lead", () -> ensemble.node(1).raft().isLeaderReady());
             ensemble.node(2).state().loseClients();
@@ -187,7 +187,7 @@ class MembersTest {
     }
 
     @Test
-    void aRemovedServerRunsOnOutsideAndIsAddedAgain() throws Exception {
+    void aRemovedServerKeepsRunningAndCanBeAddedAgain() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             List<String> written = new ArrayList<>(RaftNodeTest.writeMany(ensemble.leader(), "x", 5));
             TestNode removed = ensemble.follower();
@@ -208,7 +208,7 @@ class MembersTest {
     }
 
     @Test
-    void aServerThatWasRemovedWhileItWasDownStandsAsideAndIsAddedAgain() throws Exception {
+    void aServerThatWasRemovedWhileDownWaitsAndCanBeAddedAgain() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             List<String> written = new ArrayList<>(RaftNodeTest.writeMany(ensemble.leader(), "x", 5));
             TestNode removed = ensemble.follower();
@@ -230,7 +230,7 @@ class MembersTest {
     }
 
     @Test
-    void anObserverThatHearsNothingKnowsNoLeader() throws Exception {
+    void anObserverWithoutHeartbeatsReportsNoLeader() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL).start()) {
             ensemble.awaitEverywhere(RaftNodeTest.writeMany(ensemble.leader(), "x", 1));
 
@@ -255,7 +255,7 @@ class MembersTest {
     }
 
     @Test
-    void theLeaderKeepsItsVote() throws Exception {
+    void theLeaderRefusesToBecomeAnObserver() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL).start()) {
             RaftMember one = ensemble.members().get(0);
             RaftMember demoted =
@@ -267,7 +267,7 @@ class MembersTest {
     }
 
     @Test
-    void aChangeOfOtherMembersThanExpectedIsRefused() throws Exception {
+    void aChangeThatExpectsOtherMembersIsRefused() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             List<RaftMember> fewer = ensemble.members().subList(0, 2);
 

@@ -39,7 +39,7 @@ class PeerPortTest {
     Path directory;
 
     @Test
-    void whatHasTheNumberZeroIsHeardAndNotAnswered() throws IOException {
+    void aRequestWithTheNumberZeroGetsNoAnswer() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL).start()) {
             int port = ensemble.members().get(1).raftPort();
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -60,7 +60,7 @@ class PeerPortTest {
     }
 
     @Test
-    void eachAnswerToEntriesTellsWhetherAnybodyListens() throws IOException {
+    void eachAnswerToAnAppendReportsWhetherTheFollowerHasClients() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL).start()) {
             TestNode observer = ensemble.node(2);
             ByteString group =
@@ -83,7 +83,7 @@ class PeerPortTest {
     }
 
     @Test
-    void theOnlyVoterTakesNoLogFromAnybody() throws IOException {
+    void theOnlyVoterAcceptsNoEntriesFromAnotherServer() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
             List<String> written = RaftNodeTest.writeMany(leader, "x", 3);

@@ -58,7 +58,7 @@ class RaftNodeTest {
     }
 
     @Test
-    void followersHearOfACommitAlsoWhenTheEntryThatWasToTakeTheNewsAlongNeverComes() throws IOException {
+    void followersLearnOfACommitAlsoIfNoFurtherEntryCarriesTheNotification() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
             leader.state().expectMore();
@@ -73,7 +73,7 @@ class RaftNodeTest {
     }
 
     @Test
-    void aFollowerDoesNotTakeEntries() throws IOException {
+    void aFollowerRefusesProposals() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             assertThat(ensemble.follower().write("a")).isEqualTo(SubmitOutcome.NOT_LEADER);
         }
@@ -96,7 +96,7 @@ class RaftNodeTest {
     }
 
     @Test
-    void serversThatMovedFindEachOtherWhereTheirFilesSay() throws IOException {
+    void serversThatMovedFindEachOtherAtTheConfiguredAddresses() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             List<String> written = writeMany(ensemble.leader(), "x", 20);
             ensemble.awaitEverywhere(written);
@@ -111,7 +111,7 @@ class RaftNodeTest {
     }
 
     @Test
-    void whatIsNoPeerIsHungUpOnAndDisturbsNobody() throws IOException {
+    void aConnectionWithAForeignProtocolIsClosedWithoutHarm() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
             for (byte[] junk : List.of(
@@ -133,7 +133,7 @@ class RaftNodeTest {
 
     /** A deadlock in Ratis must not keep the process alive. */
     @Test
-    void aRaftThatDoesNotEndIsLeftBehind() throws IOException, InterruptedException {
+    void stoppingFailsAfterATimeoutIfRaftHangs() throws IOException, InterruptedException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
             TestNode only = ensemble.leader();
             only.state().hold("x");
@@ -149,7 +149,7 @@ class RaftNodeTest {
     }
 
     @Test
-    void aRestartAppliesAgainOnlyWhatTheStateHasNot() throws IOException {
+    void aRestartAppliesOnlyTheEntriesThatTheStateLacks() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
             TestNode only = ensemble.leader();
             List<String> written = writeMany(only, "x", 20);

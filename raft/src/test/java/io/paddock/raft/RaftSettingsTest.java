@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class RaftSettingsTest {
 
     @Test
-    void theUsualGroupHasTheIdThatItsNameGivesIt() {
+    void theIdOfTheDefaultGroupIsDerivedFromItsName() {
         assertThat(groupOf("paddock")).isEqualTo(RaftSettings.groupIdOf("paddock"));
     }
 
     @Test
-    void otherNamesAreOtherGroups() {
+    void differentNamesGiveDifferentGroups() {
         assertThat(groupOf("other")).isEqualTo(groupOf("other")).isNotEqualTo(groupOf("paddock"));
     }
 

@@ -16,7 +16,7 @@ class ReplicationBoundariesTest {
             slices().matching("io.paddock.raft.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule THE_PUBLIC_VALUES_KNOW_NOTHING_OF_THE_REST = noClasses()
+    static final ArchRule THE_PUBLIC_VALUES_DEPEND_ON_NO_SUBPACKAGE = noClasses()
             .that()
             .resideInAPackage("io.paddock.raft")
             .and()
@@ -28,7 +28,7 @@ class ReplicationBoundariesTest {
             .resideInAnyPackage("io.paddock.raft.*..", "io.paddock.ratis..");
 
     @ArchTest
-    static final ArchRule RAFT_KNOWS_NOTHING_OF_THE_STATE = noClasses()
+    static final ArchRule RAFT_DOES_NOT_DEPEND_ON_THE_STATE_MACHINE = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

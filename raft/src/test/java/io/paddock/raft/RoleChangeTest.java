@@ -56,7 +56,7 @@ final class RoleChangeTest {
     }
 
     @Test
-    void anOldLeaderDoesNotSendWhatItsSuccessorHasCommitted() throws Exception {
+    void anOldLeaderDoesNotSendTheCommitIndexOfItsSuccessor() throws Exception {
         try (PlayedEnsemble ensemble = started()) {
             Stream.of(1, 2).forEach(id -> new PlayedFollower(ensemble.peer(id)));
             assertThat(ensemble.peer(1).handOver(LAST)).isTrue();
@@ -77,7 +77,7 @@ final class RoleChangeTest {
     }
 
     @Test
-    void aServerThatCannotWriteItsVoteEnds() throws Exception {
+    void aServerThatCannotWriteItsVoteStops() throws Exception {
         try (PlayedEnsemble ensemble = started()) {
             Files.createDirectory(ensemble.node().settings().logDirectory().resolve("raft-meta.tmp"));
 

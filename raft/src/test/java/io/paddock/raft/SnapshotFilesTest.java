@@ -15,7 +15,7 @@ class SnapshotFilesTest {
     Path directory;
 
     @Test
-    void theNewestTwoStay() throws IOException {
+    void theNewestTwoSnapshotsAreKept() throws IOException {
         SnapshotFiles files = SnapshotFiles.open(directory);
 
         Checkpoint first = put(files, 1);
@@ -29,7 +29,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void onePinnedStaysUntilItIsLetGo() throws IOException {
+    void aPinnedSnapshotIsKeptUntilItIsReleased() throws IOException {
         SnapshotFiles files = SnapshotFiles.open(directory);
         Checkpoint first = put(files, 1);
         SnapshotFiles.Pin pin = files.pinNewest().orElseThrow();
@@ -45,7 +45,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void whatWasNotFinishedIsGoneAfterARestart() throws IOException {
+    void anUnfinishedSnapshotIsDeletedAtARestart() throws IOException {
         SnapshotFiles files = SnapshotFiles.open(directory);
         Path unfinished = files.unfinished();
         Files.createDirectories(unfinished.resolve("sub"));
@@ -59,7 +59,7 @@ class SnapshotFilesTest {
 
     /** RocksDB creates a checkpoint under a temporary name and renames it at the end. */
     @Test
-    void whatRocksDbDidNotFinishIsGoneAfterARestart() throws IOException {
+    void anUnfinishedCheckpointIsDeletedAtARestart() throws IOException {
         Path target = SnapshotFiles.open(directory).unfinished();
         Path making = target.resolveSibling(target.getFileName() + ".tmp");
         Files.createDirectories(making);

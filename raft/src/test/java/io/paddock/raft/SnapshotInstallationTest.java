@@ -158,7 +158,7 @@ class SnapshotInstallationTest {
     }
 
     @Test
-    void aFollowerThatHasMoreThanTheSnapshotKeepsWhatItHas() throws IOException {
+    void aFollowerWhoseLogIsAheadOfTheSnapshotKeepsItsLog() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             ensemble.useSources(id -> upTo(12));
             TestNode follower = follower(ensemble);
@@ -179,7 +179,7 @@ class SnapshotInstallationTest {
 
     /** A leader that restarts replication to a follower repeats its offer. */
     @Test
-    void aLeaderWhoseSnapshotEndsWithTheFollowersLogContinuesWithItsOwn() throws IOException {
+    void aLeaderWhoseSnapshotEndsWithTheFollowersLogContinuesWithEntries() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             ensemble.useSources(id -> upTo(9));
             TestNode follower = follower(ensemble);

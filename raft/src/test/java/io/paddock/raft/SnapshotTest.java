@@ -67,7 +67,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aRestartAfterAPurgeGoesOnFromTheSnapshot() throws IOException {
+    void aRestartAfterAPurgeContinuesFromTheSnapshot() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, TestEnsemble.SMALL).start()) {
             TestNode only = ensemble.leader();
             List<String> written = writeUntilPurged(only, 20);
@@ -83,7 +83,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aStateThatWasLostIsTakenFromTheSnapshotAndTheLog() throws IOException {
+    void aLostStateIsRebuiltFromTheSnapshotAndTheLog() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, TestEnsemble.SMALL).start()) {
             TestNode only = ensemble.leader();
             List<String> written = writeUntilPurged(only, 20);
@@ -114,7 +114,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aMissingSnapshotIsMadeAgainFromAStateThatIsFarEnough() throws IOException {
+    void aMissingSnapshotIsRecreatedFromARecentEnoughState() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, TestEnsemble.SMALL).start()) {
             TestNode only = ensemble.leader();
             List<String> written = writeUntilPurged(only, 20);

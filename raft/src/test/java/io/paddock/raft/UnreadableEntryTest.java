@@ -25,7 +25,7 @@ final class UnreadableEntryTest {
     private Path directory;
 
     @Test
-    void aLogAppenderGoesOnAfterAnEntryCouldNotBeRead() throws Exception {
+    void aLogAppenderContinuesAfterAnUnreadableEntry() throws Exception {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, TIMEOUTS, LIMITS)) {
             PlayedPeer peer = ensemble.peer(1);
             PlayedFollower slow = new PlayedFollower(peer);

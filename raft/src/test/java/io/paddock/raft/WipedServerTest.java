@@ -21,7 +21,7 @@ class WipedServerTest {
     }
 
     @Test
-    void itDoesNotVoteUntilItHasCaughtUp() throws IOException {
+    void aWipedServerDoesNotVoteUntilItHasCaughtUp() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode wiped = ensemble.node(3);
             wiped.start(StartMode.REJOINING);
@@ -48,7 +48,7 @@ class WipedServerTest {
     }
 
     @Test
-    void itDoesNotVoteAfterARestartEither() throws IOException {
+    void aWipedServerDoesNotVoteAfterARestartEither() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode wiped = ensemble.node(3);
             wiped.start(StartMode.REJOINING);
@@ -62,7 +62,7 @@ class WipedServerTest {
     }
 
     @Test
-    void itCatchesUpWithARealLeaderAndLeadsLater() throws IOException {
+    void aWipedServerCatchesUpWithARealLeaderAndLeadsLater() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
             TestNode wiped = ensemble.follower();
@@ -84,7 +84,7 @@ class WipedServerTest {
     }
 
     @Test
-    void theOtherOneOfTwoGetsItsVote() throws IOException {
+    void aWipedServerVotesForTheOnlyOtherVoter() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 2, 0, LogLimits.USUAL).start()) {
             TestNode whole = ensemble.leader();
             TestNode wiped = ensemble.follower();
@@ -104,7 +104,7 @@ class WipedServerTest {
     }
 
     @Test
-    void aSupportingServerElectsTheOnlyOneThatHasKeptRunning() throws IOException {
+    void aWipedServerInSupportingModeElectsTheServerThatKeptItsData() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
             TestNode whole = ensemble.follower();

@@ -41,7 +41,8 @@ class AccessCheckTest {
         "ip, ::1, ip, 0:0:0:0:0:0:0:1, true",
         "ip, ::1, ip, 0:0:0:0:0:0:0:1%lo, false",
     })
-    void anEntryIsForThoseItNames(String scheme, String id, String provenScheme, String provenId, boolean expected) {
+    void anAclEntryAllowsOnlyTheIdentitiesThatItMatches(
+            String scheme, String id, String provenScheme, String provenId, boolean expected) {
         boolean allowed = allows(
                 new AclEntry(Permission.READ, scheme, id), Permission.READ, new Identity(provenScheme, provenId));
 
@@ -68,7 +69,7 @@ class AccessCheckTest {
     }
 
     @Test
-    void anyOfTheIdentitiesWillDo() {
+    void oneMatchingIdentityIsEnough() {
         AclEntry entry = new AclEntry(Permission.WRITE, "digest", "b:2");
 
         assertThat(allows(entry, Permission.WRITE, new Identity("digest", "a:1"), new Identity("digest", "b:2")))

@@ -20,12 +20,12 @@ class AclFixupTest {
     }
 
     @Test
-    void anEmptyListIsNotLegal() {
+    void anEmptyAclIsInvalid() {
         assertThat(fixUp(List.of(IP)).isEmpty()).isTrue();
     }
 
     @Test
-    void theOpenAclIsAlwaysTheSameOne() {
+    void theOpenAclIsOneSharedInstance() {
         assertThat(fixUp(List.of(IP), new AclEntry(31, "world", "anyone"))).isSameAs(Acl.OPEN);
     }
 
@@ -40,7 +40,7 @@ class AclFixupTest {
     }
 
     @Test
-    void authBecomesWhoeverProvedSomethingButNeverAnAddressOrTheSuperUser() {
+    void authExpandsToTheAuthenticatedIdentitiesExceptAddressesAndTheSuperUser() {
         Acl acl = fixUp(List.of(IP, BOB, SUPER, CERTIFICATE, PRINCIPAL), new AclEntry(5, "auth", "whatever"));
 
         assertThat(acl.entries())
@@ -51,13 +51,13 @@ class AclFixupTest {
     }
 
     @Test
-    void authOfWhoProvedNothingIsNotLegal() {
+    void authIsInvalidForAnUnauthenticatedClient() {
         assertThat(fixUp(List.of(IP, SUPER), new AclEntry(31, "auth", "")).isEmpty())
                 .isTrue();
     }
 
     @Test
-    void oneIllegalEntrySpoilsTheList() {
+    void oneInvalidEntryMakesTheAclInvalid() {
         assertThat(fixUp(List.of(IP), new AclEntry(31, "world", "anyone"), new AclEntry(31, "world", "all"))
                         .isEmpty())
                 .isTrue();
@@ -121,7 +121,7 @@ class AclFixupTest {
     }
 
     @Test
-    void manyEntriesAreNoBurden() {
+    void anAclMayHaveFiftyThousandEntries() {
         AclEntry[] many = new AclEntry[50_000];
         for (int i = 0; i < many.length; i++) {
             many[i] = new AclEntry(1, "digest", "user" + i + ":hash");
@@ -131,7 +131,7 @@ class AclFixupTest {
     }
 
     @Test
-    void aDistinguishedNameIsNotLongerThanOneOfACertificate() {
+    void anOverlongDistinguishedNameIsInvalid() {
         String name = "O=x,".repeat(1000) + "CN=y";
 
         assertThat(AclScheme.isLegalId("x509", name)).isTrue();

@@ -71,7 +71,7 @@ class ArchitectureTest {
             .resideInAnyPackage("org.rocksdb..", "com.github.benmanes.caffeine..");
 
     @ArchTest
-    static final ArchRule nothingHereKnowsTheServersLibraries = noClasses()
+    static final ArchRule theStateMachineUsesNoLibraryOfTheServer = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -90,7 +90,7 @@ class ArchitectureTest {
             fields().that().areStatic().should().beFinal();
 
     @ArchTest
-    static final ArchRule nobodyPrintsOrExits = noClasses()
+    static final ArchRule noClassPrintsOrExits = noClasses()
             .should()
             .accessField(System.class, "out")
             .orShould()
@@ -101,7 +101,7 @@ class ArchitectureTest {
             .callMethod(Throwable.class, "printStackTrace");
 
     @ArchTest
-    static final ArchRule nothingIsProtected = methods()
+    static final ArchRule noMemberIsProtected = methods()
             .that()
             .areDeclaredInClassesThat()
             .resideInAPackage("io.paddock..")

@@ -16,7 +16,7 @@ class MemoryBudgetTest {
     private final List<String> turns = new ArrayList<>();
 
     @Test
-    void whoeverFindsNoRoomGetsItInTheOrderOfAsking() {
+    void waitingRequestsGetMemoryInTheOrderOfTheirArrival() {
         assertThat(budget.hold(80, () -> turns.add("never"))).isTrue();
         assertThat(budget.hold(50, () -> turns.add("second"))).isFalse();
         assertThat(budget.hold(10, () -> turns.add("third")))
@@ -31,7 +31,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void whoeverIsAloneGetsWhatItNeeds() {
+    void aLoneRequestMayExceedTheBudget() {
         assertThat(budget.hold(1_000, () -> {})).isTrue();
         assertThat(budget.hold(1, () -> turns.add("next"))).isFalse();
 
@@ -41,7 +41,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void whoeverReleasesInPartsFreesNoMoreThanItHeld() {
+    void aReleaseInPartsFreesNoMoreThanWasHeld() {
         budget.holdNow(60);
         assertThat(budget.hold(30, () -> {})).isTrue();
 
@@ -103,7 +103,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void whoHoldsLittleIsRefusedLastingMemoryLater() {
+    void aClientThatHoldsLittleIsRefusedLastingMemoryLast() {
         MemoryBudget large = new MemoryBudget(100_000);
         large.addLasting(76_000);
 
@@ -129,7 +129,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void manyThreadsAllGetTheirTurnAndNothingIsLeftBehind() throws Exception {
+    void concurrentThreadsAllGetMemoryAndLeakNone() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(4);
         try {
             List<Future<?>> all = new ArrayList<>();

@@ -24,7 +24,7 @@ class CommandCodecPropertyTest {
     private final Random random = new Random(SEED);
 
     @Test
-    void aBatchComesBackAsItWas() {
+    void aBatchSurvivesARoundTrip() {
         for (int i = 0; i < 500; i++) {
             Batch batch = batch();
 
@@ -39,7 +39,7 @@ class CommandCodecPropertyTest {
     }
 
     @Test
-    void anEntryComesBackAsItWas() {
+    void anEntrySurvivesARoundTrip() {
         for (int i = 0; i < 200; i++) {
             long timeMs = anyLong();
             List<Batch> batches = List.of(batch(), batch());
@@ -53,7 +53,7 @@ class CommandCodecPropertyTest {
     }
 
     @Test
-    void noRequestMakesABatchLongerThanItsBoundSays() {
+    void noRequestExceedsItsEstimatedLengthInABatch() {
         for (int i = 0; i < 500; i++) {
             Batch batch = batch();
 

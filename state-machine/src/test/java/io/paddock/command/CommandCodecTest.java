@@ -80,7 +80,7 @@ class CommandCodecTest {
 
     @ParameterizedTest
     @EnumSource
-    void theBytesOfEachKindStayWhatTheyAre(Kind kind) throws IOException {
+    void eachKindOfCommandKeepsItsGoldenBytes(Kind kind) throws IOException {
         byte[] encoded = CommandCodec.encodeBatch(batchOf(example(kind)));
         Path file = GOLDEN.resolve(kind.name().toLowerCase(java.util.Locale.ROOT) + ".hex");
         String actual =
@@ -98,7 +98,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void everyShapeHasItsOwnKindAndEveryKindItsOwnNumber() {
+    void everyCommandHasItsOwnKindAndEveryKindItsOwnNumber() {
         Set<Class<?>> shapes = new HashSet<>();
         Set<Integer> numbers = new HashSet<>();
         for (Kind kind : Kind.values()) {
@@ -112,7 +112,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void anEntryHoldsTheBatchesAsTheyWere() {
+    void anEntryHoldsItsBatchesUnchanged() {
         Batch one = batchOf(example(Kind.CREATE), example(Kind.SYNC));
         Batch other = new Batch(1, 5, 6, false, List.of());
 
@@ -123,7 +123,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void aBufferOfAnyKindWillDoAndItsPositionStays() {
+    void decodingAcceptsEveryKindOfBufferAndKeepsItsPosition() {
         byte[] bytes = EntryCodec.encodeEntry(9, List.of(CommandCodec.encodeBatch(batchOf(example(Kind.DELETE)))));
         ByteBuffer direct = ByteBuffer.allocateDirect(bytes.length + 5).position(5);
         direct.put(bytes).position(5);
@@ -138,7 +138,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void whatRepeatsIsWrittenOnce() {
+    void fieldsThatRepeatInABatchAreEncodedOnce() {
         Command create = new Command.Create(CreateForm.CREATE, "/a", DATA, ACL, 0, 0);
         int one = CommandCodec.encodeBatch(batchOf(create)).length;
         int two = CommandCodec.encodeBatch(batchOf(create, create)).length;
@@ -161,7 +161,7 @@ class CommandCodecTest {
 
     @ParameterizedTest
     @MethodSource("texts")
-    void everyTextComesBack(String text) {
+    void everyTextSurvivesARoundTrip(String text) {
         Batch batch = batchOf(new Command.Delete(text, 1), new Command.Delete("/after", 2));
 
         assertThat(CommandCodec.decodeBatch(CommandCodec.encodeBatch(batch))).isEqualTo(batch);
@@ -179,7 +179,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void aPartThatNoMultiMayHaveIsNotEncoded() {
+    void anInvalidPartOfAMultiIsNotEncoded() {
         Batch nested = batchOf(new Command.Multi(List.of(new Command.Multi(List.of()))));
 
         assertThatThrownBy(() -> CommandCodec.encodeBatch(nested)).isInstanceOf(IllegalArgumentException.class);
@@ -187,7 +187,7 @@ class CommandCodecTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBatchCutShortOrWithBytesMoreIsCorrupt(Kind kind) {
+    void aTruncatedOrOverlongBatchIsCorrupt(Kind kind) {
         byte[] whole = CommandCodec.encodeBatch(batchOf(example(kind), example(kind)));
 
         for (int length = 0; length < whole.length; length++) {
@@ -199,7 +199,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void theBatchThatRequiresAFormatRepeatsTheMoveToIt() {
+    void theBatchThatRequiresAFormatDecodesAsTheSwitchToThatFormat() {
         byte[] batch = EnsembleFormat.batchRequiring(3);
 
         assertThat(HexFormat.of().formatHex(batch)).isEqualTo("03ffffffff0701020000");
@@ -228,7 +228,7 @@ class CommandCodecTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void randomBytesAreRefusedAndNothingElseHappens(long seed) {
+    void randomBytesCauseOnlyARefusal(long seed) {
         Random random = new Random(seed);
         Command[] all =
                 Arrays.stream(Kind.values()).map(CommandCodecTest::example).toArray(Command[]::new);

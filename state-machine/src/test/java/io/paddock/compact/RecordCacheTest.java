@@ -21,7 +21,7 @@ class RecordCacheTest {
     /** What is found is what was put last, whatever was dropped meanwhile. */
     @ParameterizedTest
     @ValueSource(longs = {0, 511, 512, 5_000, 70_000, 3_000_000})
-    void aRecordIsTheLastOneOrNone(long bytesMax) {
+    void aLookupReturnsTheNewestRecordOrNone(long bytesMax) {
         long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         RecordCache cache = new RecordCache(bytesMax);
@@ -58,7 +58,7 @@ class RecordCacheTest {
     }
 
     @Test
-    void whatIsLookedUpStaysLongerThanWhatIsNot() {
+    void aRecordThatIsLookedUpStaysLongerThanOthers() {
         RecordCache cache = new RecordCache(100_000);
         cache.put(bytes("hot"), bytes("h"), bytes(""));
         cache.put(bytes("cold"), bytes("c"), bytes(""));
@@ -72,7 +72,7 @@ class RecordCacheTest {
 
     /** A cache of which all is in use still takes what is new. */
     @Test
-    void whatIsNewFindsRoomAmongWhatIsAllLookedUp() {
+    void aNewRecordIsCachedEvenIfAllOthersAreInUse() {
         RecordCache cache = new RecordCache(20_000);
         for (int i = 0; i < 5_000; i++) {
             cache.put(bytes("key-" + i), bytes("h"), bytes("tail"));
@@ -85,7 +85,7 @@ class RecordCacheTest {
     }
 
     @Test
-    void aRecordThatIsTooLongIsNotKeptAndLeavesNoneBehind() {
+    void anOverlongRecordIsNotCachedAndEvictsItsOldVersion() {
         RecordCache cache = new RecordCache(1 << 20);
         cache.put(bytes("key"), bytes("head"), bytes("tail"));
         cache.put(bytes("key"), bytes("head"), new byte[70_000]);
@@ -96,7 +96,7 @@ class RecordCacheTest {
 
     /** The memory besides the heap has a bound of its own, which others share. */
     @Test
-    void whenThereIsNoMoreMemoryTheCacheStaysSmaller() {
+    void theCacheStaysSmallerWhenMemoryRunsOut() {
         AtomicInteger left = new AtomicInteger(3);
         RecordCache cache = new RecordCache(500_000, size -> {
             if (left.getAndDecrement() <= 0) {

@@ -64,7 +64,7 @@ class SlotTableTest {
     }
 
     @Test
-    void aPlaceThatIsNotThereHasNoSlot() {
+    void anUnknownPlaceHasNoSlot() {
         SlotTable table = new SlotTable();
         table.add(7, 1);
         assertThat(table.isUsed(table.slotOf(7, 1))).isTrue();

@@ -26,7 +26,7 @@ class TextSetTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aSetOfTextsDoesWhatASetDoes(long seed) {
+    void aTextSetBehavesLikeASet(long seed) {
         Random random = new Random(seed);
         List<String> texts = texts(random, 3_000);
         TextSet set = new TextSet();
@@ -54,7 +54,7 @@ class TextSetTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aFrozenCopyStaysAsItIsWhateverBecomesOfTheSet(long seed) {
+    void aFrozenCopyIgnoresLaterChangesOfTheSet(long seed) {
         Random random = new Random(seed);
         List<String> texts = texts(random, 2_000);
         TextSet set = new TextSet();
@@ -96,7 +96,7 @@ class TextSetTest {
     }
 
     @Test
-    void whatIsRemovedGivesItsRoomBack() {
+    void removingTextsFreesTheirMemory() {
         TextSet set = new TextSet();
         for (int i = 0; i < 100_000; i++) {
             set.add("name-" + i);
@@ -110,7 +110,7 @@ class TextSetTest {
     }
 
     @Test
-    void manyTextsTakeFewBytesBesidesTheirOwn() {
+    void manyTextsHaveLittleOverhead() {
         TextSet set = new TextSet();
         for (int i = 0; i < 100_000; i++) {
             set.add(String.format("member-%010d", i));
@@ -119,7 +119,7 @@ class TextSetTest {
     }
 
     @Test
-    void anIterationEndsAndAnEmptySetHasNone() {
+    void anIteratorEndsAndThatOfAnEmptySetHasNoElements() {
         TextSet set = new TextSet();
         assertThat(set.iterator().hasNext()).isFalse();
         set.add("a");

@@ -114,7 +114,7 @@ class DecideFuzzTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void nothingThrowsWhateverIsAsked(long seed) {
+    void noRandomCommandMakesTheStateMachineThrow(long seed) {
         random = new Random(seed);
         InMemoryStateStore store = new InMemoryStateStore();
         CoordinationMachine machine = CoordinationMachine.open(store);

@@ -44,7 +44,7 @@ class EnsembleFormatTest {
     }
 
     @Test
-    void movingTakesNoZxidAndAnswersNobody() {
+    void aChangeOfFormatUsesNoZxidAndCausesNoReply() {
         long before = machine.lastZxid();
 
         apply(0, EnsembleFormat.batchTo(2));

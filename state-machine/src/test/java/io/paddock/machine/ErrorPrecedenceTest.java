@@ -91,7 +91,7 @@ class ErrorPrecedenceTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("creates")
-    void aCreateMeetsItsFirstError(String what, Command.Create create, ErrorCode expected) {
+    void aCreateReturnsItsFirstError(String what, Command.Create create, ErrorCode expected) {
         assertThat(fixture.submit(create).error()).as(what).isEqualTo(expected);
     }
 
@@ -118,7 +118,7 @@ class ErrorPrecedenceTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("deletes")
-    void aDeleteMeetsItsFirstError(String what, String path, int version, ErrorCode expected) {
+    void aDeleteReturnsItsFirstError(String what, String path, int version, ErrorCode expected) {
         assertThat(fixture.submit(new Command.Delete(path, version)).error())
                 .as(what)
                 .isEqualTo(expected);
@@ -138,7 +138,7 @@ class ErrorPrecedenceTest {
 
     @ParameterizedTest
     @MethodSource("versioned")
-    void setDataAndCheckMeetTheirFirstError(String path, int version, ErrorCode expected) {
+    void setDataAndCheckReturnTheirFirstError(String path, int version, ErrorCode expected) {
         Command check = new Command.Check(path, version);
         Command set = new Command.SetData(path, Bytes.EMPTY, version);
 
@@ -148,13 +148,13 @@ class ErrorPrecedenceTest {
 
     @ParameterizedTest
     @MethodSource("versioned")
-    void setAclMeetsItsFirstError(String path, int version, ErrorCode expected) {
+    void setAclReturnsItsFirstError(String path, int version, ErrorCode expected) {
         assertThat(fixture.submit(new Command.SetAcl(path, OPEN, version)).error())
                 .isEqualTo(expected);
     }
 
     @Test
-    void setAclLooksAtThePathThenTheAclThenTheZnode() {
+    void setAclChecksThePathThenTheAclThenTheZnode() {
         assertThat(fixture.submit(new Command.SetAcl("/no/", ILLEGAL, -1)).error())
                 .isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(fixture.submit(new Command.SetAcl("/no", ILLEGAL, -1)).error())
@@ -164,7 +164,7 @@ class ErrorPrecedenceTest {
     }
 
     @Test
-    void setAclGoesByTheAversion() {
+    void setAclComparesTheAclVersion() {
         fixture.submit(new Command.SetData("/open", Bytes.EMPTY, -1));
         fixture.submit(new Command.SetAcl("/open", OPEN, 0));
 
@@ -173,12 +173,12 @@ class ErrorPrecedenceTest {
     }
 
     @Test
-    void aCheckIsForMultisOnly() {
+    void aCheckIsValidOnlyInAMulti() {
         assertThat(fixture.submit(new Command.Check("/open", -1)).error()).isEqualTo(ErrorCode.UNIMPLEMENTED);
     }
 
     @Test
-    void whatNoMultiMayHoldFailsIt() {
+    void anInvalidPartFailsTheWholeMulti() {
         Outcome outcome = fixture.submit(multi(creating("/new"), new Command.SetAcl("/open", OPEN, -1)));
 
         assertThat(outcome.error()).isEqualTo(ErrorCode.MARSHALLING_ERROR);
@@ -187,7 +187,7 @@ class ErrorPrecedenceTest {
     }
 
     @Test
-    void theSessionComesBeforeEverythingElse() {
+    void theSessionIsCheckedFirst() {
         Command bad = new Command.SetData("no path", Bytes.EMPTY, -1);
 
         assertThat(fixture.submit(MachineFixture.SESSION + 1, bad).error()).isEqualTo(ErrorCode.SESSION_EXPIRED);

@@ -37,20 +37,20 @@ class OriginTest {
     }
 
     @Test
-    void aServerThatStartedAnewBeginsWithOneAndItsOldBatchesAreOutdated() {
+    void aRestartedServerNumbersItsBatchesFromOneAndItsOldOnesAreOutdated() {
         apply(batch(7, 3, 1), batch(7, 3, 2));
 
         assertThat(apply(batch(7, 4, 2), batch(7, 4, 1), batch(7, 3, 3))).containsExactly(GAP, APPLIED, OUTDATED);
     }
 
     @Test
-    void serversDoNotDisturbEachOther() {
+    void theBatchesOfEachServerAreCountedSeparately() {
         assertThat(apply(batch(1, 1, 1), batch(2, 1, 1), batch(1, 1, 2), batch(3, 1, 2)))
                 .containsExactly(APPLIED, APPLIED, APPLIED, GAP);
     }
 
     @Test
-    void whatWasAppliedIsKnownAfterARestart() {
+    void appliedBatchesAreKnownAfterARestart() {
         apply(batch(7, 3, 1), batch(7, 3, 2));
         fixture.store.write();
 
@@ -60,7 +60,7 @@ class OriginTest {
     }
 
     @Test
-    void aGapTakesNoZxidAndChangesNothing() {
+    void aBatchAfterAGapUsesNoZxidAndChangesNothing() {
         long digest = fixture.machine.position().digest();
 
         apply(batch(7, 3, 9));
@@ -70,7 +70,7 @@ class OriginTest {
     }
 
     @Test
-    void anEntryIsNotDecidedBeforeTheOneBeforeItIsFinished() {
+    void anEntryIsDecidedOnlyAfterThePreviousOneIsFinished() {
         Entry entry = new Entry(1, Stream.of(batch(1, 1, 1)).toList());
         fixture.machine.decide(entry, 1, 0);
 

@@ -43,14 +43,14 @@ class QuotaTest {
     }
 
     @Test
-    void makingTheUsageCountsTheWholeSubtreeItsRootIncluded() {
+    void creatingTheUsageZnodeCountsTheSubtreeAndItsRoot() {
         setQuota("count=9,bytes=9");
 
         assertThat(fixture.text(USAGE)).isEqualTo("count=2,bytes=8");
     }
 
     @Test
-    void countingSeesWhatTheSameEntryDid() {
+    void theUsageIncludesEarlierWritesOfTheSameEntry() {
         fixture.submit(creating("/a"));
         fixture.submit(creatingWithData("/a/old", "123456"));
 
@@ -68,7 +68,7 @@ class QuotaTest {
     }
 
     @Test
-    void everyChangeIsCountedAndLeavesNoTraceInTheStat() {
+    void everyChangeUpdatesTheUsageButNotTheStatOfItsZnode() {
         setQuota("count=9,bytes=9");
         ZnodeStat before = fixture.stat(USAGE);
 
@@ -84,7 +84,7 @@ class QuotaTest {
     }
 
     @Test
-    void ephemeralsThatEndWithTheirSessionAreCountedOut() {
+    void theEndOfASessionSubtractsItsEphemeralsFromTheUsage() {
         setQuota("count=9,bytes=9");
         fixture.submit(creating("/a/e", 1));
         assertThat(fixture.text(USAGE)).isEqualTo("count=3,bytes=8");
@@ -116,7 +116,7 @@ class QuotaTest {
     }
 
     @Test
-    void whatGoesBeyondALimitIsToldWhereLimitsAreEnforced() {
+    void anExceededLimitIsReportedIfQuotasAreEnforced() {
         setQuota("count=2,bytes=1=;byteHardLimit=9");
         assertThat(excesses(creatingWithData("/a/c", "1"))).isEmpty();
         fixture.submit(deleting("/a/c"));
@@ -152,7 +152,7 @@ class QuotaTest {
     }
 
     @Test
-    void aMultiMayNotOvershootEither() {
+    void aMultiCannotExceedAHardLimit() {
         setQuota("count=-1,bytes=-1=;countHardLimit=3");
         fixture.enforcesQuotas = true;
 
@@ -163,7 +163,7 @@ class QuotaTest {
     }
 
     @Test
-    void aQuotaWithoutLimitsIsNone() {
+    void deletingTheLimitsRemovesTheQuota() {
         setQuota("count=-1,bytes=-1=;countHardLimit=3");
 
         fixture.apply(deleting(LIMITS), creating("/a/c"));
@@ -174,7 +174,7 @@ class QuotaTest {
     }
 
     @Test
-    void limitsOfAFailedMultiNeverWere() {
+    void limitsThatAFailedMultiSetHaveNoEffect() {
         fixture.submit(creating("/a"));
         fixture.submit(creating("/zookeeper/quota/a"));
         fixture.submit(creatingWithData(USAGE, "count=5,bytes=5"));
@@ -253,7 +253,7 @@ class QuotaTest {
                 "'' | -1 | -1 | -1 | -1 | count=-1,bytes=-1",
                 "nonsense,count=x,bytes=99999999999999999999 | -1 | -1 | -1 | -1 | count=-1,bytes=-1",
             })
-    void theTextIsReadAndWrittenAsZooKeeperDoes(
+    void theQuotaTextIsReadAndWrittenAsInZooKeeper(
             String text, long count, long bytes, long countHard, long bytesHard, String written) {
         QuotaText parsed = QuotaText.parse(MachineFixture.bytes(text));
 
@@ -265,7 +265,7 @@ class QuotaTest {
     }
 
     @Test
-    void noDataIsNoNumbers() {
+    void nullDataSetsNoLimits() {
         assertThat(QuotaText.parse(Bytes.NULL)).isEqualTo(QuotaText.UNSET);
     }
 }

@@ -68,7 +68,7 @@ class RandomOperationsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
-    void theMachineDoesWhatTheModelDoes(int round) {
+    void theStateMachineMatchesTheModel(int round) {
         for (int i = 0; i < SEEDS; i++) {
             long seed = SEED - 1 + 1_000L * round + i;
             try {

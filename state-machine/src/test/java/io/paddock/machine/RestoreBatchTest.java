@@ -24,14 +24,14 @@ class RestoreBatchTest {
     }
 
     @Test
-    void itsBytesNeverChange() {
+    void theRestoreBatchKeepsItsGoldenBytes() {
         assertThat(HexFormat.of().formatHex(RestoreBatch.of(300))).isEqualTo("01fdffffff07ac02010000");
         assertThat(HexFormat.of().formatHex(RestoreBatch.ofVerified(300))).isEqualTo("01f7ffffff07ac02010000");
         assertThat(HexFormat.of().formatHex(RestoreBatch.refusing(300))).isEqualTo("01f6ffffff07ac02010000");
     }
 
     @Test
-    void anUploadThatWasNotRestoredIsRefusedForGood() {
+    void anUploadThatWasNotRestoredStaysRefused() {
         assertThat(machine.lastRestore()).isEqualTo(new Outcome(-1, false));
 
         apply(0, RestoreBatch.of(300));

@@ -44,7 +44,7 @@ class ScriptTest {
 
     @ParameterizedTest
     @MethodSource("scripts")
-    void theAnswersAreThoseWrittenDown(String name) throws IOException {
+    void eachScenarioGivesItsRecordedAnswers(String name) throws IOException {
         Path file = SCRIPTS.resolve(name);
         List<String> lines = Files.readAllLines(file);
         MachineFixture one = MachineFixture.withSession();

@@ -39,7 +39,7 @@ class SessionCommandsTest {
     }
 
     @Test
-    void aSessionIsWhatItsCreationSaid() {
+    void aNewSessionHasTheValuesOfItsCommand() {
         assertThat(fixture.machine.sessions().session(SESSION)).contains(new Session(SESSION, PASSWORD, 30_000, OWNER));
     }
 
@@ -50,7 +50,7 @@ class SessionCommandsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, Long.MIN_VALUE, 0xff00000000000007L})
-    void anIdThatMeansSomethingElseIsNoSessions(long id) {
+    void aReservedIdCannotBeASessionId(long id) {
         assertThat(fixture.openSession(id).error()).isEqualTo(ErrorCode.SYSTEM_ERROR);
         assertThat(fixture.machine.sessions().size()).isEqualTo(1);
     }
@@ -68,7 +68,7 @@ class SessionCommandsTest {
     }
 
     @Test
-    void whatTheOldConnectionStillAsksIsRefusedAsMovedAndTakesAZxid() {
+    void aRequestOfTheOldConnectionFailsWithSessionMovedAndUsesAZxid() {
         attach(PASSWORD, 9_000, OTHER);
         long before = fixture.machine.lastZxid();
 
@@ -86,7 +86,7 @@ class SessionCommandsTest {
     }
 
     @Test
-    void anExpiryOfWhoMovedInTheMeantimeDoesNothing() {
+    void anExpiryOfASessionThatHasMovedDoesNothing() {
         attach(PASSWORD, 9_000, OTHER);
         long before = fixture.machine.lastZxid();
 
@@ -117,7 +117,7 @@ class SessionCommandsTest {
     }
 
     @Test
-    void closingASessionRemovesOnlyItsEphemeralsByOneZxidInOrder() {
+    void closingASessionRemovesOnlyItsEphemeralsInOrderWithOneZxid() {
         fixture.openSession(SESSION + 1);
         fixture.submit(creating("/p"));
         fixture.submit(creating("/p/b", 1));
@@ -137,7 +137,7 @@ class SessionCommandsTest {
     }
 
     @Test
-    void closingSeesWhatTheSameEntryDidBefore() {
+    void closingASessionSeesEarlierWritesOfTheSameEntry() {
         fixture.submit(creating("/gone", 1));
         fixture.submit(creating("/remade", 1));
 
@@ -157,7 +157,7 @@ class SessionCommandsTest {
     }
 
     @Test
-    void anEphemeralIsOfTheSessionThatMadeIt() {
+    void anEphemeralBelongsToTheSessionThatCreatedIt() {
         fixture.submit(creating("/e", 1));
 
         assertThat(fixture.stat("/e").ephemeralOwner()).isEqualTo(SESSION);
@@ -168,7 +168,7 @@ class SessionCommandsTest {
     }
 
     @Test
-    void theServerItselfMakesNoEphemerals() {
+    void theServerItselfCannotCreateEphemerals() {
         assertThat(fixture.submit(0, creating("/e", 1)).error()).isEqualTo(ErrorCode.SESSION_EXPIRED);
         assertThat(fixture.submit(0, creating("/p")).error()).isEqualTo(ErrorCode.OK);
         assertThat(fixture.submit(0, new Command.CloseSession()).error()).isEqualTo(ErrorCode.SESSION_EXPIRED);

@@ -46,7 +46,7 @@ class UnusedTest {
     }
 
     @Test
-    void aContainerNeverUsedIsUnusedAfterATimeIfOneIsSet() {
+    void aContainerThatNeverHadAChildExpiresOnlyIfATimeIsSet() {
         fixture.submit(creatingContainer("/c"));
         fixture.timeMs += 100;
 
@@ -55,7 +55,7 @@ class UnusedTest {
     }
 
     @Test
-    void aTtlZnodeIsOutlivedByTimeWithoutAWriteAndKeptByAChild() {
+    void aTtlZnodeExpiresWithoutWritesUnlessItHasAChild() {
         fixture.submit(creatingTtl("/t", 50));
         fixture.timeMs += 40;
         fixture.submit(setting("/t", "fresh"));
@@ -73,7 +73,7 @@ class UnusedTest {
     }
 
     @Test
-    void nothingElseIsEverUnused() {
+    void onlyContainersAndTtlZnodesAreRemovedAsUnused() {
         fixture.submit(creating("/p"));
         fixture.submit(creating("/e", 1));
 
@@ -85,7 +85,7 @@ class UnusedTest {
     }
 
     @Test
-    void aRemovalTellsTheWatchesAsADeleteDoes() {
+    void aRemovalTriggersWatchesLikeADelete() {
         fixture.submit(creatingContainer("/c"));
 
         Outcome outcome = fixture.submit(0, new Command.RemoveUnused("/c"));
@@ -94,7 +94,7 @@ class UnusedTest {
     }
 
     @Test
-    void theOwnerIsNotShownToClients() {
+    void clientsDoNotSeeTheOwnerThatMarksContainersAndTtlZnodes() {
         fixture.submit(creatingContainer("/c"));
         fixture.submit(creatingTtl("/t", ZnodeOwner.TTL_MS_MAX));
 
@@ -111,7 +111,7 @@ class UnusedTest {
     }
 
     @Test
-    void theyAreKnownAfterARestartAndNoMoreAreToldThanAskedFor() {
+    void unusedZnodesAreFoundAfterARestartUpToTheRequestedNumber() {
         fixture.submit(creatingTtl("/t", 5));
         fixture.submit(creatingTtl("/u", 5));
         fixture.store.write();

@@ -22,7 +22,7 @@ class ZxidTest {
     }
 
     @Test
-    void aTermThatUsedUpItsNumbersGoesOnInTheNextTermsAndNeverBack() {
+    void zxidsContinueInTheNextTermWhenTheCounterOverflows() {
         MachineFixture fixture = at(0x1_ffff_fffeL);
 
         assertThat(fixture.submit(creating("/a")).zxid()).isEqualTo(0x1_ffff_ffffL);
@@ -35,7 +35,7 @@ class ZxidTest {
     }
 
     @Test
-    void nothingIsSeenBeforeItIsPublishedAndThePositionNotBeforeTheEntryIsFinished() {
+    void changesAreVisibleOncePublishedAndThePositionOnceTheEntryIsFinished() {
         MachineFixture fixture = at(0x1_0000_0010L);
         Request request = new Request(0, MachineFixture.OWNER, List.of(), creating("/a"));
         Batch batch = new Batch(2, 1, 1, false, List.of(request, request));

@@ -31,7 +31,7 @@ class ZnodePathTest {
                 "/zookeeper",
                 "/-_!\"#$%&'()*+,:;<=>?@[]^`{|}~"
             })
-    void takesWhatZooKeeperTakes(String path) {
+    void pathsThatZooKeeperAcceptsAreValid(String path) {
         assertThat(ZnodePath.isLegal(path)).isTrue();
     }
 
@@ -64,13 +64,13 @@ class ZnodePathTest {
                 "/\ufff0",
                 "/\uffff"
             })
-    void refusesWhatZooKeeperRefuses(String path) {
+    void pathsThatZooKeeperRefusesAreInvalid(String path) {
         assertThat(ZnodePath.isLegal(path)).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({"/a,/,a", "/a/b,/a,b", "/a/b/c,/a/b,c"})
-    void aPathIsItsParentAndItsName(String path, String parent, String name) {
+    void aPathConsistsOfItsParentAndItsName(String path, String parent, String name) {
         assertThat(ZnodePath.parentOf(path)).isEqualTo(parent);
         assertThat(ZnodePath.nameOf(path)).isEqualTo(name);
         assertThat(ZnodePath.child(parent, name)).isEqualTo(path);
@@ -84,7 +84,7 @@ class ZnodePathTest {
         "-1,/p-000000001",
         "-2147483648,/p-2147483648"
     })
-    void theSuffixHasTenPlacesTheMinusIncluded(int number, String expected) {
+    void theSequenceSuffixHasTenCharactersIncludingAMinus(int number, String expected) {
         assertThat(ZnodePath.withSuffix("/p", number)).isEqualTo(expected);
     }
 

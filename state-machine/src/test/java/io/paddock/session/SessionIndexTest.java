@@ -21,7 +21,7 @@ class SessionIndexTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void theIndexDoesWhatAMapDoes(long seed) {
+    void theIndexBehavesLikeAMap(long seed) {
         Random random = new Random(seed);
         SessionIndex<String> index = new SessionIndex<>("absent");
         Map<Long, String> map = new TreeMap<>();
@@ -46,7 +46,7 @@ class SessionIndexTest {
     }
 
     @Test
-    void nothingIsEverUnderZero() {
+    void zeroIsNeverAKey() {
         SessionIndex<String> index = new SessionIndex<>("absent");
 
         assertThat(index.get(0)).isEqualTo("absent");

@@ -30,7 +30,7 @@ final class CheckpointTest {
     Path directory;
 
     @Test
-    void aCheckpointHoldsAllThatWasPublishedBefore() {
+    void aCheckpointContainsEveryPublishedChange() {
         try (WriteBehindStore store = open("db")) {
             StoreDriver driver = run(store, 300);
 
@@ -48,7 +48,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void nothingPublishedBeforeIsMissingHoweverTheWriterRuns() {
+    void aCheckpointIsCompleteWhateverTheTimingOfTheWriter() {
         try (WriteBehindStore store = open("db")) {
             StoreDriver driver = run(store, 1);
             for (int i = 0; i < 3000; i++) {
@@ -107,7 +107,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void aCheckpointSharesItsTablesAndSurvivesWhatIsMadeOfIt() throws IOException {
+    void aCheckpointSharesItsTablesAndSurvivesWritesToARestoredStore() throws IOException {
         StoreModel model;
         try (WriteBehindStore store = open("db")) {
             model = run(store, 300).model;
@@ -145,7 +145,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void aCheckpointThatCannotBeMadeHarmsNothing() throws IOException {
+    void aFailedCheckpointLeavesTheStoreUsable() throws IOException {
         Files.createDirectories(directory.resolve("taken"));
         try (WriteBehindStore store = open("db")) {
             StoreDriver driver = run(store, 50);
@@ -160,7 +160,7 @@ final class CheckpointTest {
     }
 
     @Test
-    void whatIsLeftOfAnInterruptedRestoreIsReplaced() throws IOException {
+    void theFilesOfAnInterruptedRestoreAreReplaced() throws IOException {
         try (WriteBehindStore store = open("db")) {
             run(store, 50);
             store.checkpoint(directory.resolve("checkpoint"));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class ColdKeyTest {
 
     @Test
-    void keysAreEqualWhenPartAndPathAre() {
+    void keysWithTheSamePartAndPathAreEqual() {
         ColdKey key = new ColdKey(ColdKey.Part.DATA, "/a");
         assertThat(key)
                 .isEqualTo(new ColdKey(ColdKey.Part.DATA, "/a"))

@@ -42,7 +42,7 @@ final class ConcurrentReadersTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void everyReadSeesWhatIsPublishedAtItsMoment(long seed, @TempDir Path directory) throws Exception {
+    void everyConcurrentReadSeesThePublishedState(long seed, @TempDir Path directory) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(READERS);
         try (WriteBehindStore store =
                 WriteBehindStore.open(directory.resolve("db"), RandomOperationsTest.TINY, cause -> fail(cause))) {

@@ -26,7 +26,7 @@ final class EndedSessionTest {
     /** From some number on they are deleted in another way. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3_000})
-    void othersKeepTheirEphemerals(int each) {
+    void theEndOfASessionKeepsTheEphemeralsOfOtherSessions(int each) {
         Map<String, Long> expected = new TreeMap<>();
         try (WriteBehindStore store = open()) {
             for (long session = ENDED - 1; session <= ENDED + 1; session++) {

@@ -49,7 +49,7 @@ final class FailingDiskTest {
     }
 
     @Test
-    void aFailedWriteIsToldOnceAndNotTriedAgain() throws InterruptedException {
+    void aFailedWriteIsReportedOnceAndNotRetried() throws InterruptedException {
         breakWrites();
 
         publishUntil(1000);
@@ -63,7 +63,7 @@ final class FailingDiskTest {
     }
 
     @Test
-    void publishingNeverFailsAndReadsGoOnAfterAFailure() throws InterruptedException {
+    void publishingAndReadsStillWorkAfterAFailure() throws InterruptedException {
         breakWrites();
         publishUntil(1000);
         failures.poll(1, TimeUnit.MINUTES);
@@ -74,7 +74,7 @@ final class FailingDiskTest {
     }
 
     @Test
-    void whoWaitsForRoomLearnsOfTheFailure() throws InterruptedException {
+    void aThreadThatWaitsForTheWriterGetsTheFailure() throws InterruptedException {
         breakWrites();
         publishUntil(3000);
 
@@ -99,7 +99,7 @@ final class FailingDiskTest {
     }
 
     @Test
-    void whatWasFlushedBeforeAFailureIsThereAfterwards() throws InterruptedException {
+    void flushedDataSurvivesAFailure() throws InterruptedException {
         publish("/a");
         store.checkpoint(checkpoints.resolve("first"));
         breakWrites();
@@ -116,7 +116,7 @@ final class FailingDiskTest {
     }
 
     @Test
-    void roomIsAwaitedWhileTheWriterIsBehindAndOnlyThen() throws Exception {
+    void theApplyThreadWaitsOnlyWhileTheWriterIsBehind() throws Exception {
         CountDownLatch writing = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
         disk.beforeWrite = () -> {
@@ -140,7 +140,7 @@ final class FailingDiskTest {
     }
 
     @Test
-    void roomIsNotAwaitedInTheMiddleOfAnEntryThatAloneIsTooLarge() {
+    void theApplyThreadDoesNotWaitInTheMiddleOfAnOversizedEntry() {
         store.publish("/large", znode(1, Bytes.of(new byte[5000]), 0), Bytes.of(new byte[5000]));
         store.awaitRoom();
         store.publishPosition(position(index++));

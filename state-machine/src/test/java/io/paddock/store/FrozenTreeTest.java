@@ -22,7 +22,7 @@ final class FrozenTreeTest {
     Path directory;
 
     @Test
-    void aFrozenTreeStaysAsItWasWhileEntriesArePublished() {
+    void aFrozenTreeIgnoresLaterEntries() {
         try (WriteBehindStore store = open()) {
             StoreDriver driver = new StoreDriver(SEED, store, 300);
             driver.begin();

@@ -23,7 +23,7 @@ class GenerationTest {
 
     /** Else znodes with long ACLs pile up until the heap is full: the writer and the bound go by these bytes. */
     @Test
-    void anAclCountsAsMemoryForAsLongAsItIsThere() {
+    void anAclCountsAsMemoryUntilItIsRemoved() {
         generation.open();
         PendingZnode pending = generation.add("/long", Prior.ABSENT, Znode.ABSENT);
         generation.set(pending, znode(1, DATA, 0), DATA);

@@ -58,7 +58,7 @@ final class GoldenRecordsTest {
     private static final Origin ORIGIN = new Origin(9, 1L << 40);
 
     @Test
-    void recordsAreWrittenAsTheyAlwaysWere() throws IOException {
+    void recordsKeepTheirGoldenBytes() throws IOException {
         List<String> lines = written().entrySet().stream()
                 .map(entry -> entry.getKey() + " " + HexFormat.of().formatHex(entry.getValue()))
                 .toList();
@@ -70,7 +70,7 @@ final class GoldenRecordsTest {
     }
 
     @Test
-    void aZnodesRecordTellsWhereItsDataIs() throws IOException {
+    void theRecordOfAZnodeShowsWhereItsDataIsStored() throws IOException {
         Map<String, byte[]> golden = golden(NEWEST);
         ZnodeCodec codec = new ZnodeCodec();
         assertThat(codec.decodeAll(golden("store-v1.txt").get("znode-open-acl")).hasData())

@@ -15,7 +15,7 @@ class KeyOrderTest {
     private static final int LENGTH_MAX = 40;
 
     @Test
-    void itIsTheOrderOfUnsignedBytes() {
+    void keysAreOrderedByUnsignedBytes() {
         long seed = Long.getLong("paddock.seed", 1);
         System.out.println("KeyOrderTest seed " + seed);
         Random random = new Random(seed);
@@ -27,7 +27,7 @@ class KeyOrderTest {
     }
 
     @Test
-    void keysThatEndEarlyComeFirst() {
+    void aKeyComesBeforeLongerKeysWithItsPrefix() {
         byte[] prefix = "z/0123456789abcdef0123456789".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         List<byte[]> keys = new ArrayList<>();
         for (int length = prefix.length; length > 0; length--) {
@@ -40,7 +40,7 @@ class KeyOrderTest {
     }
 
     @Test
-    void noneAndOne() {
+    void anEmptyListAndASingleKeyCanBeOrdered() {
         assertThat(KeyOrder.of(new byte[0][])).isEmpty();
         assertThat(KeyOrder.of(new byte[][] {{1}})).containsExactly(0);
     }

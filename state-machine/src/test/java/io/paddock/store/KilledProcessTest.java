@@ -23,7 +23,7 @@ final class KilledProcessTest {
     Path directory;
 
     @Test
-    void aKilledProcessLeavesTheStateOfAnEntry() throws IOException, InterruptedException {
+    void aKilledProcessLeavesTheStateAfterACompleteEntry() throws IOException, InterruptedException {
         Random random = new Random(Long.getLong("paddock.seed", 1));
         for (int i = 0; i < KILLS; i++) {
             long seed = random.nextLong();

@@ -42,7 +42,7 @@ final class KnownWithoutDiskTest {
     }
 
     @Test
-    void theSetOfAParentThatBeganEmptyFollowsItsChildren() {
+    void theChildSetOfANewParentFollowsItsChildren() {
         store.publish("/a", znode(1, Bytes.NULL, 0), Bytes.NULL);
         store.publish("/b", znode(1, Bytes.NULL, 0), Bytes.NULL);
         store.publish("/", znode(0, Bytes.NULL, 2));
@@ -55,7 +55,7 @@ final class KnownWithoutDiskTest {
     }
 
     @Test
-    void theSetIsTheSameWhenTheParentIsPublishedBeforeItsChildren() {
+    void theChildSetIsCorrectIfTheParentIsPublishedBeforeItsChildren() {
         store.publish("/p", znode(1, Bytes.NULL, 2), Bytes.NULL);
         store.publish("/p/b", znode(1, Bytes.NULL, 0), Bytes.NULL);
         store.publish("/p/a", znode(1, Bytes.NULL, 0), Bytes.NULL);
@@ -76,7 +76,7 @@ final class KnownWithoutDiskTest {
     }
 
     @Test
-    void whatIsWrittenStaysInTheCache() {
+    void aWrittenZnodeStaysInTheCache() {
         store.publish("/a", znode(1, bytes("x"), 0), bytes("x"));
         store.publish("/", znode(0, Bytes.NULL, 1));
         store.publishPosition(position(1));
@@ -90,7 +90,7 @@ final class KnownWithoutDiskTest {
     }
 
     @Test
-    void whatIsPublishedKeepsTheDataWhenOnlyTheZnodeIsReplaced() {
+    void publishingOnlyTheStatKeepsTheData() {
         store.publish("/a", znode(1, bytes("x"), 0), bytes("x"));
         store.publishPosition(position(1));
         store.writeAll();
@@ -103,7 +103,7 @@ final class KnownWithoutDiskTest {
     }
 
     @Test
-    void whatComesAndGoesBetweenTwoWritesLeavesNothingBehind() {
+    void aZnodeCreatedAndDeletedWithinAGenerationLeavesNoRecord() {
         long before = store.statistics().bytes();
         for (int i = 0; i < 1000; i++) {
             store.publish("/x" + i, znode(1, bytes("x"), 0), bytes("x"));
@@ -124,7 +124,7 @@ final class KnownWithoutDiskTest {
     }
 
     @Test
-    void whatCameAndWentCanComeAgain() {
+    void aCreatedAndDeletedZnodeCanBeCreatedAgain() {
         store.publish("/a", znode(1, bytes("x"), 0), bytes("x"));
         store.publish("/", znode(0, Bytes.NULL, 1));
         store.publishPosition(position(1));

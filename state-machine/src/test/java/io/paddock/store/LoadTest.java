@@ -42,7 +42,7 @@ final class LoadTest {
     }
 
     @Test
-    void aLoadSeesWhatWasWrittenWhileItReadTheDisk() {
+    void aLoadSeesAChangeThatWasWrittenWhileItReadTheDisk() {
         publish("/a", "old");
         writeAll();
         disk.afterRead = () -> {
@@ -75,7 +75,7 @@ final class LoadTest {
     }
 
     @Test
-    void whatWasLoadedIsBroughtUpToDateWithAGenerationWrittenBeforeItIsUsed() {
+    void aLoadedZnodeIsUpdatedWithAGenerationWrittenBeforeItsUse() {
         publish("/a", "old");
         writeAll();
         StateStore.Loaded loaded = store.load(Set.of(new ColdKey(Part.DATA, "/a")));
@@ -87,7 +87,7 @@ final class LoadTest {
     }
 
     @Test
-    void whatWasPublishedAfterTheLoadIsSeenBeforeItIsWritten() {
+    void aChangePublishedAfterTheLoadIsVisibleBeforeItIsWritten() {
         publish("/a", "old");
         writeAll();
         StateStore.Loaded loaded = store.load(Set.of(new ColdKey(Part.DATA, "/a")));
@@ -98,7 +98,7 @@ final class LoadTest {
     }
 
     @Test
-    void whatWasLoadedLongAgoMustBeLoadedAgain() {
+    void anOutdatedLoadMustBeRepeated() {
         publish("/a", "old");
         writeAll();
         StateStore.Loaded loaded = store.load(Set.of(new ColdKey(Part.DATA, "/a")));
@@ -112,7 +112,7 @@ final class LoadTest {
     }
 
     @Test
-    void aViewStaysRightWhenAGenerationIsWrittenWhileItIsUsed() {
+    void aViewStaysCorrectWhileAGenerationIsWritten() {
         publish("/a", "old");
         writeAll();
         StateStore.Loaded loaded = store.load(Set.of(new ColdKey(Part.DATA, "/a")));
@@ -126,7 +126,7 @@ final class LoadTest {
     }
 
     @Test
-    void aScanSeesTheChildrenThatCameAndWentWhileItRan() {
+    void aScanSeesChildrenCreatedAndDeletedWhileItRan() {
         store.publish("/", znode(0, Bytes.NULL, 10_000), Bytes.NULL);
         IntStream.range(0, 10_000).forEach(i -> publish("/c" + i, ""));
         writeAll();
@@ -151,7 +151,7 @@ final class LoadTest {
     }
 
     @Test
-    void aPageOfNamesHasTheChildrenThatCameAndWentWhileItWasRead() {
+    void aPageOfNamesReflectsChildrenCreatedAndDeletedWhileItWasRead() {
         store.publish("/", znode(0, Bytes.NULL, 4), Bytes.NULL);
         List.of("/a", "/c", "/d", "/z").forEach(path -> publish(path, ""));
         writeAll();
@@ -173,7 +173,7 @@ final class LoadTest {
     }
 
     @Test
-    void aSetTooLargeForTheCacheIsThereForTheReadThatLoadedIt() {
+    void aChildSetTooLargeForTheCacheStillServesTheReadThatLoadedIt() {
         store.publish("/", znode(0, Bytes.NULL, 2), Bytes.NULL);
         publish("/a", "");
         publish("/b", "");
@@ -196,7 +196,7 @@ final class LoadTest {
     }
 
     @Test
-    void nullAndEmptyDataStayApartOnDisk() {
+    void nullAndEmptyDataDifferOnDisk() {
         store.publish("/null", znode(1, Bytes.NULL, 0), Bytes.NULL);
         store.publish("/empty", znode(1, Bytes.EMPTY, 0), Bytes.EMPTY);
         end();
@@ -207,7 +207,7 @@ final class LoadTest {
     }
 
     @Test
-    void nullDataReplacesWhatWasOnDisk() {
+    void nullDataReplacesTheStoredData() {
         publish("/a", "something");
         writeAll();
 
@@ -219,7 +219,7 @@ final class LoadTest {
     }
 
     @Test
-    void anEphemeralThatTakesAnothersPlaceUnseenLeavesNothingOfItBehind() {
+    void anEphemeralThatReplacesAnotherBeforeAWriteLeavesNoOldRecord() {
         store.publish("/a", TestZnodes.owned(1, Bytes.NULL, 0, 77), Bytes.NULL);
         end();
         writeAll();

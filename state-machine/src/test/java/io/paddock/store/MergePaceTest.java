@@ -16,12 +16,12 @@ final class MergePaceTest {
     }
 
     @Test
-    void aMergeThatNobodyWaitsForTakesItsTime() {
+    void compactionIsSlowWhileFewFilesWait() {
         assertThat(afterWriting(1000, 3, 2000)).isEqualTo(MergePace.SLOWEST);
     }
 
     @Test
-    void theMoreIsWrittenTheFasterItIs() {
+    void compactionGetsFasterWithTheRateOfWrites() {
         assertThat(afterWriting(5 * MIB, 3, 500)).as("too early to tell").isEqualTo(MergePace.SLOWEST);
         assertThat(afterWriting(5 * MIB, 3, 1000)).isEqualTo(160 * MIB);
         assertThat(afterWriting(MIB, 3, 1500)).as("as before").isEqualTo(160 * MIB);
@@ -30,12 +30,12 @@ final class MergePaceTest {
     }
 
     @Test
-    void itHasABound() {
+    void theRateOfCompactionHasAMaximum() {
         assertThat(afterWriting(1 << 30, 3, 1000)).isEqualTo(MergePace.FASTEST);
     }
 
     @Test
-    void nothingHoldsItUpWhenManyFilesWait() {
+    void compactionRunsAtFullSpeedWhenManyFilesWait() {
         assertThat(afterWriting(1000, 19, 2000)).isEqualTo(MergePace.SLOWEST);
         assertThat(afterWriting(1000, 20, 2001)).isEqualTo(MergePace.FASTEST);
         assertThat(afterWriting(1000, 4, 2002)).isEqualTo(MergePace.SLOWEST);

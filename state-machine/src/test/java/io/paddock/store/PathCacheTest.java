@@ -13,7 +13,7 @@ class PathCacheTest {
     private final PathCache<String> cache = new PathCache<>(BYTES_MAX, (path, value) -> path.length() + value.length());
 
     @Test
-    void holdsWhatWasPutLastUntilItIsRemoved() {
+    void theCacheHoldsTheLastValueUntilItIsRemoved() {
         assertThat(cache.find("/a", NOTHING)).isEmpty();
         cache.put("/a", "1");
         cache.put("/a", "2");
@@ -23,7 +23,7 @@ class PathCacheTest {
     }
 
     @Test
-    void holdsTheFirstEntriesWhenThereAreManyToo() {
+    void theCacheKeepsItsFirstEntriesWhenItGrows() {
         for (int i = 0; i < 100; i++) {
             cache.put("/" + i, "value " + i);
             for (int j = 0; j <= i; j++) {
@@ -36,7 +36,7 @@ class PathCacheTest {
     }
 
     @Test
-    void anEntryThatGrowsTakesThePlaceOfTheShortOne() {
+    void aLongerValueReplacesTheShortOne() {
         cache.put("/a", "short");
         cache.put("/b", "short");
         String grown = "x".repeat(100_000);
@@ -46,14 +46,14 @@ class PathCacheTest {
     }
 
     @Test
-    void whatIsLargerThanTheBoundIsNotHeldNorWhatWasThereBefore() {
+    void anOversizedValueIsNotCachedAndEvictsTheOldOne() {
         cache.put("/a", "short");
         cache.put("/a", "x".repeat((int) BYTES_MAX + 1));
         assertThat(cache.find("/a", NOTHING)).isEmpty();
     }
 
     @Test
-    void staysWithinItsBound() {
+    void theCacheStaysWithinItsLimit() {
         String value = "x".repeat(4000);
         for (int i = 0; i < 2000; i++) {
             cache.put("/" + i, value);
@@ -62,7 +62,7 @@ class PathCacheTest {
     }
 
     @Test
-    void aSmallBoundCountsForAFewToo() {
+    void theLimitAlsoAppliesToACacheWithFewEntries() {
         PathCache<String> small = new PathCache<>(10, (path, value) -> path.length() + value.length());
         for (int i = 0; i < 9; i++) {
             small.put("/" + i, "1234");
@@ -72,7 +72,7 @@ class PathCacheTest {
 
     /** An entry may grow after it was put, as the names of a parent do. */
     @Test
-    void whatIsNotHeldAnyMoreLeavesTheMemory() {
+    void anEvictedValueCanBeGarbageCollected() {
         PathCache<byte[]> arrays = new PathCache<>(BYTES_MAX, (path, value) -> value.length);
         WeakReference<byte[]> first = putNew(arrays, "/first");
         for (int i = 0; i < 100; i++) {

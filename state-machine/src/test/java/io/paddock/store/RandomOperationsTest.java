@@ -33,7 +33,7 @@ final class RandomOperationsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void everyReadGivesWhatWasPublishedLast(long seed, @TempDir Path directory) {
+    void everyReadReturnsTheLastPublishedState(long seed, @TempDir Path directory) {
         Random random = new Random(seed);
         try (WriteBehindStore store = WriteBehindStore.open(directory.resolve("db"), TINY, cause -> fail(cause))) {
             StoreDriver driver = new StoreDriver(seed, store, 120);
@@ -57,7 +57,7 @@ final class RandomOperationsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void whatWasPublishedIsThereAfterCloseAndOpen(long seed, @TempDir Path directory) {
+    void thePublishedStateSurvivesCloseAndOpen(long seed, @TempDir Path directory) {
         StoreModel model;
         try (WriteBehindStore store = WriteBehindStore.open(directory.resolve("db"), TINY, cause -> fail(cause))) {
             StoreDriver driver = new StoreDriver(seed, store, 120);
@@ -75,7 +75,7 @@ final class RandomOperationsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aCrashLeavesTheStateOfAnEntryThatEnded(long seed, @TempDir Path directory) {
+    void aCrashLeavesTheStateAfterACompleteEntry(long seed, @TempDir Path directory) {
         Map<Long, StoreModel> history = new HashMap<>();
         Path crashed = directory.resolve("crashed");
         try (WriteBehindStore store = WriteBehindStore.open(directory.resolve("db"), TINY, cause -> fail(cause))) {

@@ -53,7 +53,7 @@ final class ReadAheadTest {
     }
 
     @Test
-    void whatIsReadAheadIsInMemoryAfterwards() {
+    void aZnodeThatWasReadAheadIsInMemory() {
         load("/a", new ColdKey(Part.DATA, "/b"), new ColdKey(Part.ZNODE, "/c"), new ColdKey(Part.DATA, "/none"));
 
         assertThat(store.view().znode("/b")).hasValue(znode(1, SMALL, 0));
@@ -66,7 +66,7 @@ final class ReadAheadTest {
     }
 
     @Test
-    void ofLargeDataOnlyTheZnodeIsReadAhead() {
+    void largeDataIsNotReadAheadWithItsZnode() {
         load("/a", new ColdKey(Part.DATA, "/large"));
 
         assertThat(store.view().znode("/large")).hasValue(znode(1, LARGE, 0));
@@ -74,7 +74,7 @@ final class ReadAheadTest {
     }
 
     @Test
-    void whatIsKnownIsNotReadAgain() {
+    void aCachedZnodeIsNotReadAgain() {
         load("/a", new ColdKey(Part.DATA, "/b"));
         int reads = disk.reads.get();
         load("/c", new ColdKey(Part.DATA, "/a"), new ColdKey(Part.DATA, "/b"), new ColdKey(Part.DATA, "/c"));
@@ -84,7 +84,7 @@ final class ReadAheadTest {
     }
 
     @Test
-    void whatIsReadAheadIsAsNewAsWhatWasWrittenMeanwhile() {
+    void readingAheadIncludesConcurrentWrites() {
         disk.afterRead = () -> {
             disk.afterRead = () -> {};
             store.publish("/b", znode(1, bytes("new"), 0), bytes("new"));

@@ -25,7 +25,7 @@ class UnpackLibrariesTest {
     Path work;
 
     @Test
-    void theLibraryOfThisMachineIsThereWholeAndNothingElse() throws IOException {
+    void onlyTheLibraryOfThisPlatformIsUnpackedCompletely() throws IOException {
         Path directory = work.resolve("native").resolve("rocksdbjni");
 
         UnpackLibraries.main(new String[] {directory.toString()});
@@ -41,7 +41,7 @@ class UnpackLibrariesTest {
     }
 
     @Test
-    void othersAreBesideIt() throws IOException {
+    void additionalResourcesAreUnpackedNextToTheLibrary() throws IOException {
         Path directory = work.resolve("native");
 
         UnpackLibraries.main(new String[] {directory.toString(), "org/rocksdb/RocksDB.class"});
@@ -50,7 +50,7 @@ class UnpackLibrariesTest {
     }
 
     @Test
-    void nothingIsThereWhenOneIsMissing() {
+    void aMissingResourceLeavesNoFiles() {
         Path directory = work.resolve("native");
 
         assertThatThrownBy(() -> UnpackLibraries.unpack(directory, List.of("no/such.so")))
@@ -60,7 +60,7 @@ class UnpackLibrariesTest {
     }
 
     @Test
-    void whatIsThereStays() throws IOException {
+    void anExistingDirectoryStaysUnchanged() throws IOException {
         Path directory = Files.createDirectory(work.resolve("there"));
 
         UnpackLibraries.unpack(directory, List.of());
@@ -71,7 +71,7 @@ class UnpackLibrariesTest {
 
     /** As tests do that run side by side; who comes second finds it made meanwhile. */
     @Test
-    void whoeverIsFirstSeveralMayUnpackAtOnce() throws Exception {
+    void severalThreadsMayUnpackAtOnce() throws Exception {
         Path directory = work.resolve("native");
         CyclicBarrier barrier = new CyclicBarrier(4);
         ExecutorService threads = Executors.newFixedThreadPool(4);

@@ -18,7 +18,7 @@ class ZnodeCacheTest {
     private final ZnodeCache cache = new ZnodeCache(32 << 20);
 
     @Test
-    void aZnodeIsFoundWithWhateverIsKnownOfIt() {
+    void aZnodeIsFoundWithAllItsCachedParts() {
         assertThat(cache.find(PATH)).isSameAs(CachedZnode.UNKNOWN);
         for (Bytes data : List.of(
                 Bytes.NULL,
@@ -45,7 +45,7 @@ class ZnodeCacheTest {
     }
 
     @Test
-    void whatIsTooLongIsKeptWithoutItsData() {
+    void aZnodeWithOverlongDataIsCachedWithoutIt() {
         Bytes data = bytes("x".repeat((2 << 20) + 1));
         cache.put(PATH, CachedZnode.of(znode(7, data, 0), data));
 
@@ -55,7 +55,7 @@ class ZnodeCacheTest {
 
     /** Also ACLs that share a place among those known, and one that is too long for that. */
     @Test
-    void everyAclIsItsZnodesOwn() {
+    void eachCachedZnodeKeepsItsOwnAcl() {
         for (int round = 0; round < 2; round++) {
             for (int i = 0; i < 2_000; i++) {
                 AclEntry entry = new AclEntry(1 + i % 31, "digest", "user" + i + ":" + "x".repeat(i % 40));

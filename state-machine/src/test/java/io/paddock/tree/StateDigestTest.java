@@ -23,7 +23,7 @@ class StateDigestTest {
     }
 
     @Test
-    void itStaysWhatItIsSinceItIsPartOfTheStoredFormat() {
+    void theDigestKeepsItsGoldenValues() {
         assertThat(StateDigest.ofText("/a/b")).isEqualTo(0x72da004ca1708c26L);
         assertThat(StateDigest.ofData(bytes(1, 2, 3, 4, 5, 6, 7, 8, 9))).isEqualTo(0x76b67f69474f210eL);
         assertThat(StateDigest.ofZnode("/a/b", ZNODE)).isEqualTo(0xe9734c57d9bfcbaaL);
@@ -32,7 +32,7 @@ class StateDigestTest {
     }
 
     @Test
-    void everyFieldOfAZnodeCounts() {
+    void everyFieldOfAZnodeChangesTheDigest() {
         Set<Long> digests = new HashSet<>();
         digests.add(StateDigest.ofZnode("/a", ZNODE));
         digests.add(StateDigest.ofZnode("/b", ZNODE));
@@ -54,7 +54,7 @@ class StateDigestTest {
     }
 
     @Test
-    void theOpenAclCountsTheSameWhoeverMadeIt() {
+    void everyInstanceOfTheOpenAclHasTheSameDigest() {
         Acl other = new Acl(List.of(new AclEntry(31, "world", "anyone")));
 
         assertThat(StateDigest.ofZnode("/a", new Znode(ZNODE.stat(), other, ZNODE.dataDigest())))
@@ -62,7 +62,7 @@ class StateDigestTest {
     }
 
     @Test
-    void dataOfAnyLengthAndOrderDiffers() {
+    void theDigestDependsOnLengthAndOrderOfTheData() {
         Set<Long> digests = new HashSet<>();
         digests.add(StateDigest.ofData(Bytes.NULL));
         for (int length = 0; length < 40; length++) {

@@ -41,7 +41,7 @@ class WatchTableTest {
     }
 
     @Test
-    void aOneShotWatchIsToldOnceHoweverOftenItWasSet() {
+    void aOneShotWatchFiresOnceHoweverOftenItWasSet() {
         table.add("/a", WatchKind.DATA, "bob");
         table.add("/a", WatchKind.DATA, "bob");
 
@@ -51,7 +51,7 @@ class WatchTableTest {
     }
 
     @Test
-    void eachChangeReachesTheWatchesItIsFor() {
+    void eachChangeTriggersTheMatchingWatches() {
         table.add("/a", WatchKind.DATA, "data");
         table.add("/a", WatchKind.CHILDREN, "children");
 
@@ -70,7 +70,7 @@ class WatchTableTest {
     }
 
     @Test
-    void aPersistentWatchStaysAndHearsOfChildren() {
+    void aPersistentWatchStaysAndFiresForChildren() {
         table.add("/a", WatchKind.PERSISTENT, "bob");
 
         for (Kind kind : Kind.values()) {
@@ -80,7 +80,7 @@ class WatchTableTest {
     }
 
     @Test
-    void aRecursiveWatchHearsOfAllBelowButNeverOfChildren() {
+    void aRecursiveWatchFiresForDescendantsButSendsNoChildEvents() {
         table.add("/a", WatchKind.PERSISTENT_RECURSIVE, "bob");
 
         assertThat(take(Kind.CREATED, "/a/b/c")).containsExactly("bob");
@@ -90,7 +90,7 @@ class WatchTableTest {
     }
 
     @Test
-    void theRootWatchedRecursivelyHearsOfEverything() {
+    void aRecursiveWatchOnTheRootFiresForEveryZnode() {
         table.add("/", WatchKind.PERSISTENT_RECURSIVE, "bob");
 
         assertThat(take(Kind.DATA_CHANGED, "/")).containsExactly("bob");
@@ -98,7 +98,7 @@ class WatchTableTest {
     }
 
     @Test
-    void modesOfOnePathCoexistAndAreTakenOnce() {
+    void watchModesOnOnePathCoexistAndFireOnce() {
         table.add("/a", WatchKind.DATA, "bob");
         table.add("/a", WatchKind.PERSISTENT, "bob");
         table.add("/", WatchKind.PERSISTENT_RECURSIVE, "bob");
@@ -135,7 +135,7 @@ class WatchTableTest {
     }
 
     @Test
-    void aListKeepsWhatWasWatchedWhenItWasMade() {
+    void aListOfWatchesIgnoresLaterChanges() {
         table.add("/a", WatchKind.DATA, "bob");
         table.add("/b", WatchKind.PERSISTENT, "bob");
         table.add("/c", WatchKind.CHILDREN, "bob");
@@ -154,7 +154,7 @@ class WatchTableTest {
     /** Others watch the same paths, and changes happen, before the last watch of a client that is gone is removed. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 30, 61, 91, 120, 200})
-    void othersUseTheTableWhileTheWatchesOfAClientAreRemoved(int removed) {
+    void otherThreadsUseTheTableWhileTheWatchesOfAClientAreRemoved(int removed) {
         for (int i = 0; i < 30; i++) {
             table.add("/own" + i, WatchKind.DATA, "bob");
             table.add("/below" + i, WatchKind.PERSISTENT_RECURSIVE, "bob");
@@ -181,7 +181,7 @@ class WatchTableTest {
     }
 
     @Test
-    void tenThousandWatchersOfOnePathAreAllToldAndForgotten() {
+    void tenThousandWatchesOnOnePathAllFireAndAreRemoved() {
         for (int i = 0; i < 10_000; i++) {
             table.add("/a", WatchKind.DATA, "w" + i);
         }
@@ -197,7 +197,7 @@ class WatchTableTest {
     /** Against sets of triples, which is what the table means. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void theTableDoesWhatSetsWould(long seed) {
+    void theTableMatchesAModelOfSets(long seed) {
         Random random = new Random(seed);
         Map<String, Map<String, EnumSet<WatchKind>>> model = new HashMap<>();
         String[] paths = {"/", "/a", "/a/b", "/a/b/c", "/x"};

@@ -32,7 +32,7 @@ class LinkTest {
     private final Map<String, Optional<ClassNode>> known = new HashMap<>();
 
     @Test
-    void everyMethodThatIsCalledIsThere() throws Exception {
+    void everyCalledMethodExists() throws Exception {
         Set<String> missing = new TreeSet<>();
 
         for (Path file : classFiles()) {

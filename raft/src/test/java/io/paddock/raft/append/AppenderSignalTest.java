@@ -12,14 +12,14 @@ class AppenderSignalTest {
     private final AppenderSignal signal = new AppenderSignal("test");
 
     @Test
-    void aSignalThatComesBeforeTheWaitEndsIt() throws InterruptedException {
+    void anEarlySignalEndsTheNextWait() throws InterruptedException {
         signal.signal();
 
         assertThat(signal.await(1, TimeUnit.HOURS)).isTrue();
     }
 
     @Test
-    void aSignalCountsOnce() throws InterruptedException {
+    void aSignalEndsOnlyOneWait() throws InterruptedException {
         signal.signal();
         signal.signal();
 

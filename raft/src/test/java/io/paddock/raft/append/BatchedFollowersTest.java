@@ -31,19 +31,19 @@ final class BatchedFollowersTest {
     }
 
     @Test
-    void ofTwoFollowersTheHigherOneMayWait() {
+    void theFollowerWithTheHigherIdIsDelayed() {
         assertThat(waiting(1, TWO, THREE)).containsExactly(THREE);
         assertThat(waiting(1, TWO, THREE.at(90))).containsExactly(THREE.at(90));
     }
 
     @Test
-    void theOneWithoutClientsMayWaitForTheOther() {
+    void onlyAFollowerWithoutClientsIsDelayed() {
         assertThat(waiting(1, TWO, THREE.heard())).containsExactly(TWO);
         assertThat(waiting(1, TWO.heard(), THREE.heard())).isEmpty();
     }
 
     @Test
-    void nobodyWaitsForWhoIsBehindOrHasFailed() {
+    void noFollowerIsDelayedWhileTheOtherIsBehindOrHasFailed() {
         assertThat(waiting(1, TWO.at(99), THREE)).isEmpty();
         assertThat(waiting(1, TWO.at(99).heard(), THREE)).isEmpty();
         assertThat(waiting(1, TWO.failed(), THREE)).isEmpty();
@@ -51,7 +51,7 @@ final class BatchedFollowersTest {
     }
 
     @Test
-    void asManyAsAMajorityNeedsGetEverythingAtOnce() {
+    void enoughFollowersForAMajorityGetEachEntryAtOnce() {
         Server four = new Server(4, true, false, false, 100);
         Server five = new Server(5, true, false, false, 100);
 
@@ -61,14 +61,14 @@ final class BatchedFollowersTest {
     }
 
     @Test
-    void noMajorityNeedsAnObserver() {
+    void anObserverIsNeverNeededForAMajority() {
         assertThat(waiting(1, TWO.observing(), THREE)).containsExactly(TWO.observing());
         assertThat(waiting(0, TWO.observing())).containsExactly(TWO.observing());
         assertThat(waiting(0, TWO.observing().heard())).isEmpty();
     }
 
     @Test
-    void nobodyWaitsForWhoIsNoFollowerAnyMore() {
+    void aRemovedFollowerDoesNotCountForTheMajority() {
         BatchedFollowers batched = new BatchedFollowers();
         batched.add(TWO);
         batched.add(THREE);

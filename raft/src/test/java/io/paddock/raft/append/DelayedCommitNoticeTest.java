@@ -13,7 +13,7 @@ final class DelayedCommitNoticeTest {
     private final DelayedCommitNotice held = new DelayedCommitNotice();
 
     @Test
-    void aCommitWaitsSoLongAndNoLongerHoweverOftenItIsAskedAbout() {
+    void repeatedQueriesDoNotExtendTheDelayOfACommitNotification() {
         assertThat(held.holds(7, 3, BEGIN)).isTrue();
         assertThat(held.holds(7, 3, at(2))).isTrue();
         assertThat(held.leftMs(at(2))).isEqualTo(1);
@@ -23,7 +23,7 @@ final class DelayedCommitNoticeTest {
     }
 
     @Test
-    void aNewerCommitWaitsAnew() {
+    void aNewerCommitStartsANewDelay() {
         held.holds(7, 3, BEGIN);
 
         assertThat(held.holds(8, 3, at(3))).isTrue();
@@ -31,7 +31,7 @@ final class DelayedCommitNoticeTest {
     }
 
     @Test
-    void whoBeginsToListenWaitsNoLongerThanThoseWhoListen() {
+    void theDelayShrinksWhenAFollowerGetsClients() {
         held.holds(7, 20, BEGIN);
 
         assertThat(held.holds(7, 3, at(1))).isTrue();

@@ -22,7 +22,7 @@ class LeaderLossVoteTest {
     }
 
     @Test
-    void aFollowerHasNothingAgainstSomebodyWhoKnowsAsMuch() {
+    void aFollowerSupportsACandidateWithAnEqualLog() {
         assertThat(LeaderLossVote.objection(claim(1, LAST), FOLLOWER)).isEmpty();
         assertThat(LeaderLossVote.objection(claim(1, new LogPosition(5, 101)), FOLLOWER))
                 .isEmpty();
@@ -31,7 +31,7 @@ class LeaderLossVoteTest {
     }
 
     @Test
-    void whoLacksAnEntryOfThisServerIsNotSupported() {
+    void aCandidateWithAShorterLogIsNotSupported() {
         assertThat(LeaderLossVote.objection(claim(1, new LogPosition(5, 99)), FOLLOWER))
                 .isPresent();
         assertThat(LeaderLossVote.objection(claim(1, new LogPosition(4, 1_000)), FOLLOWER))
@@ -39,7 +39,7 @@ class LeaderLossVoteTest {
     }
 
     @Test
-    void anotherTermThanThisServersIsOver() {
+    void aCandidateOfAnotherTermIsNotSupported() {
         assertThat(LeaderLossVote.objection(new Claim(1, TERM - 1, LAST), FOLLOWER))
                 .isPresent();
         assertThat(LeaderLossVote.objection(new Claim(1, TERM + 1, LAST), FOLLOWER))
@@ -47,7 +47,7 @@ class LeaderLossVoteTest {
     }
 
     @Test
-    void aLeaderAndWhoKnowsOfNoneSupportNobody() {
+    void aLeaderAndAServerWithoutALeaderSupportNoCandidate() {
         assertThat(LeaderLossVote.objection(claim(1, LAST), new View(false, OptionalInt.of(SELF), TERM, LAST)))
                 .isPresent();
         assertThat(LeaderLossVote.objection(claim(1, LAST), new View(true, OptionalInt.empty(), TERM, LAST)))
@@ -55,7 +55,7 @@ class LeaderLossVoteTest {
     }
 
     @Test
-    void thePromiseIsOnesAtATimeAndEndsByItself() {
+    void aVoterSupportsOneCandidateAtATimeUntilItsPromiseExpires() {
         assertThat(succession.promise(claim(3, LAST), 0)).isTrue();
         assertThat(succession.promise(claim(3, LAST), 1))
                 .as("the same one, again")
@@ -72,13 +72,13 @@ class LeaderLossVoteTest {
     }
 
     @Test
-    void thePromiseOfAnEarlierTermBindsNoMore() {
+    void aPromiseOfAnEarlierTermDoesNotBind() {
         assertThat(succession.promise(new Claim(3, TERM - 1, LAST), 0)).isTrue();
         assertThat(succession.promise(claim(1, LAST), 0)).isTrue();
     }
 
     @Test
-    void ofTwoWhoClaimAtTheSameTimeExactlyOneYields() {
+    void exactlyOneOfTwoSimultaneousCandidatesYields() {
         LeaderLossVote lower = new LeaderLossVote(1);
         Claim ofLower = claim(1, LAST);
         Claim own = claim(SELF, LAST);
@@ -102,7 +102,7 @@ class LeaderLossVoteTest {
     }
 
     @Test
-    void aClaimHoldsNoLongerThanItsPromise() {
+    void aCandidacyExpiresWithItsPromise() {
         Claim own = claim(SELF, LAST);
         assertThat(succession.promise(own, 0)).isTrue();
         assertThat(succession.holds(own, LeaderLossVote.PROMISE_MS)).isTrue();

@@ -40,7 +40,7 @@ final class StalledDiskDetectorTest {
     }
 
     @Test
-    void aLeaderWhoseDiskStandsHandsOverAndAgainIfThatFailed() {
+    void aLeaderWhoseDiskStallsTransfersTheLeadershipAndRetries() {
         look(leader(7, 9, AHEAD));
 
         assertThat(advice(leader(7, 9, AHEAD), LOOKS - 1)).isEmpty();
@@ -49,7 +49,7 @@ final class StalledDiskDetectorTest {
     }
 
     @Test
-    void clientsOfAFollowerAreSentAwayAfterTwiceTheTimeAndAgain() {
+    void aStalledFollowerRepeatedlyDisconnectsItsClientsAfterTwiceTheTime() {
         look(follower(7, 8));
 
         assertThat(advice(follower(7, 9), 2 * LOOKS - 1)).isEmpty();
@@ -58,7 +58,7 @@ final class StalledDiskDetectorTest {
     }
 
     @Test
-    void soAreThoseOfALeaderThatHasHandedOverAndHearsNothingSince() {
+    void aStalledLeaderDisconnectsItsClientsAfterTheTransfer() {
         look(leader(7, 8, AHEAD));
 
         assertThat(advice(leader(7, 8, AHEAD), LOOKS)).containsExactly(Advice.HAND_OVER);
@@ -66,13 +66,13 @@ final class StalledDiskDetectorTest {
     }
 
     @Test
-    void aDiskThatNothingWaitsForIsFine() {
+    void anIdleDiskIsNotStalled() {
         assertThat(advice(leader(9, 9, AHEAD), 3 * LOOKS)).isEmpty();
         assertThat(advice(follower(9, 9), 3 * LOOKS)).isEmpty();
     }
 
     @Test
-    void whatALeaderHadBeyondItsSuccessorsLogIsNotWaitedFor() {
+    void entriesThatTheNextLeaderDiscardsDoNotCountAsAStall() {
         look(leader(7, 20, AHEAD));
         look(follower(7, 7));
 
@@ -80,7 +80,7 @@ final class StalledDiskDetectorTest {
     }
 
     @Test
-    void aDiskThatIsOnlySlowIsFine() {
+    void aSlowDiskIsNotStalled() {
         for (long flushed = 1; flushed < 50; flushed++) {
             assertThat(advice(leader(flushed, 100, List.of(voter(2, 100), voter(3, 100))), LOOKS - 1))
                     .isEmpty();
@@ -88,7 +88,7 @@ final class StalledDiskDetectorTest {
     }
 
     @Test
-    void aPauseOfTheWholeProcessIsNotTheDisks() {
+    void aPauseOfTheWholeProcessIsNotAStall() {
         look(leader(7, 9, AHEAD));
         nowMs += 100 * PATIENCE_MS;
 
@@ -98,7 +98,7 @@ final class StalledDiskDetectorTest {
     }
 
     @Test
-    void aLeaderStaysWithoutAMajorityThatHasMoreThanItsDisk() {
+    void aLeaderIsOvertakenOnlyIfAMajorityIsAheadOfItsDisk() {
         assertThat(leader(7, 9, List.of(voter(2, 8), voter(3, 7))).isOvertaken())
                 .isFalse();
         assertThat(leader(7, 9, List.of(voter(2, 9), voter(3, 8), voter(4, 8), voter(5, 0)))

@@ -29,7 +29,7 @@ class LogVolumeTest {
     }
 
     @Test
-    void theNewestBytesAreKept() {
+    void thePurgeKeepsTheNewestBytes() {
         LogVolume volume =
                 new LogVolume(new LogLimits(MIB, 8L * MIB, 1_000_000, 4L * MIB, 1_000_000, MIB), () -> Long.MAX_VALUE);
         volume.restartAfter(-1);
@@ -41,7 +41,7 @@ class LogVolumeTest {
     }
 
     @Test
-    void nothingAfterTheSnapshotIsPurgedAndThePurgeNeverGoesBack() {
+    void thePurgeNeverPassesTheSnapshotAndNeverGoesBack() {
         LogVolume volume = new LogVolume(new LogLimits(MIB, MIB, 1_000_000, 0, 0, MIB), () -> Long.MAX_VALUE);
         volume.restartAfter(3);
         for (int index = 4; index < 10; index++) {
@@ -53,7 +53,7 @@ class LogVolumeTest {
     }
 
     @Test
-    void manySmallEntriesAreNotKeptForTheirBytes() {
+    void theNumberOfKeptEntriesIsLimitedAlsoIfTheyAreSmall() {
         LogVolume volume =
                 new LogVolume(new LogLimits(MIB, MIB, 1_000_000, 1L << 40, 2_000, MIB), () -> Long.MAX_VALUE);
         volume.restartAfter(-1);

@@ -14,7 +14,7 @@ final class PurgedFilesTest {
     private Path directory;
 
     @Test
-    void waitsUntilWhatIsPurgedIsDeleted() throws Exception {
+    void theWaitEndsWhenThePurgedFilesAreDeleted() throws Exception {
         Path purged = Files.createFile(directory.resolve("log_0-9"));
         PurgedFiles files = PurgedFiles.hold(directory);
         FutureTask<Void> release = new FutureTask<>(() -> {

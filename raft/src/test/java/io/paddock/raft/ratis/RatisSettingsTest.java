@@ -28,7 +28,7 @@ class RatisSettingsTest {
             SocketRpcType.selectedIn(RatisSettings.properties(settings(List.of(ONE, TWO))));
 
     @Test
-    void everyPinIsInTheEffectiveProperties() {
+    void everyPinnedSettingIsInTheEffectiveProperties() {
         Map<String, String> pins = RatisSettings.pinned(settings(List.of(ONE, TWO)));
 
         assertThat(pins).hasSizeGreaterThan(40);
@@ -36,7 +36,7 @@ class RatisSettingsTest {
     }
 
     @Test
-    void whatDurabilityRestsOnIsSet() {
+    void theSettingsForDurabilityArePinned() {
         assertThat(RaftServerConfigKeys.Log.unsafeFlushEnabled(properties)).isFalse();
         assertThat(RaftServerConfigKeys.Log.asyncFlushEnabled(properties)).isFalse();
         assertThat(RaftServerConfigKeys.Log.useMemory(properties)).isFalse();
@@ -53,7 +53,7 @@ class RatisSettingsTest {
     }
 
     @Test
-    void whatSpeedRestsOnIsSet() {
+    void theSettingsForSpeedArePinned() {
         assertThat(RaftServerConfigKeys.Log.logMetadataEnabled(properties)).isFalse();
         assertThat(RaftServerConfigKeys.Log.appendEntriesComposeEnabled(properties))
                 .isFalse();
@@ -74,7 +74,7 @@ class RatisSettingsTest {
     }
 
     @Test
-    void theLongestEntryFitsEverywhere() {
+    void theLongestEntryFitsIntoEveryBuffer() {
         LogLimits large = new LogLimits(100 << 20, 1 << 20, 1, 0, 0, 8 << 20);
         RaftProperties wide = RatisSettings.properties(settings(List.of(ONE, TWO), large));
         int entry = 100 << 20;

@@ -76,7 +76,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void aQuestionGoesOutAsLengthKindNumberAndProtobuf() throws IOException {
+    void aRequestIsSentAsLengthKindNumberAndProtobuf() throws IOException {
         ask(Frame.Kind.VOTE, QUESTION, new Heard());
         DataInputStream in = new DataInputStream(accept().getInputStream());
         assertThat(in.readInt()).isEqualTo(9 + QUESTION.getSerializedSize());
@@ -87,7 +87,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void whatNobodyAnswersGoesOutWithTheNumberZeroAndItsAnswerIsIgnored() throws IOException {
+    void aOneWayMessageHasTheNumberZeroAndItsAnswerIsIgnored() throws IOException {
         Heard heard = new Heard();
         ask(Frame.Kind.APPEND, QUESTION, heard);
         link.tell(Frame.Kind.APPEND, QUESTION);
@@ -106,7 +106,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void withoutAConnectionNothingIsSentAndNobodyWaitsForOne() {
+    void withoutAConnectionNothingIsSentAndTheSenderDoesNotWait() {
         Heard heard = new Heard();
         assertThatThrownBy(() -> link.send(Frame.Kind.APPEND, QUESTION, heard))
                 .isInstanceOf(IOException.class)
@@ -116,7 +116,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void answersFindTheirQuestionsInAnyOrder() throws IOException {
+    void answersAreMatchedToTheirRequestsInAnyOrder() throws IOException {
         Heard first = new Heard();
         Heard second = new Heard();
         ask(Frame.Kind.APPEND, QUESTION, first);
@@ -130,7 +130,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void aFailureOfThePeerLosesThatQuestionOnly() throws IOException {
+    void anErrorOfThePeerFailsOnlyThatRequest() throws IOException {
         Heard first = new Heard();
         Heard second = new Heard();
         ask(Frame.Kind.APPEND, QUESTION, first);
@@ -143,7 +143,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void theEndOfAConnectionLosesAllQuestionsOnceAndTheNextOneConnectsAgain() throws IOException {
+    void aClosedConnectionFailsEachRequestOnceAndTheNextOneReconnects() throws IOException {
         Heard lost = new Heard();
         ask(Frame.Kind.APPEND, QUESTION, lost);
         ask(Frame.Kind.APPEND, QUESTION, lost);
@@ -171,7 +171,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void whatIsTooLongOrOfNoKindEndsTheConnection() throws IOException {
+    void anOverlongOrUnknownFrameClosesTheConnection() throws IOException {
         for (int[] lengthAndKind : new int[][] {{BODY_MAX + 10, 1}, {-1, 1}, {9, 0}, {9, 77}}) {
             Heard lost = new Heard();
             ask(Frame.Kind.APPEND, QUESTION, lost);
@@ -185,7 +185,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void nobodyIsThereIsAnErrorAndNotAWait() throws IOException {
+    void aRequestToAnUnreachablePeerFailsAtOnce() throws IOException {
         listener.close();
         assertThatThrownBy(() -> ask(Frame.Kind.APPEND, QUESTION, new Heard()))
                 .isInstanceOf(IOException.class)
@@ -193,7 +193,7 @@ class PeerLinkTest {
     }
 
     @Test
-    void aClosedLinkLosesWhatWaitsAndSendsNoMore() throws IOException {
+    void aClosedLinkFailsItsPendingRequestsAndSendsNoMore() throws IOException {
         Heard lost = new Heard();
         ask(Frame.Kind.APPEND, QUESTION, lost);
         link.close();

@@ -114,7 +114,7 @@ class PeerProofTest {
     }
 
     @Test
-    void aServerThatAcceptsNoPasswordsSaysSo() throws IOException {
+    void aServerWithoutAuthenticationReportsThat() throws IOException {
         assertThat(reply(PeerProof.NONE, Password.of("right", true, false)))
                 .contains("it refuses the credentials of this server");
     }
@@ -175,7 +175,7 @@ class PeerProofTest {
     }
 
     @Test
-    void theConnectingServerIsNotSatisfiedUntilTheOtherOneHasAnswered() throws IOException {
+    void theConnectingServerIsAuthenticatedOnlyAfterTheOtherHasAnswered() throws IOException {
         PeerProof unproven = new PeerProof() {
             @Override
             public boolean isOffered() {

@@ -27,7 +27,7 @@ class SendersTest {
     }
 
     @Test
-    void theEndOfAConnectionThatWasReplacedMeansNothing() {
+    void theEndOfAReplacedConnectionIsIgnored() {
         senders.sentBy(ONE, first);
         senders.sentBy(ONE, second);
         assertThat(senders.ended(first)).isEmpty();
@@ -36,7 +36,7 @@ class SendersTest {
     }
 
     @Test
-    void theEndOfAConnectionThatSentNoLogMeansNothing() {
+    void theEndOfAConnectionWithoutEntriesIsIgnored() {
         assertThat(senders.ended(first)).isEmpty();
     }
 }

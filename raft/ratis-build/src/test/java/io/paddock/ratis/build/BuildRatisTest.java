@@ -25,26 +25,26 @@ final class BuildRatisTest {
     }
 
     @Test
-    void namesAClassThatUpstreamHasChangedAndWhatWeChangeInIt() {
+    void theBuildNamesAClassThatUpstreamChangedAndOurChangesToIt() {
         assertThatThrownBy(() -> build("open " + CLASS + " 0", "  wrap isLeaderReady server.impl.Ours"))
                 .hasMessageContaining("org.apache.ratis." + CLASS + " " + DIGEST)
                 .hasMessageContaining("isLeaderReady");
     }
 
     @Test
-    void namesAClassThatAnotherChangeReliesOn() {
+    void theBuildNamesAChangedClassThatOurChangeReliesOn() {
         assertThatThrownBy(() -> build("check " + CLASS + " 0")).hasMessageContaining(CLASS);
     }
 
     @Test
-    void refusesToWrapAMethodThatIsNotThere() {
+    void theBuildRefusesToWrapAMissingMethod() {
         assertThatThrownBy(() ->
                         build("root " + CLASS, "open " + CLASS + " " + DIGEST, "  wrap isLeaderRead server.impl.Ours"))
                 .hasMessageContaining("isLeaderRead");
     }
 
     @Test
-    void refusesToReplaceACallThatIsNotMade() {
+    void theBuildRefusesToReplaceAMissingCall() {
         assertThatThrownBy(() -> build(
                         "root " + CLASS,
                         "open " + CLASS + " " + DIGEST,
@@ -53,12 +53,12 @@ final class BuildRatisTest {
     }
 
     @Test
-    void refusesToChangeAClassThatIsNotNeeded() {
+    void theBuildRefusesToChangeAnUnusedClass() {
         assertThatThrownBy(() -> build("open " + CLASS + " " + DIGEST)).hasMessageContaining(CLASS);
     }
 
     @Test
-    void writesTheClassesThatARootNeeds() throws IOException {
+    void theBuildWritesTheClassesThatARootNeeds() throws IOException {
         build("root util.Preconditions");
 
         assertThat(directory.resolve("classes/io/paddock/ratis/util/Preconditions.class"))

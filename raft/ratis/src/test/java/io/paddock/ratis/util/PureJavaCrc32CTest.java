@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class PureJavaCrc32CTest {
 
     @Test
-    void theChecksumIsThatOfTheStandard() {
+    void theChecksumIsTheStandardCrc32C() {
         PureJavaCrc32C sum = new PureJavaCrc32C();
         byte[] digits = "123456789".getBytes(StandardCharsets.US_ASCII);
         sum.update(digits, 0, digits.length);

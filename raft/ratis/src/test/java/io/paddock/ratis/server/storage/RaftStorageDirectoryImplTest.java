@@ -17,7 +17,7 @@ class RaftStorageDirectoryImplTest {
     private Path parent;
 
     @Test
-    void aNewOneIsMadeAndIsNotFormatted() throws IOException {
+    void aMissingDirectoryIsCreatedAndNotFormatted() throws IOException {
         RaftStorageDirectoryImpl directory = directory(SizeInBytes.ONE_KB);
         assertThat(directory.analyzeStorage(true)).isEqualTo(StorageState.NOT_FORMATTED);
         assertThat(directory.isCurrentEmpty()).isTrue();
@@ -32,7 +32,7 @@ class RaftStorageDirectoryImplTest {
     }
 
     @Test
-    void oneServerHasItAtATime() throws IOException {
+    void onlyOneServerCanLockTheDirectory() throws IOException {
         RaftStorageDirectoryImpl first = directory(SizeInBytes.ONE_KB);
         first.analyzeStorage(true);
         RaftStorageDirectoryImpl second = directory(SizeInBytes.ONE_KB);
@@ -49,13 +49,13 @@ class RaftStorageDirectoryImplTest {
     }
 
     @Test
-    void aFullDiskIsTold() throws IOException {
+    void aFullDiskIsReported() throws IOException {
         assertThat(directory(SizeInBytes.valueOf(Long.MAX_VALUE)).analyzeStorage(false))
                 .isEqualTo(StorageState.NO_SPACE);
     }
 
     @Test
-    void aFileInItsPlaceIsAnError() throws IOException {
+    void aFileInPlaceOfTheDirectoryIsAnError() throws IOException {
         Files.createFile(parent.resolve("group"));
         assertThatThrownBy(() -> directory(SizeInBytes.ONE_KB).analyzeStorage(true))
                 .isInstanceOf(IOException.class);

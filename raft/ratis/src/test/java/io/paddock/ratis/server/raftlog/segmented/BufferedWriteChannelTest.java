@@ -29,12 +29,12 @@ class BufferedWriteChannelTest {
     private final List<Long> preallocated = new ArrayList<>();
 
     @BeforeEach
-    void choose() {
+    void chooseFile() {
         file = directory.resolve("log_inprogress_0").toFile();
     }
 
     @Test
-    void whatIsInTheBufferIsInTheFileWhenFlushed() throws IOException {
+    void aFlushWritesTheBufferToTheFile() throws IOException {
         try (BufferedWriteChannel channel = open(false)) {
             put(channel, "abc");
             assertThat(content()).isEmpty();
@@ -47,7 +47,7 @@ class BufferedWriteChannelTest {
     }
 
     @Test
-    void anEntryThatFindsNoRoomSendsTheOthersToTheFile() throws IOException {
+    void aFullBufferIsWrittenBeforeTheNextEntry() throws IOException {
         try (BufferedWriteChannel channel = open(false)) {
             put(channel, "0123456789");
             put(channel, "abcdefg");
@@ -68,7 +68,7 @@ class BufferedWriteChannelTest {
     }
 
     @Test
-    void anEntryOfAnotherLengthThanToldIsRefused() throws IOException {
+    void anEntryWithAnotherLengthThanDeclaredIsRefused() throws IOException {
         try (BufferedWriteChannel channel = open(false)) {
             assertThatThrownBy(() -> channel.writeToBuffer(3, buffer -> buffer.put((byte) 1)))
                     .isInstanceOf(IllegalStateException.class);
@@ -76,7 +76,7 @@ class BufferedWriteChannelTest {
     }
 
     @Test
-    void nothingOvertakesTheBuffer() throws IOException {
+    void aDirectWriteIsRefusedWhileTheBufferHasData() throws IOException {
         try (BufferedWriteChannel channel = open(false)) {
             channel.writeToChannel(ByteBuffer.wrap(bytes("header")));
             assertThat(content()).isEqualTo("header");
@@ -103,7 +103,7 @@ class BufferedWriteChannelTest {
     }
 
     @Test
-    void closingCutsOffWhatWasAllocated() throws IOException {
+    void closingTruncatesThePreallocatedSpace() throws IOException {
         BufferedWriteChannel channel = open(false);
         putGrowing(channel, "abc");
         channel.flush();
@@ -116,7 +116,7 @@ class BufferedWriteChannelTest {
     }
 
     @Test
-    void appendingGoesOnBehindWhatIsThere() throws IOException {
+    void appendingContinuesAfterTheExistingContent() throws IOException {
         Files.write(file.toPath(), bytes("abc"));
         try (BufferedWriteChannel channel = open(true)) {
             putGrowing(channel, "de");

@@ -32,14 +32,14 @@ final class DurableLogTest {
     }
 
     @Test
-    void aNewSegmentOfTheLogIsThereAfterALossOfPower() throws Exception {
+    void aNewSegmentOfTheLogSurvivesALossOfPower() throws Exception {
         Path segment = directory.resolve("log_inprogress_0");
 
         assertThat(flushed(() -> open(segment, false))).contains(directory.toString());
     }
 
     @Test
-    void whatAKilledProcessDidNotFlushIsFlushedByTheNextOne() throws Exception {
+    void theNextProcessFlushesTheEntriesOfAKilledOne() throws Exception {
         Path segment = directory.resolve("log_inprogress_0");
         open(segment, false);
 

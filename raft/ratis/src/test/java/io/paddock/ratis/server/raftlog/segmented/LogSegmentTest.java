@@ -65,7 +65,7 @@ class LogSegmentTest {
     }
 
     @Test
-    void allEntriesAreFoundWhileItGrows() throws IOException {
+    void allEntriesAreFoundWhileTheSegmentGrows() throws IOException {
         assertThat(segment.getLastTermIndex()).isNull();
         assertThat(segment.hasEntries()).isFalse();
         for (int i = 0; i < 50; i++) {
@@ -76,7 +76,7 @@ class LogSegmentTest {
     }
 
     @Test
-    void whatIsLeftToTheFileIsReadWhenItIsAskedFor() throws IOException {
+    void anEvictedEntryIsReadFromTheFile() throws IOException {
         append(1_000);
         finishFile();
         segment.evictCache();
@@ -92,7 +92,7 @@ class LogSegmentTest {
     }
 
     @Test
-    void itIsReadFromItsFile() throws IOException {
+    void aSegmentIsLoadedFromItsFile() throws IOException {
         append(700);
         out.flush();
         File file = segment.getFile();
@@ -138,7 +138,7 @@ class LogSegmentTest {
     }
 
     @Test
-    void aFileThatEndsBeforeItsNameSaysIsRefused() throws IOException {
+    void aFileWithFewerEntriesThanItsNameDeclaresIsRefused() throws IOException {
         append(10);
         finishFile();
         File file = segment.getFile();
@@ -150,7 +150,7 @@ class LogSegmentTest {
     }
 
     @Test
-    void itsEndIsCutOff() throws IOException {
+    void aSegmentCanBeTruncated() throws IOException {
         append(300);
         while (expected.size() > 1) {
             int rest = 1 + random.nextInt(expected.size() - 1);
@@ -176,7 +176,7 @@ class LogSegmentTest {
     }
 
     @Test
-    void anEntryOfAnotherTermIsNotTakenForTheOneWanted() throws IOException {
+    void aLookupDoesNotReturnAnEntryOfAnotherTerm() throws IOException {
         append(100);
         TermIndex first = TermIndex.valueOf(expected.get(0));
         assertThat(segment.getEntryFromCache(TermIndex.valueOf(first.getTerm() + 1, first.getIndex())))
@@ -201,7 +201,7 @@ class LogSegmentTest {
     }
 
     @Test
-    void whoReadsWhileItGrowsFindsAllThatIsThere() throws Exception {
+    void aConcurrentReaderFindsEveryAppendedEntry() throws Exception {
         int count = 30_000;
         CompletableFuture<Long> reader = CompletableFuture.supplyAsync(() -> {
             Random choice = new Random(seed);

@@ -33,12 +33,12 @@ class SegmentedRaftLogOutputStreamTest {
     private File file;
 
     @BeforeEach
-    void choose() {
+    void chooseFile() {
         file = directory.resolve("log_inprogress_0").toFile();
     }
 
     @Test
-    void theLogReadsWhatWasWrittenAndWhatWasAddedLater() throws IOException {
+    void writtenAndAppendedEntriesAreReadBack() throws IOException {
         List<LogEntryProto> entries =
                 IntStream.range(0, 20).mapToObj(i -> entry(i, i * 10)).toList();
         try (SegmentedRaftLogOutputStream out = open(false)) {
@@ -57,7 +57,7 @@ class SegmentedRaftLogOutputStreamTest {
     }
 
     @Test
-    void roomIsMadeForShortEntriesUpToTheSegmentsEndAndGivenBack() throws IOException {
+    void spaceForShortEntriesIsPreallocatedWithinTheSegmentAndReleased() throws IOException {
         try (SegmentedRaftLogOutputStream out = open(false)) {
             assertThat(file.length()).isEqualTo(HEADER_BYTES);
             write(out, entry(0, 100));
@@ -76,7 +76,7 @@ class SegmentedRaftLogOutputStreamTest {
     }
 
     @Test
-    void nothingIsMadeInAdvanceForLongEntries() throws IOException {
+    void noSpaceIsPreallocatedForLongEntries() throws IOException {
         int length = 300_000;
         ByteBuffer buffer = ByteBuffer.allocateDirect(2 * length);
         try (SegmentedRaftLogOutputStream out =
@@ -88,7 +88,7 @@ class SegmentedRaftLogOutputStreamTest {
     }
 
     @Test
-    void anEntryLongerThanWhatIsLeftOfTheSegmentHasRoom() throws IOException {
+    void anEntryMayExceedTheRestOfTheSegment() throws IOException {
         try (SegmentedRaftLogOutputStream out = open(false)) {
             write(out, entry(0, 15_000));
             assertThat(read()).containsExactly(entry(0, 15_000));
@@ -96,7 +96,7 @@ class SegmentedRaftLogOutputStreamTest {
     }
 
     @Test
-    void aSumTellsADamagedEntry() throws IOException {
+    void theChecksumRevealsADamagedEntry() throws IOException {
         try (SegmentedRaftLogOutputStream out = open(false)) {
             write(out, entry(0, 100));
         }
