@@ -17,7 +17,7 @@ class ArchitectureTest {
             slices().matching("io.paddock.shell.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule THE_PARTS_DO_NOT_KNOW_THE_PROGRAM = noClasses()
+    static final ArchRule THE_PACKAGES_DO_NOT_DEPEND_ON_THE_MAIN_CLASS = noClasses()
             .that()
             .resideInAPackage("io.paddock.shell.*..")
             .should()
@@ -25,7 +25,7 @@ class ArchitectureTest {
             .resideInAPackage("io.paddock.shell");
 
     @ArchTest
-    static final ArchRule THERE_IS_NO_STATIC_STATE =
+    static final ArchRule NO_CLASS_HAS_STATIC_STATE =
             fields().that().areStatic().should().beFinal();
 
     @ArchTest
@@ -47,7 +47,7 @@ class ArchitectureTest {
             .resideInAPackage("org.jline..");
 
     @ArchTest
-    static final ArchRule NOTHING_OF_THE_SERVER_IS_USED = noClasses()
+    static final ArchRule THE_SHELL_USES_NO_CLASS_OF_THE_SERVER = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.paddock.server..", "io.paddock.tree..", "io.paddock.machine..");

@@ -33,7 +33,7 @@ class ChildProgramTest {
     }
 
     @Test
-    void anEditIsRefusedWhenSomebodyElseWasQuickerAndTheTextIsKept() throws Exception {
+    void anEditIsRefusedAfterAConcurrentChangeAndTheTextIsKept() throws Exception {
         Path begun = folder.resolve("begun");
         Path go = folder.resolve("go");
         environment.put(
@@ -59,7 +59,7 @@ class ChildProgramTest {
     }
 
     @Test
-    void aLeaderThatLostItsSessionStandsAgainAndLeadsAgain(ServerUnderTest.Server server) throws Exception {
+    void anElectedShellThatLostItsSessionRejoinsAndLeadsAgain(ServerUnderTest.Server server) throws Exception {
         Path runs = folder.resolve("runs");
         String program = "echo run >>" + runs + "; [ $(wc -l <" + runs + ") -lt 2 ] || exit 0;"
                 + " trap 'exit 9' TERM; while :; do sleep 0.05; done";
@@ -82,7 +82,7 @@ class ChildProgramTest {
     }
 
     @Test
-    void aShellThatIsToldToEndStopsItsScriptAndWhatThatRunsAndFreesTheLockAtOnce() throws Exception {
+    void aTerminatedShellStopsItsScriptWithItsChildrenAndFreesTheLockAtOnce() throws Exception {
         Path begun = folder.resolve("begun");
         Path told = folder.resolve("told");
         String step = script("trap 'touch " + told + "; exit 9' TERM; touch " + begun + "; while [ -e " + begun

@@ -37,7 +37,7 @@ class CompletionScriptTest {
     }
 
     @Test
-    void bashCompletesWhatIsTypedAtATerminal() throws Exception {
+    void bashCompletesAtARealTerminal() throws Exception {
         List<String> bash = List.of("bash", "--norc", "--noprofile", "-i");
         try (TerminalSession session = TerminalSession.run(Map.of(), bash)) {
             session.type("PS1='rea''dy> '\r");
@@ -55,7 +55,7 @@ class CompletionScriptTest {
     }
 
     @Test
-    void theScriptForZshIsOneForItsCompletionSystem() throws Exception {
+    void theScriptForZshUsesItsCompletionSystem() throws Exception {
         Path script = script("zsh");
 
         assertThat(script)

@@ -64,7 +64,7 @@ class ControlCharactersTest {
     }
 
     @Test
-    void completionsWatchEventsAndThePromptAreText() throws Exception {
+    void completionsWatchEventsAndThePromptShowControlCharactersAsText() throws Exception {
         try (TerminalSession session = TerminalSession.start(environment)) {
             session.awaitOutput("(CONNECTED) 0] ");
             session.type("stat /names/x\t\r");

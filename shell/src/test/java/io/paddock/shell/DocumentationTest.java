@@ -27,7 +27,8 @@ class DocumentationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "docs/shell.md"})
-    void everyLineEndsAsThePageSays(String page, ServerUnderTest.Server server) throws Exception {
+    void everyCommandInTheManualExitsWithItsDocumentedStatus(String page, ServerUnderTest.Server server)
+            throws Exception {
         Path shell = Files.createDirectory(folder.resolve("bin")).resolve("shell.sh");
         Files.writeString(shell, "#!/bin/sh\nexec " + quoted(JavaCommand.ofShell()) + " \"$@\"\n");
         assertThat(shell.toFile().setExecutable(true)).isTrue();

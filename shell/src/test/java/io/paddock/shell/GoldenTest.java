@@ -51,7 +51,7 @@ class GoldenTest {
 
     @ParameterizedTest(name = "{0} as {1}")
     @MethodSource("scenarios")
-    void aSessionPrintsWhatTheGoldenFileSays(String name, OutputFormat format, ServerUnderTest.Server server)
+    void aSessionPrintsItsGoldenOutput(String name, OutputFormat format, ServerUnderTest.Server server)
             throws Exception {
         List<String> commands = Files.readAllLines(FOLDER.resolve(name + ".commands"));
         boolean isAtRoot = commands.get(0).equals("# at the root");

@@ -35,7 +35,7 @@ class InteractiveTest {
     }
 
     @Test
-    void linesAreRunAndCtrlDLeaves() throws Exception {
+    void theShellRunsTypedLinesAndExitsOnCtrlD() throws Exception {
         try (TerminalSession session = start()) {
             session.type("create /app hello\r");
             session.awaitOutput("Created /app");
@@ -133,7 +133,7 @@ class InteractiveTest {
     }
 
     @Test
-    void ctrlCStopsWhatFollowsASubtreeAndWhatRunsUnderALock() throws Exception {
+    void ctrlCStopsAFollowingWatchAndAProgramUnderALock() throws Exception {
         try (TerminalSession session = start()) {
             session.type("create /app x\r");
             session.awaitOutput("(CONNECTED) 1] ");
@@ -161,7 +161,7 @@ class InteractiveTest {
     }
 
     @Test
-    void ctrlCInTheEditorIsTheEditorsOwn(ServerUnderTest.Server server) throws Exception {
+    void ctrlCInTheEditorReachesOnlyTheEditor(ServerUnderTest.Server server) throws Exception {
         create(server, "/text");
         // The signal ends a read, with which this editor begins again.
         String editor =
@@ -200,7 +200,7 @@ class InteractiveTest {
     }
 
     @Test
-    void oneCommandAtATerminalAsksToo() throws Exception {
+    void aSingleCommandAtATerminalAlsoAsksForConfirmation() throws Exception {
         Path source = Files.writeString(folder.resolve("c.yaml"), "a: 1\n");
         try (TerminalSession session =
                 TerminalSession.start(environment(), "apply", source.toString(), "--root", "/app", "--no-backup")) {
@@ -213,7 +213,7 @@ class InteractiveTest {
     }
 
     @Test
-    void aLostConnectionIsToldAboveTheLineThatIsTyped(ServerUnderTest.Server server) throws Exception {
+    void aLostConnectionIsReportedAboveThePrompt(ServerUnderTest.Server server) throws Exception {
         try (Relay relay = new Relay(server.address())) {
             servers = relay.address() + servers.substring(servers.indexOf('/'));
             try (TerminalSession session = start()) {

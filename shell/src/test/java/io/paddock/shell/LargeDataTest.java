@@ -34,7 +34,7 @@ class LargeDataTest {
     }
 
     @Test
-    void aServerThatAllowsMoreIsUsedUpToItsOwnLimit() throws Exception {
+    void theShellWritesDataUpToTheRaisedLimitOfTheServer() throws Exception {
         Path data = Files.writeString(folder.resolve("data"), "x".repeat(3_000_000));
         Path script = Files.write(
                 folder.resolve("script"),
@@ -53,7 +53,7 @@ class LargeDataTest {
     }
 
     @Test
-    void dataAboveTheLimitIsRefusedWithTheLimit(@TempDir Path other) throws Exception {
+    void dataAboveTheLimitIsRefusedAndTheErrorNamesTheLimit(@TempDir Path other) throws Exception {
         Path data = Files.writeString(other.resolve("data"), "x".repeat(1_500_000));
         ZooKeeperProcess usual = new ZooKeeperProcess();
         try {

@@ -30,13 +30,13 @@ class LostConnectionTest {
     }
 
     @AfterEach
-    void leave() throws Exception {
+    void closeClientAndRelay() throws Exception {
         other.close();
         relay.close();
     }
 
     @Test
-    void aLostConnectionIsToldAndReMadeAndItsWatchesAreKept() throws Exception {
+    void theShellReportsALostConnectionReconnectsAndKeepsItsWatches() throws Exception {
         try (ShellUnderTest.Running session = shell.start("-f", "-")) {
             session.type("create /w x", "Created /w");
             session.type("get -w /w", "x");

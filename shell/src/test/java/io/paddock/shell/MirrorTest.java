@@ -32,7 +32,7 @@ class MirrorTest {
     }
 
     @AfterEach
-    void leave() throws Exception {
+    void closeClient() throws Exception {
         client.close();
     }
 
@@ -79,7 +79,7 @@ class MirrorTest {
     }
 
     @Test
-    void itGoesOnWhenTheSourceComesBackWithAnotherSession(ServerUnderTest.Server server) throws Exception {
+    void aMirrorContinuesWhenTheSourceReturnsWithAnotherSession(ServerUnderTest.Server server) throws Exception {
         try (Relay relay = new Relay(server.address())) {
             String from = relay.address() + servers.substring(servers.indexOf('/')) + "/from";
             ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", servers));
@@ -109,7 +109,7 @@ class MirrorTest {
     }
 
     @Test
-    void sequentialZnodesGoOnWithTheirNumbersInTheCopyIfThatIsWanted() throws Exception {
+    void theCopyContinuesTheSequenceNumbersOnRequest() throws Exception {
         List<Op> passing = new ArrayList<>();
         for (int i = 0; i < 600; i++) {
             passing.add(Op.create("/from/old/x", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
@@ -130,7 +130,7 @@ class MirrorTest {
     }
 
     @Test
-    void aCopyInTheOriginalItselfIsRefusedUnderEveryNameOfTheServers() throws Exception {
+    void aMirrorIntoItsOwnSourceIsRefusedUnderEveryNameOfTheServers() throws Exception {
         ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", servers));
         String address = servers.substring(0, servers.indexOf('/'));
         String inside = address + "," + address + servers.substring(address.length()) + "/from/copy";

@@ -34,26 +34,26 @@ class PackagedShellTest {
     }
 
     @Test
-    void aJarOfTheClassesBesideItIsTaken() {
+    void aJarThatMatchesTheCompiledClassesIsUsed() {
         assertThat(PackagedShell.find(target)).isPresent();
     }
 
     @Test
-    void aJarOfOlderClassesIsNot() throws IOException {
+    void aJarOfOlderClassesIsNotUsed() throws IOException {
         Files.writeString(classFile, "two");
 
         assertThat(PackagedShell.find(target)).isEmpty();
     }
 
     @Test
-    void aJarThatLacksAClassIsNot() throws IOException {
+    void aJarThatLacksAClassIsNotUsed() throws IOException {
         Files.copy(classFile, classFile.resolveSibling("B.class"));
 
         assertThat(PackagedShell.find(target)).isEmpty();
     }
 
     @Test
-    void withoutAJarThereIsNone() throws IOException {
+    void withoutAJarNoPackagedShellIsFound() throws IOException {
         Files.delete(jar);
 
         assertThat(PackagedShell.find(target)).isEmpty();

@@ -49,7 +49,7 @@ class ProvisionTest {
     }
 
     @Test
-    void anExportDuringWritesWarnsThatItIsNoMomentOfTheTree(ServerUnderTest.Server server) throws Exception {
+    void anExportDuringWritesWarnsThatItIsInconsistent(ServerUnderTest.Server server) throws Exception {
         run("create", "/busy");
         String busy = servers.substring(servers.indexOf('/')) + "/busy";
         AtomicBoolean isOver = new AtomicBoolean();
@@ -76,7 +76,7 @@ class ProvisionTest {
     }
 
     @Test
-    void aPlanTellsTheChangesAndEndsWithTwoThenZeroOnceApplied() throws IOException {
+    void aPlanListsTheChangesAndExitsWithTwoUntilTheyAreApplied() throws IOException {
         Path source = file("c.yaml", "db:\n  host: h1\n  port: 5432\nnone: null\nempty: \"\"\n");
 
         assertThat(run("plan", source.toString(), "--root", "/app").code()).isEqualTo(2);
@@ -94,7 +94,7 @@ class ProvisionTest {
     }
 
     @Test
-    void anApplyTouchesOnlyWhatDiffers() throws IOException {
+    void anApplyWritesOnlyTheDifferences() throws IOException {
         apply(file("c.yaml", "a: 1\nb: 1\n"), "--root", "/app");
         apply(file("c.yaml", "a: 1\nb: 2\n"), "--root", "/app");
 
@@ -129,7 +129,7 @@ class ProvisionTest {
     }
 
     @Test
-    void aChangeBySomebodyElseBetweenPlanAndApplyAbortsItWithNothingDone() throws IOException {
+    void aConcurrentChangeBetweenPlanAndApplyAbortsWithoutAWrite() throws IOException {
         apply(file("c.yaml", "a: 1\nb: 1\n"), "--root", "/app");
         Path next = file("c.yaml", "a: 2\nb: 2\n");
         person = question -> {
@@ -147,7 +147,7 @@ class ProvisionTest {
     }
 
     @Test
-    void whoSaysNoOrCannotBeAskedChangesNothing() throws IOException {
+    void anApplyWithoutConfirmationChangesNothing() throws IOException {
         Path source = file("c.yaml", "a: 1\n");
         person = question -> false;
         assertThat(run("apply", source.toString())).isEqualTo(ExitStatus.REFUSED);
@@ -158,7 +158,7 @@ class ProvisionTest {
     }
 
     @Test
-    void aRollbackRestoresWhatAnApplyReplacedUnlessSomebodyChangedItSince() throws IOException {
+    void aRollbackUndoesAnApplyUnlessTheZnodesHaveChangedSince() throws IOException {
         apply(file("c.yaml", "a: 1\ngone:\n  deep: x\n"), "--root", "/app");
         Path backup = folder.resolve("backup.json");
         Path next = file("c.yaml", "a: 2\nnew: y\n");
@@ -201,7 +201,7 @@ class ProvisionTest {
     }
 
     @Test
-    void manyZnodesGoInSeveralTransactionsAndComeBackInEveryFormat() throws IOException {
+    void manyZnodesAreAppliedInSeveralTransactionsAndExportedInEveryFormat() throws IOException {
         StringBuilder yaml = new StringBuilder("bin: {$base64: \"AP8Q\"}\nacl: {$data: x, $acl: \"world:anyone:r\"}\n");
         for (int number = 0; number < 700; number++) {
             yaml.append("n")
@@ -249,7 +249,7 @@ class ProvisionTest {
     }
 
     @Test
-    void aDirectiveThatSaysFalseDoesNothingAndOneThatSaysNeitherIsAMistake() throws IOException {
+    void aFalseDirectiveDoesNothingAndANonBooleanOneIsAnError() throws IOException {
         apply(file("c.yaml", "a: {$data: x, b: 1}\n"), "--root", "/app");
 
         transcript = new Transcript();
@@ -261,7 +261,7 @@ class ProvisionTest {
     }
 
     @Test
-    void aSecretIsNotPrintedEitherWhenItIsReplacedRemovedOrMirrored() throws IOException {
+    void aSecretIsNotPrintedWhenItIsReplacedRemovedOrMirrored() throws IOException {
         file("password", "hunter2\n");
         Path source =
                 file("c.yaml", "db: {password: {$secret: '@password'}, token: {$secret: '@password'}, user: app}\n");
@@ -289,7 +289,7 @@ class ProvisionTest {
     }
 
     @Test
-    void whatAnotherSourceOwnsIsChangedOnlyWhenAdopted() throws IOException {
+    void theSubtreeOfAnotherSourceIsChangedOnlyWhenAdopted() throws IOException {
         apply(file("one.yaml", "a: 1\n"), "--root", "/app");
         apply(file("deep.yaml", "x: 1\n"), "--root", "/app/deep");
 
@@ -343,7 +343,7 @@ class ProvisionTest {
     }
 
     @Test
-    void aChangeMeanwhileAbortsWithNothingDoneInThatTransactionAndSaysWhatWasDoneBefore() throws IOException {
+    void aConcurrentChangeAbortsItsTransactionAndEarlierOnesAreReported() throws IOException {
         StringBuilder first = new StringBuilder();
         StringBuilder next = new StringBuilder();
         for (int number = 100; number < 140; number++) {
@@ -375,7 +375,7 @@ class ProvisionTest {
     }
 
     @Test
-    void anAclThatIsNotSeenInFullIsComparedButNeverCopied() throws IOException {
+    void anAclWithHiddenHashesIsComparedButNeverCopied() throws IOException {
         String acl = "digest:bob:nobodyknows=:cdrwa,world:anyone:r";
         run("-c", "create /app; create /app/bobs x " + acl);
 
@@ -399,7 +399,7 @@ class ProvisionTest {
     }
 
     @Test
-    void aMarkerRecordsSourceRevisionTimeAndWho() throws IOException {
+    void aMarkerRecordsSourceRevisionTimeAndUser() throws IOException {
         apply(file("c.yaml", "a: 1\n"), "--root", "/app", "--revision", "abc123");
 
         transcript = new Transcript();
@@ -468,7 +468,7 @@ class ProvisionTest {
     }
 
     @Test
-    void aDiffTellsAlsoWhatAnApplyWouldKeepOrMayNotChange(ServerUnderTest.Server server) throws Exception {
+    void aDiffAlsoListsZnodesThatAnApplyWouldKeepOrCannotChange(ServerUnderTest.Server server) throws Exception {
         run("-c", "create /left; create /right; create /left/above x; create /left/closed x world:anyone:r");
         apply(file("c.yaml", "a: 1\n"), "--root", "/left/owned");
         run("-c", "create /right/closed y");

@@ -28,7 +28,7 @@ class ServerRoundTripTest {
     private static final String ANN = "ann:RYbu6l5aZwqon8VWmkcGvezdzfc=";
 
     @Test
-    void anAppliedTreeIsExportedToTheByte(ServerUnderTest.Server server) {
+    void anAppliedTreeIsExportedByteForByte(ServerUnderTest.Server server) {
         Random random = new Random(SEED);
         for (int i = 0; i < 30; i++) {
             NavigableMap<String, Znode> tree = tree(random);

@@ -36,7 +36,7 @@ class ShellTest {
     }
 
     @Test
-    void aCommandOnTheLineIsRunAndPrintsItsDataAlone() {
+    void aCommandInTheArgumentsRunsAndPrintsOnlyItsData() {
         assertThat(run("-s", servers, "create", "/a", "b")).isEqualTo(ExitStatus.DONE);
         assertThat(run("-s", servers, "get", "/a")).isEqualTo(ExitStatus.DONE);
 
@@ -56,13 +56,13 @@ class ShellTest {
     }
 
     @Test
-    void whatIsMissingOrRefusedEndsWithOne() {
+    void aMissingZnodeOrARefusalExitsWithOne() {
         assertThat(run("get", "/missing").code()).isEqualTo(1);
         assertThat(transcript.text()).isEqualTo("! Node does not exist: /missing\n");
     }
 
     @Test
-    void aWrongCommandLineEndsWithTwo() {
+    void anInvalidCommandLineExitsWithTwo() {
         assertThat(run("get").code()).isEqualTo(2);
         assertThat(run("nonsense").code()).isEqualTo(2);
         assertThat(run("--nonsense").code()).isEqualTo(2);
@@ -77,7 +77,7 @@ class ShellTest {
     }
 
     @Test
-    void noConnectionEndsWithThreeAndSaysWhy() throws IOException {
+    void aFailedConnectionExitsWithThreeAndPrintsTheReason() throws IOException {
         int deadPort = FreePort.next();
 
         assertThat(run("-s", "127.0.0.1:" + deadPort, "--connect-timeout", "200", "ls", "/")
@@ -87,14 +87,14 @@ class ShellTest {
     }
 
     @Test
-    void whatIsNotAuthorisedEndsWithFour() {
+    void anUnauthorisedCommandExitsWithFour() {
         run("create", "/mine", "x", "digest:ann:nobodyknows:cdrwa");
 
         assertThat(run("get", "/mine").code()).isEqualTo(4);
     }
 
     @Test
-    void parentsAreMadeBelowZnodesThatAreClosed() {
+    void missingParentsAreCreatedBelowProtectedZnodes() {
         run("-c", "create /team; setAcl / world:anyone:r");
 
         assertThat(run("put", "-p", "/team/x/y", "1")).isEqualTo(ExitStatus.DONE);
@@ -102,7 +102,7 @@ class ShellTest {
     }
 
     @Test
-    void parentsAreNoWiderThanWhatIsMadeBelowUnlessThatShutsItsMakerOut() {
+    void newParentsGetTheAclOfTheirChildUnlessThatLocksOutTheCreator() {
         run("create", "-p", "/open/a/b", "x", "world:anyone:r");
         run("--auth", "env:ANN", "create", "-p", "/ann/a/b", "x", "auth::cdrwa");
         run("--auth", "env:ANN", "create", "-p", "/shown/a/b", "x", "world:anyone:r");
@@ -132,7 +132,7 @@ class ShellTest {
     }
 
     @Test
-    void aFailureIsAJsonObjectWhereJsonIsAskedFor() {
+    void aFailureIsAJsonObjectWithJsonOutput() {
         run("--output", "json", "get", "/missing");
 
         assertThat(transcript.text())
@@ -149,7 +149,7 @@ class ShellTest {
     }
 
     @Test
-    void aCommandWhoseDataIsLostHasFailedUnlessItsReaderHasGone() throws Exception {
+    void unwritableOutputFailsACommandUnlessThePipeWasClosed() throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 "bash", "-c", "exec 3> >(:); wait $!; \"$@\" >&3; echo $?; \"$@\" >/dev/full; echo $?", "bash"));
         command.addAll(JavaCommand.ofShell("-c", "help; nonsense"));
@@ -170,7 +170,7 @@ class ShellTest {
     }
 
     @Test
-    void severalCommandsGoOnWhenToldToAndEndAsTheFirstFailureDid() {
+    void keepGoingRunsAllCommandsAndExitsWithTheFirstFailure() {
         ExitStatus status = run("--keep-going", "-c", "nonsense; create /a x; create /a x");
 
         assertThat(status).isEqualTo(ExitStatus.USAGE);
@@ -193,7 +193,7 @@ class ShellTest {
     }
 
     @Test
-    void aScriptComesFromStandardInputAndDataThenCannot() {
+    void aScriptOnStandardInputCannotReadDataFromThere() {
         input = "create /a x\ncreate /b -\n";
 
         assertThat(run("-f", "-")).isEqualTo(ExitStatus.USAGE);
@@ -213,14 +213,14 @@ class ShellTest {
     }
 
     @Test
-    void anUnreadableDataFileIsNamedAndNothingIsMade() {
+    void anUnreadableDataFileIsNamedAndNoZnodeIsCreated() {
         assertThat(run("create", "/a", "@/missing/file")).isEqualTo(ExitStatus.USAGE);
         assertThat(transcript.text()).contains("/missing/file");
         assertThat(run("stat", "/a")).isEqualTo(ExitStatus.REFUSED);
     }
 
     @Test
-    void credentialsComeFromAFileOrTheEnvironmentAndNeverFromTheLine() throws IOException {
+    void credentialsComeFromAFileOrTheEnvironmentAndNeverFromTheCommandLine() throws IOException {
         Path file = Files.writeString(folder.resolve("auth"), "digest:ann:secret\n");
 
         run("--auth", "@" + file, "create", "/mine", "x", "auth::cdrwa");
@@ -243,7 +243,7 @@ class ShellTest {
     }
 
     @Test
-    void theHelpTellsTheExitStatuses() {
+    void theHelpListsTheExitStatuses() {
         assertThat(run("--help")).isEqualTo(ExitStatus.DONE);
         assertThat(transcript.text()).contains("0 done", "4 not");
     }

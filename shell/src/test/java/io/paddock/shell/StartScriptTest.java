@@ -20,12 +20,12 @@ class StartScriptTest {
     private Path folder;
 
     @Test
-    void itStartsTheJavaOfJavaHome() throws Exception {
+    void theScriptStartsTheJavaOfJavaHome() throws Exception {
         assertThat(start("C.UTF-8")).startsWith("Java of JAVA_HOME");
     }
 
     @Test
-    void argumentsAreReadAsUtf8WhereTheLocaleKnowsAsciiAlone() throws Exception {
+    void argumentsAreReadAsUtf8InAnAsciiLocale() throws Exception {
         assertThat(start("C")).endsWith(", C.UTF-8\n");
     }
 

@@ -21,7 +21,7 @@ class StartingServerTest {
     private final List<Socket> clients = new CopyOnWriteArrayList<>();
 
     @Test
-    void itIsNotTroubledWithTls() throws Exception {
+    void theShellDoesNotTryTlsWithAStartingServer() throws Exception {
         ShellUnderTest shell = new ShellUnderTest(Map.of());
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread serving = new Thread(() -> serve(server), "starting-server");

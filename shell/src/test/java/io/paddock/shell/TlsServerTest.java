@@ -65,14 +65,14 @@ class TlsServerTest {
     }
 
     @Test
-    void aServerThatWantsTlsIsNoticedAndTheNettySocketIsChosenByItself() throws Exception {
+    void theShellDetectsATlsServerAndChoosesTheNettySocket() throws Exception {
         assertThat(run("bob", "server", "create", "/tls", "x")).isEqualTo(ExitStatus.DONE);
 
         assertThat(shell.transcript().dataLines()).containsExactly("Created /tls");
     }
 
     @Test
-    void statusAndFourLetterWordsAskOverTls() throws Exception {
+    void statusAndFourLetterCommandsWorkOverTls() throws Exception {
         assertThat(run("bob", "server", "status")).isEqualTo(ExitStatus.DONE);
         assertThat(run("bob", "server", "4lw", "ruok")).isEqualTo(ExitStatus.DONE);
 
@@ -142,7 +142,7 @@ class TlsServerTest {
     }
 
     @Test
-    void withoutAnyTlsSettingsTheShellSaysWhatIsMissing() {
+    void theShellNamesTheMissingTlsSettings() {
         assertThat(shell.run("-s", secure, "--connect-timeout", "60000", "ls", "/"))
                 .isEqualTo(ExitStatus.NO_CONNECTION);
 

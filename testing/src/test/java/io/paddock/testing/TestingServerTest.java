@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class TestingServerTest {
     @Test
-    void dataAndSessionsSurviveARestartAndNothingIsLeftInTheEnd() throws Exception {
+    void dataAndSessionsSurviveARestartAndCloseDeletesTheData() throws Exception {
         File folder;
         try (TestingServer server = new TestingServer();
                 TestClient client = TestClient.of(server.getConnectString())) {
@@ -40,7 +40,7 @@ class TestingServerTest {
     }
 
     @Test
-    void anEnsembleGoesOnWithoutTheServerThatItsClientHad() throws Exception {
+    void anEnsembleKeepsServingAClientWhoseServerIsKilled() throws Exception {
         try (TestingCluster cluster = new TestingCluster(3)) {
             cluster.start();
             try (TestClient client = TestClient.of(cluster.getConnectString())) {

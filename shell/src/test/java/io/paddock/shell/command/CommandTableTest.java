@@ -16,7 +16,7 @@ class CommandTableTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void everyNameHasACommandThatGoesByItAndExplainsItself(String name) {
+    void everyNameLeadsToACommandWithThatNameAndAHelpText(String name) {
         Syntax syntax = CommandTable.find(name).orElseThrow().syntax();
 
         assertThat(syntax.name()).isEqualTo(name);
@@ -56,7 +56,7 @@ class CommandTableTest {
                 "version",
                 "whoami"
             })
-    void everyCommandOfZkCliIsThere(String name) {
+    void everyCommandOfZkCliExists(String name) {
         assertThat(CommandTable.names()).contains(name);
     }
 

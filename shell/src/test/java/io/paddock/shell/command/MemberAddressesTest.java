@@ -11,7 +11,7 @@ class MemberAddressesTest {
             + "server.2=10.0.0.2:2888:3888:participant\nserver.3=10.0.0.3:2888:3888:observer\nversion=0";
 
     @Test
-    void allThreeServersAreFoundWhereOneIsNamedAndNoLineHasAPortForClients() {
+    void allServersAreFoundThroughOneAlsoWithoutClientPortsInTheConfiguration() {
         MemberAddresses members = MemberAddresses.of(WITHOUT_PORTS, List.of(address("10.0.0.1", 2199)));
 
         assertThat(members.known()).containsExactly(address("10.0.0.2", 2199), address("10.0.0.3", 2199));
@@ -19,7 +19,7 @@ class MemberAddressesTest {
     }
 
     @Test
-    void thePortsForClientsOfTheConfigurationCount() {
+    void theClientPortsOfTheConfigurationAreUsed() {
         String lines = "server.1=zk1:2888:3888:participant;2181\nserver.2=zk2:2888:3888:participant;0.0.0.0:2182\n"
                 + "server.3=[::3]:2888:3888:participant;[::4]:2183";
 

@@ -17,7 +17,7 @@ class NearestNameTest {
     }
 
     @Test
-    void aWordUnlikeAnyNameHasNone() {
+    void aWordUnlikeAnyNameGetsNoSuggestion() {
         assertThat(NearestName.of("nonsense", NAMES)).isEmpty();
         assertThat(NearestName.of("x", NAMES)).isEmpty();
     }

@@ -61,7 +61,7 @@ class PropertyLinesTest {
     }
 
     @Test
-    void aWindowsPathWhoseBackslashBeginsACodeIsExplained() {
+    void aWindowsPathThatLooksLikeAnEscapeIsExplained() {
         assertThatThrownBy(() -> PropertyLines.parse("f", "a=1\nstore=C:\\users\\x"))
                 .isInstanceOf(ShellFailure.class)
                 .hasMessage("f:2: \\u needs four hexadecimal digits, not 'sers'; a backslash itself is written \\\\");

@@ -28,7 +28,7 @@ class TextFileTest {
 
     @ParameterizedTest
     @MethodSource("encodings")
-    void textIsReadWhateverEncodingItIsSavedInAndWithoutItsMark(byte[] bytes) throws IOException {
+    void textIsReadInEveryEncodingWithoutItsByteOrderMark(byte[] bytes) throws IOException {
         assertThat(TextFile.decode("f", bytes)).isEqualTo(TEXT);
         assertThat(TextFile.decodeProperties(bytes)).isEqualTo(TEXT);
         assertThat(TextFile.reader(new ByteArrayInputStream(bytes)).lines()).containsExactly(TEXT.strip());
@@ -45,7 +45,7 @@ class TextFileTest {
     }
 
     @Test
-    void aLineIsReadAsSoonAsItIsThere() throws IOException {
+    void aLineIsReadAsSoonAsItArrives() throws IOException {
         try (PipedOutputStream typed = new PipedOutputStream()) {
             PipedInputStream input = new PipedInputStream(typed);
             typed.write("\n".getBytes(StandardCharsets.UTF_8));
@@ -55,7 +55,7 @@ class TextFileTest {
     }
 
     @Test
-    void anotherEncodingIsRefusedWithThePlaceAndWithoutTheText() {
+    void anUnknownEncodingIsRefusedWithItsPositionButNotItsText() {
         assertThatThrownBy(() -> TextFile.decode("f", "a: b\nowner: Jürgen".getBytes(StandardCharsets.ISO_8859_1)))
                 .isInstanceOf(ShellFailure.class)
                 .hasMessage("f:2:9: this character is not in the encoding UTF-8; save the file as UTF-8");

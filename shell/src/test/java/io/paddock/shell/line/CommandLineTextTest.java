@@ -47,7 +47,7 @@ class CommandLineTextTest {
     }
 
     @Test
-    void anApostropheInAWordThatNoOtherClosesIsOne() {
+    void anUnmatchedQuoteInsideAWordIsLiteral() {
         assertThat(CommandLineText.words("get /it's")).containsExactly("get", "/it's");
         assertThat(CommandLineText.words("set /a 5\"")).containsExactly("set", "/a", "5\"");
     }
@@ -125,7 +125,7 @@ class CommandLineTextTest {
     }
 
     @Test
-    void aBlankOrAQuoteOfAWordProcessorIsNamed() {
+    void aSpaceOrQuoteFromAWordProcessorIsNamed() {
         assertThatThrownBy(() -> CommandLineText.words("ls /a\u00a0"))
                 .hasMessageStartingWith("At column 6 is U+00A0 (no-break space), which only looks like a blank");
         assertThatThrownBy(() -> CommandLineText.words("ls\u00a0/a"))
@@ -139,7 +139,7 @@ class CommandLineTextTest {
     }
 
     @Test
-    void theColoursOfATerminalAndZerosBehindATextAreNamed() {
+    void terminalEscapesAndNullCharactersAreNamed() {
         assertThatThrownBy(() -> CommandLineText.words("\u001b[32mls /a\u001b[0m"))
                 .hasMessageStartingWith("At column 1 is U+001B (escape), a control character");
         assertThatThrownBy(() -> CommandLineText.words("\u001b[32m# old\u001b[0m"))
@@ -162,20 +162,20 @@ class CommandLineTextTest {
     }
 
     @Test
-    void aTextIsCutAtSemicolonsAndLineEnds() {
+    void aScriptIsSplitAtSemicolonsAndLineEnds() {
         assertThat(CommandLineText.commands("ls /;get /a ; \n set /a b;"))
                 .containsExactly("ls /", "get /a", "set /a b");
     }
 
     @Test
-    void nothingOfACommentIsACommand() {
+    void aCommentNeverContainsACommand() {
         assertThat(CommandLineText.commands("# old; rm -r /app")).isEmpty();
         assertThat(CommandLineText.commands("ls /; # don't; ls /b\nset /a #1; ls /c"))
                 .containsExactly("ls /", "set /a #1", "ls /c");
     }
 
     @Test
-    void aSemicolonInQuotesDoesNotCut() {
+    void aSemicolonInQuotesDoesNotSplitCommands() {
         assertThat(CommandLineText.commands("set /a 'b;c'; set /d {\"e\":\"f;g\"}; get /it's; ls /"))
                 .containsExactly("set /a 'b;c'", "set /d {\"e\":\"f;g\"}", "get /it's", "ls /");
     }

@@ -13,7 +13,7 @@ class HexDumpTest {
     private static final long SEED = Long.getLong("paddock.seed", 1);
 
     @Test
-    void theTableIsTheOneThatZkCliPrints() {
+    void theHexDumpEqualsThatOfZkCli() {
         Random random = new Random(SEED);
         for (int i = 0; i < 1_000; i++) {
             byte[] bytes = new byte[i % 71];

@@ -17,18 +17,18 @@ class JsonTest {
     }
 
     @Test
-    void aStringEscapesWhatJsonForbids() {
+    void aStringEscapesTheCharactersThatJsonForbids() {
         assertThat(Json.string("\"\\\n\t\u0001\u007f")).hasToString("\"\\\"\\\\\\n\\t\\u0001\\u007f\"");
     }
 
     @Test
-    void aStringKeepsCharactersOutsideTheFirstPlaneAndEscapesHalvesOfThem() {
+    void aStringKeepsSupplementaryCharactersAndEscapesLoneSurrogates() {
         assertThat(Json.string("\ud83d\ude00")).hasToString("\"\ud83d\ude00\"");
         assertThat(Json.string("\ud83dx")).hasToString("\"\\ud83dx\"");
     }
 
     @Test
-    void aZxidIsAStringSinceItPassesWhatADoubleHolds() {
+    void aZxidIsAStringBecauseADoubleCannotHoldIt() {
         assertThat(Json.hex(-1L)).hasToString("\"0xffffffffffffffff\"");
     }
 

@@ -85,8 +85,7 @@ class SavedFilesTest {
 
     @ParameterizedTest(name = "{0}: {2}")
     @MethodSource("mistakes")
-    void aMistakeIsNamedWithItsPlaceAndWithoutAWordAboutJackson(String name, String text, String message)
-            throws IOException {
+    void anErrorNamesItsPositionAndDoesNotMentionJackson(String name, String text, String message) throws IOException {
         Path file = Files.writeString(folder.resolve(name), text);
 
         assertThatThrownBy(() -> values(file))
@@ -100,7 +99,7 @@ class SavedFilesTest {
 
     /** It would delete every znode with {@code --prune}. */
     @Test
-    void anEmptyFileAsAFailedExportLeavesItIsRefused() throws IOException {
+    void theEmptyFileOfAFailedExportIsRefused() throws IOException {
         for (String name : SAMPLES.keySet()) {
             Path file = Files.writeString(folder.resolve(name), "\n");
 
@@ -110,7 +109,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void latin1IsRefusedWithItsPlaceAndTheCure() throws IOException {
+    void latin1IsRefusedWithItsPositionAndTheRemedy() throws IOException {
         byte[] latin1 = SAMPLES.get("c.yaml").getBytes(StandardCharsets.ISO_8859_1);
         Path file = Files.write(folder.resolve("c.yaml"), latin1);
 
@@ -118,7 +117,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void nonBreakingSpacesInsideOfATextOrItsQuotesBelongToIt() throws IOException {
+    void nonBreakingSpacesInsideAValueAreKept() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("c.yaml"), "price: 10\u00a0000\nquoted: \"\u00a0x\"\nnote: Achtung:\u00a0heute\n");
 
@@ -126,7 +125,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void typographicQuotesInsideOfATextOrItsQuotesBelongToIt() throws IOException {
+    void typographicQuotesInsideAValueAreKept() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("c.yaml"),
                 "a: \u201cOne\u201d or \u201ctwo\u201d\nb: '\u201cx\u201d'\nc: |\n  \u201cy\u201d\nd: the \u201cz\u201d\n");
@@ -150,7 +149,7 @@ class SavedFilesTest {
     }
 
     @Test
-    void aSourceOfManyLevelsIsReadAndOneOfMoreIsRefused() throws IOException {
+    void aSourceIsReadUpToTheLimitOfNesting() throws IOException {
         for (Export.Format format : Export.Format.values()) {
             Path file = folder.resolve("c." + format.name().toLowerCase(Locale.ROOT));
 

@@ -14,14 +14,14 @@ class WorkingPathTest {
     private final WorkingPath here = new WorkingPath();
 
     @Test
-    void anAbsolutePathMeansItself() {
+    void anAbsolutePathStaysUnchanged() {
         here.moveTo("/a");
 
         assertThat(here.resolve("/b/c")).isEqualTo("/b/c");
     }
 
     @Test
-    void aRelativePathStartsWhereOneStands() {
+    void aRelativePathStartsAtTheWorkingPath() {
         here.moveTo("/a/b");
 
         assertThat(here.resolve("c")).isEqualTo("/a/b/c");
@@ -30,20 +30,20 @@ class WorkingPathTest {
     }
 
     @Test
-    void nothingIsAboveTheRoot() {
+    void theParentOfTheRootIsTheRoot() {
         assertThat(here.resolve("../../a")).isEqualTo("/a");
         assertThat(here.resolve("..")).isEqualTo("/");
     }
 
     @Test
-    void slashesAtTheEndAndDoubledOnesAreDropped() {
+    void trailingAndDoubledSlashesAreDropped() {
         assertThat(here.resolve("/a/")).isEqualTo("/a");
         assertThat(here.resolve("/a//b")).isEqualTo("/a/b");
         assertThat(here.resolve("/")).isEqualTo("/");
     }
 
     @Test
-    void whateverIsTypedOfPlainLettersMeansALegalPath() {
+    void everyInputOfPlainLettersResolvesToAValidPath() {
         Random random = new Random(SEED);
         for (int i = 0; i < 1_000; i++) {
             String start = text(random);

@@ -35,7 +35,7 @@ class SnapshotFileTest {
     private Path file;
 
     @BeforeEach
-    void write() throws IOException {
+    void writeBackup() throws IOException {
         file = folder.resolve("a.snapshot");
         try (OutputStream out = Files.newOutputStream(file)) {
             BackupWriter writer = new BackupWriter(out, INFO.text());
@@ -68,7 +68,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void whatWasWrittenIsRead() throws IOException {
+    void aBackupSurvivesARoundTrip() throws IOException {
         List<SavedZnode> znodes = read(file);
 
         assertThat(znodes).extracting(SavedZnode::path).containsExactly("/", "/a", "/a/b");
@@ -98,7 +98,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void otherFilesAreNamed() throws IOException {
+    void aFileThatIsNoBackupIsIdentified() throws IOException {
         Path text = Files.writeString(folder.resolve("notes.txt"), "no snapshot");
         Path later = folder.resolve("later.snapshot");
         try (GZIPOutputStream out = new GZIPOutputStream(Files.newOutputStream(later))) {
