@@ -56,7 +56,7 @@ final class BackupCheckTest {
     }
 
     @Test
-    void aZnodeMustBeOneThatRequestsCanMake() throws IOException {
+    void aZnodeThatRequestsCannotCreateIsRefused() throws IOException {
         String tooLarge = "is larger than a jute.maxbuffer of 10000 bytes allows";
 
         assertThat(check(new ForgedBackup().with("/a", REQUEST_BYTES, 0))).isEqualTo(5);

@@ -30,7 +30,7 @@ class DataDirectoryMainTest {
     }
 
     @Test
-    void itIsPrintedAndNotMade() {
+    void theDataDirectoryIsPrintedAndNotCreated() {
         properties.setProperty("zookeeper.dataDir", folder.resolve("x/../data").toString());
 
         assertThat(run()).isZero();
@@ -41,7 +41,7 @@ class DataDirectoryMainTest {
 
     /** Else a server could not be stopped once somebody has made a mistake in its file. */
     @Test
-    void itIsPrintedThoughAnotherSettingIsWrong() throws IOException {
+    void theDataDirectoryIsPrintedAlthoughAnotherSettingIsInvalid() throws IOException {
         Path config = Files.writeString(folder.resolve("zoo.cfg"), "dataDir=/d\nclientPort=lots\n");
 
         assertThat(run(config.toString())).isZero();
@@ -50,7 +50,7 @@ class DataDirectoryMainTest {
     }
 
     @Test
-    void withoutOneTheConfigurationIsWrong() throws IOException {
+    void aConfigurationWithoutADataDirectoryIsInvalid() throws IOException {
         Path config = Files.writeString(folder.resolve("zoo.cfg"), "clientPort=2181\n");
 
         assertThat(run(config.toString())).isEqualTo(2);
@@ -60,7 +60,7 @@ class DataDirectoryMainTest {
     }
 
     @Test
-    void itIsMadeForAStart() {
+    void theDataDirectoryIsCreatedForAStart() {
         properties.setProperty("zookeeper.dataDir", folder.resolve("a/data").toString());
 
         assertThat(run("--prepare", folder.resolve("log").toString())).isZero();
@@ -70,7 +70,7 @@ class DataDirectoryMainTest {
     }
 
     @Test
-    void aFileInItsPlaceIsNamed() throws IOException {
+    void aFileInPlaceOfTheDataDirectoryIsNamed() throws IOException {
         Path file = Files.writeString(folder.resolve("data"), "");
         properties.setProperty("zookeeper.dataDir", file.toString());
 

@@ -19,7 +19,7 @@ class EarlyStopTest {
 
     /** The server waits for the configuration of its log, which is a pipe. */
     @Test
-    void aServerThatIsStoppedBeforeItHasALogEndsWithStatusZero() throws Exception {
+    void aServerThatIsStoppedBeforeItHasALogExitsWithStatusZero() throws Exception {
         Path logging = folder.resolve("log4j2.properties");
         assertThat(new ProcessBuilder("mkfifo", logging.toString()).start().waitFor())
                 .isZero();

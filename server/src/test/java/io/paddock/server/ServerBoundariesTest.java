@@ -51,7 +51,7 @@ class ServerBoundariesTest {
             .beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule NO_CLASS_OF_A_ZOOKEEPER_SERVER = noClasses()
+    static final ArchRule NO_CLASS_OF_A_ZOOKEEPER_SERVER_IS_USED = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.zookeeper.server..", "org.apache.zookeeper.common..")
@@ -68,7 +68,7 @@ class ServerBoundariesTest {
             .resideInAnyPackage("org.apache.zookeeper..", "org.apache.jute..");
 
     @ArchTest
-    static final ArchRule NOBODY_DEPENDS_ON_THE_WIRING = noClasses()
+    static final ArchRule NO_PACKAGE_DEPENDS_ON_THE_WIRING = noClasses()
             .that()
             .resideInAPackage("io.paddock.server.*..")
             .should()

@@ -9,14 +9,14 @@ class ConnectionTokensTest {
     private static final int NEVER = -1;
 
     @Test
-    void withoutTokensNobodyIsTurnedAway() {
+    void withoutAThrottleNoClientIsRefused() {
         ConnectionTokens tokens = tokens(throttle(0, 1, 1, NEVER, false), 0);
 
         assertThat(takeMany(tokens, 1000, 0)).isEqualTo(1000);
     }
 
     @Test
-    void theBucketEmptiesAndFillsAgainAsTimeGoesByButNeverOverflows() {
+    void theBucketRefillsOverTimeButNeverOverflows() {
         ConnectionTokens tokens = tokens(throttle(5, 100, 2, NEVER, false), 0);
 
         assertThat(takeMany(tokens, 10, 0)).isEqualTo(5);
@@ -29,7 +29,7 @@ class ConnectionTokensTest {
     }
 
     @Test
-    void aNewSessionCostsMoreThanOneThatComesBack() {
+    void aNewSessionCostsMoreThanAResumedOne() {
         ConnectionTokens tokens = tokens(throttle(6, 100, 1, NEVER, true), 0);
 
         assertThat(tokens.take(true, 0)).isTrue();
@@ -39,7 +39,7 @@ class ConnectionTokensTest {
     }
 
     @Test
-    void theChanceToBeTurnedAwayGrowsWhileTheBucketIsEmptyAndShrinksWhenItIsFull() {
+    void theDropProbabilityGrowsWhileTheBucketIsEmptyAndShrinksWhenItIsFull() {
         ConnectionTokens tokens = tokens(throttle(1, 1_000_000, 1, 10, false), 1);
 
         assertThat(tokens.take(true, 0)).isTrue();
@@ -55,7 +55,7 @@ class ConnectionTokensTest {
     }
 
     @Test
-    void whoIsUnluckyIsTurnedAwayThoughThereAreTokens() {
+    void aClientMayBeDroppedAtRandomAlthoughTokensAreLeft() {
         ConnectionTokens tokens = tokens(throttle(1, 20, 1, 10, false), 0.2);
 
         assertThat(tokens.take(true, 0)).isTrue();

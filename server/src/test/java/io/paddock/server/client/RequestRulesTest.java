@@ -25,7 +25,7 @@ class RequestRulesTest {
     private static final Call RECONFIG = new Call.Reconfig(false, "", "1", "", -1);
 
     @Test
-    void whatTheRulesAllowStaysAsItIs() {
+    void anAllowedRequestStaysUnchanged() {
         Call create = new Call.Write(create(CreateForm.CREATE2, OPEN));
         assertThat(RULES.applyTo(create)).isEqualTo(create);
         Call read = new Call.GetData("/a", true);
@@ -33,7 +33,7 @@ class RequestRulesTest {
     }
 
     @Test
-    void anAclOfAnUnknownSchemeIsOneThatApplyRefuses() {
+    void anAclWithAnUnknownSchemeBecomesAnInvalidOne() {
         assertThat(RULES.applyTo(new Call.Write(create(CreateForm.CREATE, STRANGE))))
                 .isEqualTo(new Call.Write(create(CreateForm.CREATE, List.of())));
         assertThat(RULES.applyTo(new Call.Write(new Command.SetAcl("/a", STRANGE, 3))))
@@ -63,7 +63,7 @@ class RequestRulesTest {
     }
 
     @Test
-    void reconfigGoesThroughWhereThereIsAnEnsembleToChange() {
+    void reconfigIsAllowedInAnEnsemble() {
         RequestRules ensemble = new RequestRules(false, true, true, false, Set.of("world"), () -> 2);
         RequestRules alone = new RequestRules(false, true, false, false, Set.of("world"), () -> 2);
 
@@ -72,7 +72,7 @@ class RequestRulesTest {
     }
 
     @Test
-    void aServerThatOnlyReadsRefusesWritesAndLetsItsClientsGo() {
+    void aReadOnlyServerRefusesWritesAndAnswersCloseSession() {
         RequestRules readOnly = RULES.withReadsOnly();
         Call read = new Call.GetData("/a", true);
 
@@ -86,7 +86,7 @@ class RequestRulesTest {
     }
 
     @Test
-    void aServerThatOnlyReadsKeepsARefusedOperatorRequestForTheAuditLog() {
+    void aReadOnlyServerKeepsARefusedOperatorRequestForTheAuditLog() {
         Call request = new Call.Operate(ReservedRequest.SNAPSHOT, "");
 
         assertThat(RULES.withReadsOnly().applyTo(new Call.GetData("/zookeeper/paddock/snapshot", false)))

@@ -25,7 +25,7 @@ class RequestThrottlerTest {
     private final PendingRequest close = request(OpCode.CLOSE_SESSION, new Call.Write(new Command.CloseSession()));
 
     @Test
-    void requestsWaitWhileAsManyAsAllowedAreWorkedOn() {
+    void requestsWaitWhileTheMaximumIsInProgress() {
         RequestThrottler throttler = throttler(3, false, 0);
 
         assertThat(throttler.mustWait(2)).isFalse();
@@ -34,7 +34,7 @@ class RequestThrottlerTest {
     }
 
     @Test
-    void whatWaitedTooLongIsRefusedInItsPlaceButTheEndOfASession() {
+    void aRequestThatWaitedTooLongIsRefusedUnlessItClosesTheSession() {
         RequestThrottler throttler = throttler(3, false, 50);
 
         assertThat(throttler.callOf(write, later(write, 50))).isEqualTo(write.call());
@@ -45,7 +45,7 @@ class RequestThrottlerTest {
     }
 
     @Test
-    void aRequestIsStaleOnceItsSessionMustBeThoughtDeadButTheEndOfASessionNever() {
+    void aRequestIsStaleAfterTheSessionTimeoutUnlessItClosesTheSession() {
         RequestThrottler throttler = throttler(3, true, 0);
 
         assertThat(throttler.isAnyStale(List.of(write), SESSION_MS, later(write, SESSION_MS)))
@@ -58,7 +58,7 @@ class RequestThrottlerTest {
     }
 
     @Test
-    void ofAClientThatHasGoneOnlyTheEndOfItsSessionIsCarriedOut() {
+    void onlyCloseSessionIsExecutedForADisconnectedClient() {
         assertThat(throttler(3, false, 0).outliving(List.of(write, close))).containsExactly(close);
     }
 

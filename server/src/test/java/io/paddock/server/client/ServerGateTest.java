@@ -78,7 +78,7 @@ class ServerGateTest {
     }
 
     @Test
-    void whoSeesTheEndOfAConnectionIsNoLongerCountedForIt() throws IOException {
+    void aConnectionIsDeregisteredBeforeItsClientSeesItClose() throws IOException {
         List<Boolean> nobodyIsLeft = new ArrayList<>();
         for (boolean isWord : new boolean[] {true, false}) {
             ClientConnection connection = new ClientConnection(gate);
@@ -113,7 +113,7 @@ class ServerGateTest {
     }
 
     @Test
-    void aSessionMovesHereWithTheEntryThatItsClientHasSeenAlready() {
+    void aClientMayResumeItsSessionWithAZxidThatIsAboutToBeApplied() {
         leadership.leaderChanged(OptionalInt.of(ID));
         leadership.ready();
         long session = server.makeSession();
@@ -149,7 +149,7 @@ class ServerGateTest {
     }
 
     @Test
-    void newRequestsAreReadInAnotherTurnThanOldOnesAreAnswered() {
+    void readingAndAnsweringRequestsTakeSeparateTurns() {
         EmbeddedChannel channel = connect();
         int vectors = 3 * Integer.BYTES;
         ByteBuf watches = Unpooled.buffer()
@@ -212,7 +212,7 @@ class ServerGateTest {
 
     /** As when the timer finds that there was no leader for long just while one comes. */
     @Test
-    void aServerThatHasALeaderDoesNotBeginToServeReadsOnly() {
+    void aServerWithALeaderDoesNotBecomeReadOnly() {
         assertThat(gate.beginReadOnly()).isTrue();
         assertThat(gate.endReadOnly()).isTrue();
         leadership.leaderChanged(OptionalInt.of(ID));
@@ -223,7 +223,7 @@ class ServerGateTest {
     }
 
     @Test
-    void whoHasNotSaidYetWhatHeWantsIsNotSentAway() {
+    void aConnectionBeforeItsHandshakeStaysOpenWhenClientsAreDisconnected() {
         EmbeddedChannel silent = new EmbeddedChannel(new ClientConnection(gate));
 
         gate.connections().sendAllAway("this server serves reads only");

@@ -44,7 +44,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void aDirectoryStandsForTheFileInIt() throws IOException, ConfigException {
+    void aDirectoryStandsForTheConfigurationFileInIt() throws IOException, ConfigException {
         Files.writeString(folder.resolve("zoo.cfg"), "clientPort=2999\ndataDir=/d\n");
 
         ServerConfig loaded = ConfigLoader.load(new String[] {folder.toString()}, new Properties())
@@ -68,7 +68,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void aFileThatIsNotThereIsAnError() {
+    void aMissingFileIsAnError() {
         Path missing = folder.resolve("nope.cfg");
 
         assertThatThrownBy(() -> ConfigLoader.load(new String[] {missing.toString()}, new Properties()))
@@ -77,7 +77,7 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void oneArgumentIsEnough() {
+    void aSecondArgumentIsAnError() {
         assertThatThrownBy(() -> ConfigLoader.load(new String[] {"a", "b"}, new Properties()))
                 .isInstanceOf(ConfigException.class);
     }

@@ -29,7 +29,7 @@ class ConfigReviewTest {
     }
 
     @Test
-    void aSuperDigestFitsItsAlgorithm() throws ConfigException {
+    void aSuperDigestOfAnotherAlgorithmCausesAWarning() throws ConfigException {
         String ofSha1 = PASSWORD_DIGEST + "xQJmxLMiHGwaqBvst5y6rkB6HQs=";
         String algorithm = "\nDigestAuthenticationProvider.digestAlg=SHA-256";
 
@@ -46,7 +46,7 @@ class ConfigReviewTest {
         "'server.1=a:2181:2\nserver.2=b:1:2',conf/zoo.cfg:3: server.1: expected another port than conf/zoo.cfg:2: clientPort but both are 2181",
         "'server.1=a:1:2\nserver.2=A:3:2',conf/zoo.cfg:4: server.2: expected ports that server.1 does not have but found 'A:3:2'"
     })
-    void portsThatTwoWantAreRefused(String lines, String message) {
+    void twoSettingsWithTheSamePortAreRefused(String lines, String message) {
         assertThatThrownBy(() -> fixture.parseMore(lines))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage(message);
@@ -73,7 +73,7 @@ class ConfigReviewTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x509", "world", "digest\nDigestAuthenticationProvider.enabled=false"})
-    void aSchemeThatNobodyCanProveIsRefused(String scheme) {
+    void anEnforcedSchemeThatNoClientCanUseIsRefused(String scheme) {
         String lines = "enforce.auth.enabled=true\nenforce.auth.schemes=" + scheme;
 
         assertThatThrownBy(() -> fixture.parseMore(lines))
@@ -112,7 +112,7 @@ class ConfigReviewTest {
         "0.0.0.0:1:2,b:1:2,",
         "localhost:1:2,127.0.0.1:3:4,"
     })
-    void anAddressThatOtherMachinesTakeForThemselvesIsNamed(String first, String second, String textOrNull)
+    void aLocalAddressAmongRemoteServersCausesAWarning(String first, String second, String textOrNull)
             throws ConfigException {
         List<String> texts = fixture.parseMore("server.1=" + first + "\nserver.2=" + second).notices().stream()
                 .map(Notice::text)
@@ -135,7 +135,7 @@ class ConfigReviewTest {
         "connection_throttle_fill_count=5,no connection is throttled; set connection_throttle_tokens",
         "largeRequestMaxBytes=5,no request counts as large; set largeRequestThreshold"
     })
-    void aSettingThatNeedsAnotherOneSaysSo(String line, String reason) throws ConfigException {
+    void aSettingThatNeedsAnotherOneCausesAWarning(String line, String reason) throws ConfigException {
         String key = line.substring(0, line.indexOf('='));
 
         assertThat(fixture.parseMore(line).notices())

@@ -13,7 +13,7 @@ class EnsembleMemberTest {
     private static final List<String> HOSTS = List.of("localhost", "10.0.0.1", "::1", "fe80::1:2", "zk-1.example.org");
 
     @Test
-    void whatIsWrittenIsReadAgain() {
+    void aServerLineSurvivesARoundTrip() {
         Random random = new Random(SEED);
         for (int i = 0; i < 300; i++) {
             EnsembleMember member = member(random);
@@ -45,7 +45,7 @@ class EnsembleMemberTest {
     }
 
     @Test
-    void aBareClientPortIsMeantForAllAddresses() {
+    void aBareClientPortListensOnAllAddresses() {
         assertThat(EnsembleMember.parse(1, "h:1:2:OBSERVER;2181"))
                 .isEqualTo(new EnsembleMember(
                         1,

@@ -14,7 +14,7 @@ class EnsembleTextTest {
             version=100000002""";
 
     @Test
-    void aTextIsReadAndWrittenBackAsItWas() {
+    void aConfigurationTextSurvivesARoundTrip() {
         EnsembleText read = EnsembleText.parse(TEXT);
 
         assertThat(read.text()).isEqualTo(TEXT);
@@ -23,12 +23,12 @@ class EnsembleTextTest {
     }
 
     @Test
-    void theEmptyTextNamesNobody() {
+    void anEmptyTextHasNoMembers() {
         assertThat(EnsembleText.parse("").members()).isEmpty();
     }
 
     @Test
-    void whatIsNoServerAndNoVersionIsRefused() {
+    void aLineThatIsNeitherServerNorVersionIsRefused() {
         assertThatThrownBy(() -> EnsembleText.parse("group.1=1:2")).hasMessageContaining("group.1=1:2");
     }
 

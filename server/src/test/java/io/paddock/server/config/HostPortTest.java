@@ -15,7 +15,7 @@ class HostPortTest {
         "127.0.0.1,127.0.0.1:2181,127.0.0.1:2181",
         "::1,[0:0:0:0:0:0:0:1]:2181,[0:0:0:0:0:0:0:1]:2181"
     })
-    void anAddressIsWrittenAsAClientWantsIt(String host, String written, String fromHere) {
+    void anAddressIsFormattedAsInAConnectString(String host, String written, String fromHere) {
         HostPort address = HostPort.of(new InetSocketAddress(host, 2181));
 
         assertThat(address).hasToString(written);

@@ -25,7 +25,7 @@ class OperatorSettingsTest {
         "'admin.enableServer=false\nadmin.serverPort=9000',none",
         "admin.commandURL=/c,none"
     })
-    void thereIsAnAdminServerOnlyIfSomebodyAsksForIt(String lines, String place) throws ConfigException {
+    void theAdminServerRunsOnlyIfItIsConfigured(String lines, String place) throws ConfigException {
         assertThat(server(lines).listen()).hasToString(place);
     }
 
@@ -35,7 +35,7 @@ class OperatorSettingsTest {
         "admin.portUnification=true,CHOSEN",
         "'admin.portUnification=true\nadmin.forceHttps=true',ALWAYS"
     })
-    void itSpeaksTlsWithTheKeysThatServersHaveForEachOther(String lines, Encryption expected) throws ConfigException {
+    void theAdminServerUsesTheQuorumKeysForTls(String lines, Encryption expected) throws ConfigException {
         AdminServerSettings server = server("admin.enableServer=true\nssl.quorum.keyStore.location=/k.p12\n" + lines);
 
         assertThat(server.encryption()).isEqualTo(expected);
@@ -44,7 +44,7 @@ class OperatorSettingsTest {
     }
 
     @Test
-    void withoutKeysItCannot() {
+    void httpsWithoutAKeyStoreIsRefused() {
         assertThatThrownBy(() -> server("admin.enableServer=true\nadmin.forceHttps=true"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("conf/zoo.cfg:4: admin.forceHttps: expected ssl.quorum.keyStore.location to be set as well"
@@ -53,7 +53,7 @@ class OperatorSettingsTest {
 
     /** Else whoever has a certificate of a public authority could ask. */
     @Test
-    void whoNeedsCertificatesOfOperatorsSaysWhichOnes() throws ConfigException {
+    void needClientAuthWithoutATrustStoreIsRefused() throws ConfigException {
         String lines = """
                 admin.enableServer=true
                 admin.forceHttps=true
@@ -71,20 +71,20 @@ class OperatorSettingsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 5})
-    void theIdleTimeoutMayBeNone(int timeout) throws ConfigException {
+    void theIdleTimeoutCanBeDisabled(int timeout) throws ConfigException {
         assertThat(server("admin.idleTimeout=" + timeout).idleTimeoutMs()).isEqualTo(timeout);
     }
 
     @ParameterizedTest
     @CsvSource({"commands", "/", "/commands/"})
-    void aPathOfCommandsBeginsWithASlashAndDoesNotEndSo(String path) {
+    void theCommandUrlBeginsWithASlashAndDoesNotEndWithOne(String path) {
         assertThatThrownBy(() -> server("admin.commandURL=" + path))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith("conf/zoo.cfg:3: admin.commandURL: expected a path");
     }
 
     @Test
-    void prometheusFindsMetricsIfItsProviderIsAskedFor() throws ConfigException {
+    void thePrometheusProviderEnablesTheMetricsPort() throws ConfigException {
         assertThat(metrics("").listen()).isEqualTo(HostPort.NONE);
         assertThat(metrics("metricsProvider.httpPort=7001").listen()).isEqualTo(HostPort.NONE);
         assertThat(metrics(PROMETHEUS).listen()).hasToString("0.0.0.0:7000");
@@ -94,7 +94,7 @@ class OperatorSettingsTest {
     }
 
     @Test
-    void aProviderOfMetricsThatIsNotThereIsNamed() throws ConfigException {
+    void anUnknownMetricsProviderIsNamed() throws ConfigException {
         assertThat(fixture.parseMore("metricsProvider.className=org.example.M").notices())
                 .singleElement()
                 .asString()
@@ -114,7 +114,7 @@ class OperatorSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://zk.example.org", "zk.example.org:8080", "*example.org"})
-    void httpHostsAreOnlyNames(String host) {
+    void httpHostsAcceptsOnlyHostNames(String host) {
         assertThatThrownBy(() -> fixture.parseMore("paddock.httpHosts=a.example.org, " + host))
                 .hasMessageContaining("paddock.httpHosts: expected host names without scheme and port");
     }

@@ -133,7 +133,7 @@ class OrdinaryFilesTest {
     }
 
     @Test
-    void anEmptyDynamicFileDoesNotMakeAServerStandAlone() throws IOException {
+    void anEmptyDynamicFileDoesNotMakeAServerStandalone() throws IOException {
         Path dynamic = Files.createFile(folder.resolve("zoo.cfg.dynamic"));
         String text = sample.replaceAll("(?m)^(server\\.|clientPort).*\n", "") + "dynamicConfigFile=" + dynamic;
 
@@ -170,7 +170,7 @@ class OrdinaryFilesTest {
     }
 
     @Test
-    void aMyidThatIsAllCommentSaysSo() throws IOException {
+    void aMyidWithOnlyCommentsIsReported() throws IOException {
         Files.writeString(folder.resolve("data").resolve("myid"), "#2\n");
 
         assertThatThrownBy(() -> load(sample.getBytes(StandardCharsets.UTF_8)))
@@ -197,7 +197,7 @@ class OrdinaryFilesTest {
     }
 
     @Test
-    void theRightSpellingCountsWhereBothAreThere() throws ConfigException {
+    void theCorrectSpellingWinsIfBothArePresent() throws ConfigException {
         ParsedConfig parsed = new ConfigFixture().parse("dataDir=/right\ndatadir=/wrong\nclientPort=2181\n");
 
         assertThat(parsed.config().storage().dataDir()).isEqualTo(Path.of("/right"));
@@ -211,14 +211,14 @@ class OrdinaryFilesTest {
         "'',conf/zoo.cfg holds no settings; it needs at least dataDir and clientPort",
         "'clientPort=2181','conf/zoo.cfg: dataDir is not set'"
     })
-    void whatIsMissingIsNamedWithTheLineThatMayBeMeantForIt(String text, String message) {
+    void aMissingSettingIsNamedWithTheLineThatMayBeItsMisspelling(String text, String message) {
         assertThatThrownBy(() -> new ConfigFixture().parse(text))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage(message);
     }
 
     @Test
-    void aPathIsTakenAsItIsWrittenWhereItExists() throws IOException, ConfigException {
+    void anExistingPathIsTakenLiterally() throws IOException, ConfigException {
         Path odd = Files.createDirectory(folder.resolve("data # 1"));
         String text = "clientPort=1\ndataDir=" + odd + "\n";
 
@@ -245,7 +245,7 @@ class OrdinaryFilesTest {
     }
 
     @Test
-    void aNumberInAFileOfWindowsEditorIsFound() {
+    void aMyidWithTheSuffixTxtIsNamed() {
         List<String> lines = List.of("dataDir=/d", "clientPort=1", ConfigFixture.THREE_SERVERS);
 
         assertThatThrownBy(() -> new ConfigFixture().file("/d/myid.txt", "1").parse(String.join("\n", lines)))

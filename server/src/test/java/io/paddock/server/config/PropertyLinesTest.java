@@ -20,7 +20,7 @@ class PropertyLinesTest {
 
     /** java.util.Properties is the judge. */
     @Test
-    void everyTextMeansWhatItMeansToProperties() {
+    void everyTextIsReadAsJavaPropertiesReadsIt() {
         Random random = new Random(SEED);
         for (int i = 0; i < 2_000; i++) {
             String text = text(random);
@@ -58,7 +58,7 @@ class PropertyLinesTest {
     }
 
     @Test
-    void aLineIsNumberedByWhereItBegins() throws ConfigException {
+    void aContinuedLineHasTheNumberOfItsFirstLine() throws ConfigException {
         String text = "# first\n\nclientPort=2181\r\nserver.1=a:\\\n    1:2\n dataDir : /data \n";
 
         assertThat(PropertyLines.read("zoo.cfg", text))
@@ -69,7 +69,7 @@ class PropertyLinesTest {
     }
 
     @Test
-    void aKeyGivenTwiceIsThereTwice() throws ConfigException {
+    void aKeyGivenTwiceIsReturnedTwice() throws ConfigException {
         assertThat(PropertyLines.read("f", "a=1\na=2"))
                 .containsExactly(new PropertyLines.Line(1, "a", "1"), new PropertyLines.Line(2, "a", "2"));
     }

@@ -128,7 +128,7 @@ class SettingsPageTest {
 
     @ParameterizedTest
     @MethodSource("settings")
-    void aSettingIsUnderstoodAlikeInWhicheverWayItIsGiven(Known known) {
+    void aSettingMeansTheSameInTheFileAndAsASystemProperty(Known known) {
         String inFile = verdict(known, fixture(), known.key() + "=" + known.value());
         String withPrefix = verdict(known, fixture(), "zookeeper." + known.key() + "=" + known.value());
         String asProperty = verdict(known, fixture().property("zookeeper." + known.key(), known.value()), "");
@@ -140,7 +140,7 @@ class SettingsPageTest {
 
     @ParameterizedTest
     @MethodSource("settings")
-    void aSettingThatIsNotNamedAsOneWithoutEffectChangesTheConfiguration(Known known) throws ConfigException {
+    void everySettingThatIsNotIgnoredChangesTheConfiguration(Known known) throws ConfigException {
         if (verdict(known, fixture(), known.key() + "=" + known.value()).isEmpty()
                 && !CHECKED_ONLY.contains(known.key())) {
             assertThat(configuration(known, known.key() + "=" + known.value())).isNotEqualTo(configuration(known, ""));
@@ -157,7 +157,7 @@ class SettingsPageTest {
     }
 
     @Test
-    void thePageSaysWhatTheCodeDoes() throws IOException {
+    void thePageMatchesTheCode() throws IOException {
         StringBuilder page = new StringBuilder(INTRODUCTION);
         lines("paddock-settings.txt")
                 .map(line -> line.split("\\|", -1))

@@ -15,12 +15,12 @@ class SpellingTest {
 
     @ParameterizedTest
     @CsvSource({"abc,abc,0", "abc,abd,1", "abc,ab,1", "abc,xabc,1", "abc,acb,1", "'',abc,3", "kitten,sitting,3"})
-    void itCountsTheLettersToChange(String a, String b, int distance) {
+    void theDistanceCountsTheLettersToChange(String a, String b, int distance) {
         assertThat(Spelling.distance(a, b)).isEqualTo(distance);
     }
 
     @Test
-    void itIsTheSameBothWaysAndAtMostTheLongerWord() {
+    void theDistanceIsSymmetricAndAtMostTheLengthOfTheLongerWord() {
         Random random = new Random(SEED);
         for (int i = 0; i < 200; i++) {
             String a = word(random);

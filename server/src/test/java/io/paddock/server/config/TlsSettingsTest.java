@@ -17,7 +17,7 @@ class TlsSettingsTest {
     private final ConfigFixture fixture = new ConfigFixture();
 
     @Test
-    void clientsSpeakTlsToTheSecurePortWithWhatZooKeepersUsersWrite() throws ConfigException {
+    void zooKeepersTlsSettingsConfigureTheSecurePort() throws ConfigException {
         ServerConfig config = fixture.file("/pw", "hush\n").parseMore("""
                 secureClientPort=2281
                 secureClientPortAddress=10.0.0.1
@@ -54,7 +54,7 @@ class TlsSettingsTest {
     }
 
     @Test
-    void onlyTheSecurePortMayBeOpen() throws ConfigException {
+    void aServerMayHaveOnlyTheSecurePort() throws ConfigException {
         ServerConfig config = fixture.parse("dataDir=/d\nsecureClientPort=2281\nssl.keyStore.location=/k.pem\n")
                 .config();
 
@@ -64,14 +64,14 @@ class TlsSettingsTest {
     }
 
     @Test
-    void withoutAnEncryptedPortTheKeysOfClientsMeanNothing() throws ConfigException {
+    void clientKeysAreIgnoredWithoutATlsPort() throws ConfigException {
         ParsedConfig parsed = fixture.parseMore("ssl.keyStore.location=/k.jks");
 
         assertThat(parsed.config().clientPort().tls().isNone()).isTrue();
     }
 
     @Test
-    void serversSpeakTlsToEachOther() throws ConfigException {
+    void sslQuorumConfiguresTlsBetweenServers() throws ConfigException {
         ServerConfig config = fixture.parseMore("sslQuorum=true\nssl.quorum.hostnameVerification=false\n" + PEER_KEYS)
                 .config();
 
@@ -95,14 +95,14 @@ class TlsSettingsTest {
                 "ssl.keyStore.location=/k|ssl.keyStore.location: expected a name that ends in .jks, .p12 or .pem, or ssl.keyStore.type to be set as well, but found '/k'",
                 "ssl.keyStore.passwordPath=/none|ssl.keyStore.passwordPath: expected the name of a file that exists but found '/none'"
             })
-    void whatCannotBeHadIsRefusedWithFileLineAndKey(String line, String message) {
+    void anUnsupportedValueIsRefusedWithFileLineAndKey(String line, String message) {
         assertThatThrownBy(() -> fixture.parseMore(line))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("conf/zoo.cfg:3: " + message);
     }
 
     @Test
-    void serversAlwaysProveThemselvesBothWays() {
+    void serversAlwaysAuthenticateEachOther() {
         assertThatThrownBy(() -> fixture.parseMore("sslQuorum=true\nssl.quorum.clientAuth=none\n" + PEER_KEYS))
                 .hasMessageContaining("ssl.quorum.clientAuth: expected need");
         assertThatThrownBy(() -> fixture.parseMore("sslQuorum=true\nssl.quorum.keyStore.location=/k.p12\n"))

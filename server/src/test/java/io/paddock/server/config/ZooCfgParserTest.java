@@ -61,7 +61,7 @@ class ZooCfgParserTest {
     }
 
     @Test
-    void anEnsembleIsReadAsZooKeeperUsersWriteIt() throws ConfigException {
+    void zooKeepersServerLinesDefineTheEnsemble() throws ConfigException {
         String text = "# The number of milliseconds of each tick\ntickTime=2000\ninitLimit = 10\nsyncLimit:5\n"
                 + "dataDir=/data\nclientPort=2181\n" + ConfigFixture.THREE_SERVERS
                 + "server.4=[fe80::1]:2888:3888:observer;[::1]:2184\n";
@@ -82,7 +82,7 @@ class ZooCfgParserTest {
     }
 
     @Test
-    void theOwnServerLineSaysWhereClientsConnect() throws ConfigException {
+    void theOwnServerLineSetsTheClientAddress() throws ConfigException {
         String text = "dataDir=/d\n" + ConfigFixture.THREE_SERVERS;
 
         ServerConfig config = fixture.file("/d/myid", "2").parse(text).config();
@@ -98,8 +98,7 @@ class ZooCfgParserTest {
         "'standaloneEnabled=false\nserver.1=h:1:2',false",
         "'standaloneEnabled=false\nserver.1=h:1:2\nserver.2=h:3:4:observer',false"
     })
-    void aServerStandsAloneUnlessThereAreMoreOrItIsToldOtherwise(String lines, boolean isStandalone)
-            throws ConfigException {
+    void aSingleServerIsStandaloneUnlessThatIsDisabled(String lines, boolean isStandalone) throws ConfigException {
         EnsembleSettings ensemble =
                 fixture.file("/d/myid", "1").parseMore(lines).config().ensemble();
 
@@ -272,7 +271,7 @@ class ZooCfgParserTest {
     }
 
     @Test
-    void theFileWinsOverASystemPropertyAndSaysSo() throws ConfigException {
+    void theFileWinsOverASystemPropertyWithANotice() throws ConfigException {
         ParsedConfig parsed = fixture.property("zookeeper.maxCnxns", "1").parseMore("maxCnxns=2");
 
         assertThat(parsed.config().limits().connectionsMax()).isEqualTo(2);
@@ -299,7 +298,7 @@ class ZooCfgParserTest {
         "maxClientCnxn=1,maxClientCnxn is not understood and has no effect; did you mean maxClientCnxns?",
         "wholly.other=1,wholly.other is not understood and has no effect"
     })
-    void aKeyThatIsNotUnderstoodIsNamedWithTheOneThatWasMeant(String line, String warning) throws ConfigException {
+    void anUnknownKeyIsNamedWithTheLikelyOne(String line, String warning) throws ConfigException {
         assertThat(fixture.parseMore(line).notices()).containsExactly(Notice.warning("conf/zoo.cfg:3: " + warning));
     }
 
@@ -314,7 +313,7 @@ class ZooCfgParserTest {
     }
 
     @Test
-    void whatZooKeeperTunesAndPaddockDoesNotHaveIsNamedOnceAndNotTakenForAMistake() throws ConfigException {
+    void anIgnoredSettingOfZooKeeperIsNamedOnceAndNotAsUnknown() throws ConfigException {
         ParsedConfig parsed = fixture.parseMore("""
                 autopurge.purgeInterval=1
                 autopurge.snapRetainCount=3
@@ -380,7 +379,7 @@ class ZooCfgParserTest {
     }
 
     @Test
-    void aWrongSystemPropertyIsNamedAsOne() {
+    void anInvalidSystemPropertyIsNamedAsASystemProperty() {
         assertThatThrownBy(() -> fixture.property("zookeeper.maxCnxns", "x").withoutFile())
                 .hasMessageStartingWith("-Dzookeeper.maxCnxns: maxCnxns: expected a whole number");
     }
@@ -399,7 +398,7 @@ class ZooCfgParserTest {
 
     @ParameterizedTest
     @CsvSource({"255", "-1"})
-    void myidLeavesTheHighestByteOfASessionIdNotFull(String id) {
+    void aMyidOutsideZeroTo254IsRefused(String id) {
         assertThatThrownBy(() -> fixture.file("/d/myid", id).parseMore(""))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage(Path.of("/d/myid") + ":1: myid: expected a number from 0 to 254 but found '" + id + "'");
@@ -419,7 +418,7 @@ class ZooCfgParserTest {
     }
 
     @Test
-    void whoGoesOnAloneListsNobodyElse() throws ConfigException {
+    void startAloneRefusesOtherServerLines() throws ConfigException {
         assertThat(fixture.parseMore("paddock.startAlone=true")
                         .config()
                         .ensemble()

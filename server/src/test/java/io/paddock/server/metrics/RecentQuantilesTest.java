@@ -11,7 +11,7 @@ class RecentQuantilesTest {
     private final RecentQuantiles recent = new RecentQuantiles(all);
 
     @Test
-    void whatIsOlderThanTheWindowCountsNoMore() {
+    void valuesOlderThanTheWindowAreIgnored() {
         add(100, 50);
         assertThat(median(0)).isEqualTo(50);
 
@@ -25,7 +25,7 @@ class RecentQuantilesTest {
     }
 
     @Test
-    void manyLooksAreRememberedAFewTimesOnly() {
+    void frequentQueriesKeepTheWindowAtItsLength() {
         for (long second = 0; second < 3600; second++) {
             add(1, second < 1800 ? 60 : 7);
             assertThat(median(second * MINUTE / 60)).isIn(7L, 60L);
@@ -36,7 +36,7 @@ class RecentQuantilesTest {
     }
 
     @Test
-    void afterAResetOnlyWhatCameSinceCounts() {
+    void onlyValuesSinceTheLastResetCount() {
         add(100, 50);
         median(0);
         all.reset();

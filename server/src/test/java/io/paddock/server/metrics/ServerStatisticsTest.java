@@ -16,7 +16,7 @@ class ServerStatisticsTest {
     private static final long SEED = Long.getLong("paddock.seed", 1);
 
     @Test
-    void nothingCountedIsShownAsZero() {
+    void anUnusedCounterIsZero() {
         Summary summary = new Summary();
 
         assertThat(summary.min()).isZero();
@@ -25,7 +25,7 @@ class ServerStatisticsTest {
     }
 
     @Test
-    void aSummaryIsThatOfItsValues() {
+    void aSummaryMatchesItsValues() {
         Random random = new Random(SEED);
         for (int i = 0; i < 200; i++) {
             List<Long> values = values(random, 1_000_000);
@@ -93,7 +93,7 @@ class ServerStatisticsTest {
     }
 
     @Test
-    void readsAndUpdatesAreSummedApartAndTogether() {
+    void readsAndUpdatesAreSummedSeparatelyAndTogether() {
         ServerStatistics statistics = new ServerStatistics();
 
         statistics.readAnswered(10, 14);
@@ -106,7 +106,7 @@ class ServerStatisticsTest {
     }
 
     @Test
-    void whatManyThreadsCountIsAllThere() throws InterruptedException {
+    void concurrentThreadsLoseNoCounts() throws InterruptedException {
         ServerStatistics statistics = new ServerStatistics();
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < 4; i++) {

@@ -19,7 +19,7 @@ class EventLoopsTest {
     }
 
     @Test
-    void aLoopCarriesAsManyAsTheOthersWhoeverCloses() throws Exception {
+    void eventLoopsStayBalancedWhicheverClientsClose() throws Exception {
         List<Channel> open = new ArrayList<>();
         for (int i = 0; i < 9; i++) {
             open.add(register());
@@ -39,7 +39,7 @@ class EventLoopsTest {
     }
 
     @Test
-    void whoIsAloneIsWithTheOtherServers() throws Exception {
+    void aLoneClientSharesTheEventLoopOfThePeers() throws Exception {
         for (int i = 0; i < 4; i++) {
             Channel alone = register();
             assertThat(alone.eventLoop()).isSameAs(loops.first());

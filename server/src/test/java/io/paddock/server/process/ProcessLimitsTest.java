@@ -12,7 +12,7 @@ class ProcessLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"320,130,95,47", "1024,130,494,200", "65536,150,49002,8192"})
-    void logAndStoreKeepWhatTheyNeed(long fileDescriptors, long open, int connections, int storeFiles) {
+    void fileDescriptorsAreReservedForLogAndStore(long fileDescriptors, long open, int connections, int storeFiles) {
         ProcessLimits limits = new ProcessLimits(fileDescriptors, open, 1000, HEAP, HEAP);
 
         assertThat(limits.connectionsMax()).isEqualTo(connections);
@@ -21,7 +21,7 @@ class ProcessLimitsTest {
     }
 
     @Test
-    void withoutALimitNobodyIsRefused() {
+    void withoutALimitNoConnectionIsRefused() {
         ProcessLimits limits = new ProcessLimits(ProcessLimits.UNLIMITED, 0, ProcessLimits.UNLIMITED, HEAP, HEAP);
 
         assertThat(limits.connectionsMax()).isEqualTo(Integer.MAX_VALUE);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ProductVersionTest {
     @Test
-    void theVersionBeginsWithTheProtocolsAndTellsWhenItWasBuilt() {
+    void theVersionBeginsWithThatOfTheProtocolAndHasTheBuildTime() {
         assertThat(ProductVersion.text())
                 .matches("3\\.9\\.5-paddock-\\S+, built on \\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC");
         assertThat(ProductVersion.text("0.1.0", Instant.parse("2026-01-31T12:00:59.9Z")))

@@ -16,7 +16,7 @@ class RefusalLogTest {
             counter -> refused, Map.of(Counter.WATCHES_REJECTED, () -> "refused %d watches: no memory"), lines::add);
 
     @Test
-    void aLineAMinuteSaysHowManyAndWhy() {
+    void oneLineAMinuteLogsTheNumberAndCauseOfRefusals() {
         log.run(0);
         refused = 3;
         log.run(1);
@@ -31,7 +31,7 @@ class RefusalLogTest {
     }
 
     @Test
-    void itGoesOnWhenTheCountersAreReset() {
+    void loggingContinuesAfterTheCountersAreReset() {
         refused = 3;
         log.run(0);
         refused = 1;

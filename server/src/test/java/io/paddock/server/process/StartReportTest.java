@@ -22,7 +22,7 @@ class StartReportTest {
     private final Properties properties = new Properties();
 
     @BeforeEach
-    void name() {
+    void chooseFiles() {
         file = folder.resolve("status");
         pipe = folder.resolve("pipe");
         properties.setProperty(StartReport.FILE, file.toString());
@@ -42,7 +42,7 @@ class StartReportTest {
     }
 
     @Test
-    void theScriptHearsNothingAfterTheFirstState() throws IOException {
+    void theScriptReceivesOnlyTheFirstState() throws IOException {
         StartReport report = StartReport.of(properties);
 
         report.waitingForPeers();
@@ -53,7 +53,7 @@ class StartReportTest {
     }
 
     @Test
-    void theScriptHearsWhyAlsoWhenNoFileCanBeWritten() {
+    void theScriptReceivesTheReasonAlsoIfNoFileCanBeWritten() {
         properties.setProperty(
                 StartReport.FILE, folder.resolve("missing/status").toString());
 

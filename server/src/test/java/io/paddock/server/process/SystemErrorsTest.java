@@ -57,7 +57,7 @@ class SystemErrorsTest {
     }
 
     @Test
-    void whatTheSystemDidNotRefuseIsLeftAsItIs() {
+    void otherErrorsStayUnchanged() {
         assertThat(SystemErrors.explain(new IOException("the log is missing"))).isEqualTo("the log is missing");
         assertThat(SystemErrors.explain(new IllegalStateException())).isEqualTo("IllegalStateException");
         assertThat(SystemErrors.isRefusal(new IOException("the log is missing")))

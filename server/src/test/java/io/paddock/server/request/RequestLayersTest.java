@@ -27,7 +27,7 @@ class RequestLayersTest {
             slices().assignedFrom(new SourceFiles(LAYERS)).should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule EACH_LAYER_KNOWS_ONLY_THOSE_BELOW = layeredArchitecture()
+    static final ArchRule EACH_LAYER_USES_ONLY_THOSE_BELOW_IT = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
             .layer("values")
             .definedBy(REQUEST)
@@ -55,7 +55,7 @@ class RequestLayersTest {
             .mayOnlyAccessLayers("values", "state", "write", "read");
 
     @ArchTest
-    static final ArchRule KNOWS_NEITHER_NETTY_NOR_RAFT = noClasses()
+    static final ArchRule REQUESTS_DEPEND_ON_NEITHER_NETTY_NOR_RAFT = noClasses()
             .that(LAYERS)
             .should()
             .dependOnClassesThat()

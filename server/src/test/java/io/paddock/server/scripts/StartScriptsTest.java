@@ -39,7 +39,7 @@ class StartScriptsTest {
     }
 
     @AfterEach
-    void stopWhatIsLeft() throws IOException {
+    void stopRemainingServers() throws IOException {
         installation.close();
     }
 
@@ -65,7 +65,7 @@ class StartScriptsTest {
 
     /** After a crash of the machine, the number in a pid file soon belongs to another process. */
     @Test
-    void aServerWhoseNumberIsInTheOldPidFileOfAnotherIsLeftAlone() throws Exception {
+    void aServerWhosePidIsInTheOldPidFileOfAnotherKeepsRunning() throws Exception {
         Path other = folder.resolve("other.cfg");
         Files.writeString(other, "dataDir=" + folder.resolve("other") + "\nclientPort=2182\n");
         Installation.Outcome started = installation.run("start-server.sh", "--daemon", other.toString());
@@ -104,7 +104,7 @@ class StartScriptsTest {
     }
 
     @Test
-    void itIsStartedThroughALinkFromAnotherDirectory() throws Exception {
+    void theServerStartsThroughALinkFromAnotherDirectory() throws Exception {
         Path link = Files.createSymbolicLink(folder.resolve("start"), installation.script("start-server.sh"));
 
         Installation.Outcome started = installation.runProgram(link, "--daemon", config.toString());
@@ -113,7 +113,7 @@ class StartScriptsTest {
     }
 
     @Test
-    void aDaemonThatFailsTellsTheReason() throws Exception {
+    void aDaemonThatFailsPrintsTheReason() throws Exception {
         writeConfig("clientPort=2181\npaddock.clusterName=failing\n");
 
         Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
@@ -124,7 +124,7 @@ class StartScriptsTest {
     }
 
     @Test
-    void aDaemonThatDiesWithoutAWordShowsItsOutput() throws Exception {
+    void aDaemonThatDiesSilentlyShowsItsOutput() throws Exception {
         writeConfig("clientPort=2181\npaddock.clusterName=dying\n");
 
         Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
@@ -134,7 +134,7 @@ class StartScriptsTest {
     }
 
     @Test
-    void aMissingDataDirEndsWithStatusTwoAndTheFile() throws Exception {
+    void aMissingDataDirExitsWithStatusTwoAndNamesTheFile() throws Exception {
         Files.writeString(config, "clientPort=2181\n");
 
         Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
@@ -144,7 +144,7 @@ class StartScriptsTest {
     }
 
     @Test
-    void aWrongConfigurationEndsWithStatusTwoAndItsPlace() throws Exception {
+    void anInvalidConfigurationExitsWithStatusTwoAndNamesTheLine() throws Exception {
         writeConfig("clientPort=many\n");
 
         Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
@@ -186,7 +186,7 @@ class StartScriptsTest {
     }
 
     @Test
-    void inTheForegroundTheScriptBecomesTheServerAndHandsItsFlagsOver() throws Exception {
+    void inTheForegroundTheScriptBecomesTheServerAndPassesOnItsFlags() throws Exception {
         writeConfig("clientPort=2181\npaddock.clusterName=printing\n");
 
         Installation.Outcome started = installation.run("start-server.sh", config.toString());
@@ -227,7 +227,7 @@ class StartScriptsTest {
         "PADDOCK_LOG_LEVEL=verbose,PADDOCK_LOG_LEVEL is 'verbose': expected error",
         "PADDOCK_STOP_SECONDS=60s,PADDOCK_STOP_SECONDS is '60s': expected a whole number."
     })
-    void aVariableOfTheEnvironmentIsUnderstoodOrNamed(String variable, String text) throws Exception {
+    void anEnvironmentVariableIsUsedOrNamedAsInvalid(String variable, String text) throws Exception {
         String[] parts = variable.split("=", 2);
 
         Installation.Outcome outcome = installation.call("export " + parts[0] + "='" + parts[1]
@@ -312,7 +312,7 @@ class StartScriptsTest {
     }
 
     @Test
-    void anOldJavaIsNamedWithItsPlace() throws Exception {
+    void anOldJavaIsNamedWithItsPath() throws Exception {
         Path java = Files.createDirectories(folder.resolve("jdk-11/bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -401,7 +401,7 @@ class StartScriptsTest {
     }
 
     @Test
-    void theServerThatDiedIsStartedBesideThoseThatRun() throws Exception {
+    void startEnsembleRestartsOnlyTheServerThatDied() throws Exception {
         Installation.Outcome started = installation.run("start-ensemble.sh", "2");
         Path pids = folder.resolve("data/ensemble");
         String second = Files.readString(pids.resolve("server2/data/paddock.pid"));

@@ -97,7 +97,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aLockThatCannotBeHadLeavesNoneBehind() throws IOException {
+    void aFailedLockLeavesNoOtherLockHeld() throws IOException {
         try (DirectoryLock other = DirectoryLock.take(logs)) {
             assertThat(other).isNotNull();
             assertThatThrownBy(() -> new DataDirectory(data, logs).lock()).hasMessageContaining("already uses " + logs);

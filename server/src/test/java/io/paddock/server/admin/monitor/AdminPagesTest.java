@@ -24,14 +24,14 @@ class AdminPagesTest {
     private AdminPages pages;
 
     @BeforeEach
-    void begin() throws ConfigException {
+    void createPages() throws ConfigException {
         server = new ObservedServer(ObservedServer.STANDALONE);
         pages = new AdminPages("/commands", new ProcessWords(server.config(), server::environment));
     }
 
     @ParameterizedTest
     @EnumSource
-    void aProcessThatServesNobodyAnswersWhatItKnowsOfItself(AdminCommand command) {
+    void aServerThatDoesNotServeAnswersCommandsAboutItsProcess(AdminCommand command) {
         String before = page(command.text()).replaceAll("\\d+MB", "MEMORY");
         server.isServing = false;
         pages.serve(server, new ServerStatistics());
@@ -80,7 +80,7 @@ class AdminPagesTest {
 
     @ParameterizedTest
     @CsvSource({"srvr,server_stats", "conf,configuration", "config,configuration", "env,environment", "ruok,ruok"})
-    void aCommandHasShorterNames(String shorter, String name) {
+    void aCommandHasItsAliases(String shorter, String name) {
         pages.serve(server, new ServerStatistics());
 
         // Memory that is in use changes meanwhile.
@@ -89,7 +89,7 @@ class AdminPagesTest {
     }
 
     @Test
-    void whatThereIsNotIsNamed() {
+    void anUnknownCommandOrPathIsAnError() {
         assertThat(page("nope")).isEqualTo("""
                 {
                   "command" : "nope",
@@ -102,7 +102,7 @@ class AdminPagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"watches", "watches_by_path", "dump"})
-    void whatListsTooMuchIsRefusedBeforeItIsCollected(String command) {
+    void anOverlongListIsRefusedBeforeItIsCollected(String command) {
         server.watchCount = ServerCommands.LISTED_MAX + 1;
         server.sessionCount = ServerCommands.LISTED_MAX + 1;
         pages.serve(server, new ServerStatistics());
@@ -112,7 +112,7 @@ class AdminPagesTest {
     }
 
     @Test
-    void whatGetsTooLongIsRefused() {
+    void anOverlongAnswerIsRefused() {
         server.watchedPaths = List.of("/" + "a".repeat(JsonText.LENGTH_MAX));
         pages.serve(server, new ServerStatistics());
 
@@ -131,7 +131,7 @@ class AdminPagesTest {
     }
 
     @Test
-    void anyTextIsValidJson() {
+    void everyTextIsEncodedAsValidJson() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("a \"quoted\" \\ name", List.of());
         fields.put("text", "line\nand tab\t, bell \u0007, \u00fc");

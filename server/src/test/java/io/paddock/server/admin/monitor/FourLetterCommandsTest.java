@@ -31,7 +31,7 @@ class FourLetterCommandsTest {
     private ObservedServer server;
 
     @BeforeEach
-    void begin() throws ConfigException {
+    void createCommands() throws ConfigException {
         server = new ObservedServer(ObservedServer.STANDALONE);
     }
 
@@ -62,7 +62,7 @@ class FourLetterCommandsTest {
     }
 
     @Test
-    void aLeaderTellsTheSizesOfItsProposals() throws IOException, ConfigException {
+    void aLeaderReportsTheSizesOfItsProposals() throws IOException, ConfigException {
         server = new ObservedServer(ObservedServer.ENSEMBLE);
         server.mode = ServerMode.LEADER;
 
@@ -107,7 +107,7 @@ class FourLetterCommandsTest {
     }
 
     @Test
-    void aReadOnlyServerSaysSo() {
+    void aReadOnlyServerReportsItsMode() {
         server.mode = ServerMode.READ_ONLY;
 
         assertThat(answer(FourLetterCommand.ISRO)).isEqualTo("ro");
@@ -117,14 +117,14 @@ class FourLetterCommandsTest {
     }
 
     @Test
-    void theShortWordsHaveNoLineEnd() {
+    void shortAnswersHaveNoLineEnd() {
         assertThat(answer(FourLetterCommand.RUOK)).isEqualTo("imok");
         assertThat(answer(FourLetterCommand.ISRO)).isEqualTo("rw");
         assertThat(answer(FourLetterCommand.GTMK)).isEqualTo("306");
     }
 
     @Test
-    void theTraceMaskIsToldAsItWasSet() {
+    void theTraceMaskIsReturnedAsItWasSet() {
         FourLetterCommands words = words();
 
         assertThat(answer(words, FourLetterCommand.STMK, 7)).isEqualTo("7");
@@ -133,7 +133,7 @@ class FourLetterCommandsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aServerThatDoesNotServeSaysSo(FourLetterCommand word) {
+    void aServerThatDoesNotServeReportsThat(FourLetterCommand word) {
         server.isServing = false;
         String excuse = "This ZooKeeper instance is not currently serving requests";
 
@@ -167,20 +167,20 @@ class FourLetterCommandsTest {
         "'4lw.commands.whitelist=nope',srvr",
         "'readonlymode.enabled=true',isro srvr"
     })
-    void theWhitelistNamesWhatIsAnsweredBesidesSrvr(String line, String expected) throws ConfigException {
+    void theWhitelistEnablesCommandsInAdditionToSrvr(String line, String expected) throws ConfigException {
         server = new ObservedServer("dataDir=/d\nclientPort=1\n" + line);
 
         assertThat(allowed()).containsExactlyElementsOf(List.of(expected.split(" ", -1)));
     }
 
     @Test
-    void aStarAllowsEveryWord() {
+    void aStarAllowsEveryCommand() {
         assertThat(allowed()).hasSize(FourLetterCommand.values().length);
     }
 
     @ParameterizedTest
     @CsvSource({"RUOK,0x72756f6b", "SRVR,0x73727672", "MNTR,0x6d6e7472", "TELNET_CLOSE,0xfff4fffd"})
-    void aWordIsKnownByItsFirstFourBytes(FourLetterCommand word, String code) {
+    void aCommandIsRecognisedByItsFirstFourBytes(FourLetterCommand word, String code) {
         assertThat(FourLetterCommand.of((int) Long.parseLong(code.substring(2), 16)))
                 .contains(word);
         assertThat(FourLetterCommand.of(44)).isEmpty();
@@ -195,7 +195,7 @@ class FourLetterCommandsTest {
     }
 
     @Test
-    void mntrInventsNoKeyButForWhatZooKeeperDoesNotHave() throws IOException {
+    void mntrAddsKeysOnlyForFeaturesThatZooKeeperLacks() throws IOException {
         server.mode = ServerMode.LEADER;
 
         Set<String> own = new TreeSet<>(monitorKeys());
@@ -212,7 +212,7 @@ class FourLetterCommandsTest {
     }
 
     @Test
-    void mntrShowsWholeNumbersWholeAndAveragesWithAPoint() {
+    void mntrPrintsCountsAsIntegersAndAveragesAsDecimals() {
         countWhatTheRealOneCounted();
         statistics.measured(Timing.SNAPSHOT_TIME, 3);
 
@@ -258,7 +258,7 @@ class FourLetterCommandsTest {
     }
 
     @Test
-    void digestsAreToldForTheLastIndexesOnly() {
+    void dgstListsOnlyTheLastIndexes() {
         List<String> lines = answer(FourLetterCommand.DGST).lines().toList();
 
         assertThat(lines).hasSize(4 + 128);
@@ -274,7 +274,7 @@ class FourLetterCommandsTest {
     }
 
     @Test
-    void raftTellsItsRoleAndPeers() {
+    void raftReportsTheRoleAndThePeers() {
         assertThat(answer(FourLetterCommand.RAFT)).isEqualTo("""
                         role=LEADER
                         leader=1

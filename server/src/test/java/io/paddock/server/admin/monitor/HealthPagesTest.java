@@ -23,7 +23,7 @@ class HealthPagesTest {
     }
 
     @Test
-    void otherPagesAreLeftToOthers() {
+    void otherPathsAreNotHandled() {
         assertThat(new HealthPages().page("/metrics")).isEmpty();
     }
 

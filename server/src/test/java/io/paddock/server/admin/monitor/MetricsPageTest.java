@@ -18,12 +18,12 @@ class MetricsPageTest {
     private ObservedServer server;
 
     @BeforeEach
-    void begin() throws ConfigException {
+    void createPage() throws ConfigException {
         server = new ObservedServer(ObservedServer.STANDALONE);
     }
 
     @Test
-    void everyLineIsOneThatPrometheusReadsAndNoneComesTwice() {
+    void everyLineIsValidForPrometheusAndUnique() {
         server.mode = ServerMode.LEADER;
 
         List<String> lines = metrics(true).lines().toList();
@@ -34,7 +34,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void whatMntrTellsHasItsNameHereToo() {
+    void everyKeyOfMntrIsAMetric() {
         statistics.updateAnswered(0, 5);
         statistics.updateAnswered(0, 7);
 
@@ -68,7 +68,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void theProcessIsToldOfIfThatIsWanted() {
+    void processMetricsAreExportedOnRequest() {
         assertThat(metrics(true))
                 .containsPattern("jvm_memory_bytes_used\\{area=\"heap\"\\} \\d+\n")
                 .containsPattern("process_resident_memory_bytes \\d+\n")
@@ -76,7 +76,7 @@ class MetricsPageTest {
     }
 
     @Test
-    void thereIsOnePageAndNothingOnItBeforeTheServerServes() {
+    void theOnlyPageIsUnavailableUntilTheServerServes() {
         MetricsPage page = new MetricsPage(true);
 
         assertThat(page.page("/metrics", Map.of()).status()).isEqualTo(503);

@@ -43,7 +43,7 @@ class OperationsTest {
 
     /** As when the server takes over the store of the leader. The client would otherwise wait forever. */
     @Test
-    void aStoreThatWasClosedIsAnAnswerToo() {
+    void aClosedStoreCausesASystemError() {
         Operations operations = running((wanted, sender) -> {
             throw new StoreException("closed");
         });

@@ -87,14 +87,14 @@ final class RestoreAttemptTest {
     }
 
     @Test
-    void oneServerThatRefusesOrEndsInItsTrialRefusesTheUpload() {
+    void oneServerThatRefusesOrDiesInItsTrialPreventsTheRestore() {
         assertRefused(round(0, RUNNING, verdict(Stage.REFUSED, "too large")), "server 2 cannot restore it: too large");
         assertThat(round(1, PASSED, RUNNING)).isEmpty();
         assertRefused(round(32, PASSED, SILENT), "server 2 stopped answering");
     }
 
     @Test
-    void format3RefusesWhatItsServersWouldNotRestoreAlike() {
+    void format3RefusesATreeThatItsServersCouldRestoreDifferently() {
         assertRefused(round(0, verdict(Stage.PASSED, "so many znodes"), SILENT), "cannot restore so many znodes");
 
         apply(RestoreBatch.of(999));

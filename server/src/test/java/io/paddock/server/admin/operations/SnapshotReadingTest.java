@@ -93,7 +93,7 @@ final class SnapshotReadingTest {
     }
 
     @Test
-    void wrongRequestsAreRefused() {
+    void invalidRequestsAreRefused() {
         String id = idIn(text(read("")));
 
         assertThat(read("2/0").error()).isEqualTo(ErrorCode.NO_NODE);
@@ -102,7 +102,7 @@ final class SnapshotReadingTest {
     }
 
     @Test
-    void onlyFourTreesAreFrozenAtATimeUntilNobodyReadsThem() {
+    void atMostFourTreesAreFrozenAndIdleOnesAreReleased() {
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             ids.add(idIn(text(read(""))));
@@ -120,7 +120,7 @@ final class SnapshotReadingTest {
 
     /** A client whose connection moves there would otherwise mix two snapshots in one file. */
     @Test
-    void anotherServerDoesNotKnowTheSnapshotsOfThisOne() {
+    void anotherServerDoesNotKnowTheFrozenTreesOfThisOne() {
         SnapshotReading other = new SnapshotReading(this::freeze, grants, "1.2", nanos::get);
         other.read("", SUPER);
 

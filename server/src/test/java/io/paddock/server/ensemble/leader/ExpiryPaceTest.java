@@ -46,7 +46,7 @@ final class ExpiryPaceTest {
     }
 
     @Test
-    void thoseWithManyEndOneAfterTheOther() {
+    void sessionsWithManyEphemeralsEndOneAfterTheOther() {
         areOver(70, 60, 50, 40);
 
         assertThat(ended(0)).containsExactly(40, 50, 60);
@@ -57,7 +57,7 @@ final class ExpiryPaceTest {
     }
 
     @Test
-    void whereALotTakesLessTheNextHasMore() {
+    void aQuickBatchMakesTheNextOneLarger() {
         areOver(50, 51, 52, 53, 54);
 
         assertThat(ended(0)).containsExactly(50, 51);
@@ -66,7 +66,7 @@ final class ExpiryPaceTest {
     }
 
     @Test
-    void oneWithMoreThanALotMayHaveEndsAllTheSame() {
+    void aSessionThatExceedsABatchStillEnds() {
         areOver(1000, 999);
 
         assertThat(ended(0)).containsExactly(999);
@@ -75,7 +75,7 @@ final class ExpiryPaceTest {
     }
 
     @Test
-    void whoHasFewComesBeforeThoseWithMany() {
+    void aSessionWithFewEphemeralsEndsBeforeThoseWithMany() {
         areOver(1000, 999);
         ended(0);
         areOver(0, 5);
@@ -88,14 +88,14 @@ final class ExpiryPaceTest {
     }
 
     @Test
-    void whoHasManyIsNotKeptWaitingByThoseWithFew() {
+    void sessionsWithFewEphemeralsDoNotStarveOneWithMany() {
         areOver(1000, 5);
 
         assertThat(ended(0)).containsExactly(5, 1000);
     }
 
     @Test
-    void aNewLeaderDoesNotWaitForTheLotOfTheOneBefore() {
+    void aNewLeaderDoesNotWaitForTheBatchOfThePreviousOne() {
         areOver(1000, 999);
         ended(0);
 

@@ -20,7 +20,7 @@ class LogClockTest {
     }
 
     @Test
-    void itFollowsTheClock() {
+    void theLogTimeFollowsTheClock() {
         log.lead(BEGIN_MS - HOUR_MS);
 
         for (int i = 0; i < 10; i++) {
@@ -30,7 +30,7 @@ class LogClockTest {
     }
 
     @Test
-    void timeGoesOnAfterAServerWhoseClockWasAhead() {
+    void theLogTimeAdvancesAfterALeaderWhoseClockWasAhead() {
         long ahead = BEGIN_MS + 2 * HOUR_MS;
         log.lead(ahead);
 
@@ -43,7 +43,7 @@ class LogClockTest {
     }
 
     @Test
-    void theClockCatchesUp() {
+    void theClockCatchesUpWithALogThatIsAhead() {
         log.lead(BEGIN_MS + 2 * HOUR_MS);
 
         pass(19 * HOUR_MS);
@@ -55,7 +55,7 @@ class LogClockTest {
     }
 
     @Test
-    void itNeverGoesBack() {
+    void theLogTimeNeverGoesBack() {
         log.lead(BEGIN_MS);
         pass(10_000);
         long before = log.nowMs();
@@ -83,7 +83,7 @@ class LogClockTest {
     }
 
     @Test
-    void manyLeapsAreRememberedAsFew() {
+    void manyLeapsOfTheClockDoNotChangeTheAgeOfAZnode() {
         log.lead(BEGIN_MS);
         long old = log.nowMs();
 
@@ -98,7 +98,7 @@ class LogClockTest {
 
     /** Nobody knows how long the servers were down. */
     @Test
-    void whatPassedBeforeThisServerLedCountsForAges() {
+    void theAgeOfAZnodeIncludesTheTimeBeforeThisServerLed() {
         log.lead(BEGIN_MS - HOUR_MS);
 
         assertThat(log.ageMs(BEGIN_MS - HOUR_MS)).isEqualTo(HOUR_MS);

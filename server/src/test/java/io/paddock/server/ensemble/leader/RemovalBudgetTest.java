@@ -11,12 +11,12 @@ final class RemovalBudgetTest {
 
     @ParameterizedTest
     @CsvSource({"10000,60000,10000", "10000,6000,1001", "10000,3600000,10000", "1,60000,1"})
-    void eachIntervalHasItsPartOfAMinute(int perMinute, long sinceMs, int expected) {
+    void eachIntervalGetsItsShareOfTheRemovalsPerMinute(int perMinute, long sinceMs, int expected) {
         assertThat(new RemovalBudget(perMinute).after(sinceMs)).isEqualTo(expected);
     }
 
     @Test
-    void noMoreGoInAMinuteThanMayHoweverShortTheInterval() {
+    void theLimitPerMinuteHoldsHoweverShortTheInterval() {
         RemovalBudget budget = new RemovalBudget(10);
 
         int removed = 0;

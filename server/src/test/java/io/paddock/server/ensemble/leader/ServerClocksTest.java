@@ -54,7 +54,7 @@ class ServerClocksTest {
     }
 
     @Test
-    void aClockThatDiffersFromTheOthersDoesNotCount() {
+    void aClockThatDiffersFromTheOthersByMoreThanATickIsIgnored() {
         others.putAll(Map.of(2, 0L, 3, 100L));
         look();
 
@@ -86,7 +86,7 @@ class ServerClocksTest {
     }
 
     @Test
-    void ofTwoClocksTheOwnOneCounts() {
+    void ofTwoClocksTheServerTrustsItsOwn() {
         others.put(2, -HOUR_MS);
         look();
 
@@ -94,7 +94,7 @@ class ServerClocksTest {
     }
 
     @Test
-    void anAnswerThatTookLongSaysNothing() {
+    void aSlowAnswerIsIgnored() {
         others.putAll(Map.of(2, HOUR_MS, 3, HOUR_MS));
         answerMs = TICK_MS;
         look();
@@ -128,7 +128,7 @@ class ServerClocksTest {
     }
 
     @Test
-    void whoLeadsRightAfterTheStartReadsTheOthersFirst() {
+    void aServerThatLeadsRightAfterItsStartReadsTheOtherClocksFirst() {
         others.putAll(Map.of(2, 0L, 3, 0L));
         ownAheadMs = HOUR_MS;
 
@@ -138,7 +138,7 @@ class ServerClocksTest {
     }
 
     @Test
-    void aServerThatIsNoMemberAnyMoreIsForgotten() {
+    void aRemovedServerIsForgotten() {
         others.putAll(Map.of(2, 0L, 3, 0L));
         look();
         ownAheadMs = HOUR_MS;

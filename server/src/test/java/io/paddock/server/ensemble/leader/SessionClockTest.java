@@ -35,7 +35,7 @@ final class SessionClockTest {
     }
 
     @Test
-    void whoIsHeardFromIsGivenAFullTimeout() {
+    void activityGivesASessionAFullTimeout() {
         expired(0);
         expired(3000);
         clock.heard(7, 3000);
@@ -47,7 +47,7 @@ final class SessionClockTest {
     }
 
     @Test
-    void aClockThatStoodStillGivesEverybodyAFullTimeout() {
+    void aPauseOfTheServerGivesEverySessionAFullTimeout() {
         expired(0);
 
         assertThat(expired(60_000)).isEmpty();
@@ -56,7 +56,7 @@ final class SessionClockTest {
     }
 
     @Test
-    void aNewLeaderGivesEverybodyAFullTimeout() {
+    void aNewLeaderGivesEverySessionAFullTimeout() {
         expired(0);
         expired(3000);
 
@@ -68,7 +68,7 @@ final class SessionClockTest {
     }
 
     @Test
-    void sessionsAreNotLookedAtBeforeATimeoutCanBeOver() {
+    void sessionsAreNotScannedBeforeOneCanExpire() {
         expired(0);
 
         assertThat(clock.isAnyDue(2000)).isFalse();
@@ -77,7 +77,7 @@ final class SessionClockTest {
     }
 
     @Test
-    void whoComesBackWithAShorterTimeoutIsLookedAtInTime() {
+    void aSessionResumedWithAShorterTimeoutExpiresInTime() {
         expired(0);
         Session shorter = new Session(7, Bytes.of(new byte[16]), 1000, new Owner(1, 2));
 
@@ -90,7 +90,7 @@ final class SessionClockTest {
 
     /** A model without any shortcut: each session's last sign of life, all looked at each time. */
     @Test
-    void whateverHappensEachSessionExpiresAtTheFirstQuestionAfterItsTimeout() {
+    void eachSessionExpiresAtTheFirstCheckAfterItsTimeout() {
         long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         Map<Long, Session> alive = new TreeMap<>();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 final class SessionIdsTest {
 
     @Test
-    void theTopByteIsTheServer() {
+    void theTopByteIsTheServerId() {
         SessionIds ids = new SessionIds(254, 1_780_000_000_000L);
 
         assertThat(ids.next() >>> 56).isEqualTo(254);

@@ -24,7 +24,7 @@ class AcceptanceTest {
     }
 
     @Test
-    void serversOfAnotherReleaseDoNotStopOneThatTakesPart() {
+    void serversOfAnotherReleaseDoNotStopAnActiveMember() {
         acceptance.welcomed();
 
         acceptance.refused(2, refusal);

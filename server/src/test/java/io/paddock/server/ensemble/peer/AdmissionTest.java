@@ -44,7 +44,7 @@ class AdmissionTest {
     }
 
     @Test
-    void anEnsembleBeginsWithoutCeremonyAlsoWhenItsServersStartAtDifferentTimes() throws Exception {
+    void anEnsembleFormsWithoutASettingAlsoIfItsServersStartAtDifferentTimes() throws Exception {
         try (TestPeer one = TestPeer.start(1, all, directory)) {
             Future<StartMode> first = admit(one, false);
             assertThat(isDone(first)).isFalse();
@@ -61,7 +61,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aNewServerWaitsForWhoMayKnowOfAnEnsemble() throws Exception {
+    void aNewServerWaitsForAServerThatMayBelongToAnEnsemble() throws Exception {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory);
                 TestPeer three = TestPeer.start(3, all, directory)) {
@@ -102,7 +102,7 @@ class AdmissionTest {
     }
 
     @Test
-    void anEmptyServerIsNotNewUnlessAllOthersOfAnEnsembleWithEntriesSaySo() throws Exception {
+    void anEmptyServerIsNewOnlyIfAllOthersOfAnEnsembleWithEntriesConfirmThat() throws Exception {
         try (TestPeer two = TestPeer.start(2, all, directory)) {
             two.runs(Phase.RUNNING, 5);
             try (TestPeer empty = TestPeer.start(3, all, directory)) {
@@ -121,7 +121,7 @@ class AdmissionTest {
     }
 
     @Test
-    void anEnsembleThatHasLostEverythingBeginsAnewWhenItIsTold() throws Exception {
+    void allowWipedServerRestartsAnEnsembleThatHasLostAllData() throws Exception {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory)) {
             joinAndStop();
@@ -136,7 +136,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aWipedServerMayTakePartWhenItIsTold() throws Exception {
+    void allowWipedServerLetsAWipedServerRejoin() throws Exception {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory)) {
             joinAndStop();
@@ -164,7 +164,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aWipedServerThatGoesOnComesAfterItsEarlierRunsAlsoWhenTheClockWentBack() throws Exception {
+    void aWipedServerGetsAHigherIncarnationAlsoIfTheClockWentBack() throws Exception {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory)) {
             joinAndStop();
@@ -185,7 +185,7 @@ class AdmissionTest {
     }
 
     @Test
-    void whatServersRememberSurvivesTheirRestart() throws Exception {
+    void seenIncarnationsSurviveARestart() throws Exception {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory)) {
             joinAndStop();
@@ -204,7 +204,7 @@ class AdmissionTest {
     }
 
     @Test
-    void noNumberOfStartsHidesAnOldCopyFromTheOnlyServerThatKnowsBetter() throws Exception {
+    void repeatedStartsDoNotHideAnOldCopyFromItsOnlyWitness() throws Exception {
         try (TestPeer two = TestPeer.start(2, all, directory);
                 TestPeer one = TestPeer.start(1, all, directory)) {
             joinAndStop();
@@ -305,7 +305,7 @@ class AdmissionTest {
 
     /** Two machines with the same myid, each with its own address in its file. */
     @Test
-    void aNewServerWithTheIdOfOneThatRunsIsToldWhereThatIs() throws Exception {
+    void aNewServerWithTheIdOfARunningOneLearnsItsAddress() throws Exception {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory)) {
             Future<StartMode> unusedFirst = admit(one, false);
@@ -328,7 +328,7 @@ class AdmissionTest {
 
     /** A copy of a machine has its identity, too. */
     @Test
-    void aCopyOfAServerThatRunsIsRefusedAndTheServerGoesOn() throws Exception {
+    void aCopyOfARunningServerIsRefusedAndTheOriginalKeepsRunning() throws Exception {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory)) {
             Future<StartMode> unusedFirst = admit(one, false);

@@ -97,7 +97,7 @@ class LeaderLinkTest {
     }
 
     @Test
-    void aConnectionThatFailsIsTriedAgainAfterAWhile() {
+    void aFailedConnectionIsRetriedAfterAPause() {
         link.follow(OptionalInt.of(LEADER));
         fail(dialled.get(0));
         assertThat(dialled).hasSize(1);
@@ -115,7 +115,7 @@ class LeaderLinkTest {
     }
 
     @Test
-    void nobodyIsDialledWhenThereIsNoLeaderAnyMore() {
+    void theLinkStopsConnectingWhenNoServerLeads() {
         link.follow(OptionalInt.of(LEADER));
         fail(dialled.get(0));
         fail(dialled.get(0));
@@ -125,7 +125,7 @@ class LeaderLinkTest {
     }
 
     @Test
-    void aConnectionThatStandsIsNotReplacedByTheRetryOfAnEarlierOne() {
+    void anOpenConnectionIsNotReplacedByTheRetryOfAnEarlierOne() {
         Channel channel = new EmbeddedChannel();
         link.follow(OptionalInt.of(LEADER));
         fail(dialled.get(0));

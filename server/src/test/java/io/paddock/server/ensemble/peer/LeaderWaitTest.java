@@ -30,7 +30,7 @@ class LeaderWaitTest {
     private final Map<Integer, PeerAddress> all = TestPeer.addresses(3);
 
     @Test
-    void aServerWithoutALeaderNamesThoseThatDoNotAnswerWithAddressAndReasonOnce() throws Exception {
+    void aServerWithoutALeaderLogsEachSilentServerOnceWithAddressAndReason() throws Exception {
         Map<Integer, PeerAddress> known = new HashMap<>(all);
         known.put(3, new PeerAddress(NOWHERE, 3888));
         try (LogRecorder log = LogRecorder.of(LeaderWait.class);
@@ -77,7 +77,7 @@ class LeaderWaitTest {
     }
 
     @Test
-    void aServerThatIsNoMemberNamesThoseWhoDoNotAcceptIt() throws Exception {
+    void aNonMemberNamesTheServersThatDoNotAcceptIt() throws Exception {
         try (LogRecorder log = LogRecorder.of(LeaderWait.class);
                 TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory);

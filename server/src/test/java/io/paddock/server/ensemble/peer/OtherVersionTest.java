@@ -19,7 +19,7 @@ class OtherVersionTest {
     private static final int VERSION_AT = 5;
 
     @Test
-    void aServerOfAnotherReleaseHearsWhyItIsRefused(@TempDir Path folder) throws IOException {
+    void aServerOfAnotherReleaseGetsTheReasonForItsRefusal(@TempDir Path folder) throws IOException {
         Map<Integer, PeerAddress> addresses = TestPeer.addresses(2);
         ByteBuf hello = Unpooled.buffer();
         PeerCodec.encode(new PeerMessage.Hello("test", 2, 1, 0, PeerMessage.Purpose.PROBE), hello);

@@ -55,7 +55,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void theSenderIsToldWhenABatchWentToOneWhoDoesNotLead() throws IOException {
+    void theSenderIsNotifiedWhenABatchReachesAServerThatDoesNotLead() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
                 TestPeer follower = TestPeer.start(2, all, directory)) {
             leader.leads(false);
@@ -75,7 +75,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void theConnectionIsMadeAgainWhenTheLeaderComesBack() throws IOException {
+    void theChannelReconnectsWhenTheLeaderReturns() throws IOException {
         try (TestPeer follower = TestPeer.start(2, all, directory)) {
             try (TestPeer leader = TestPeer.start(1, all, directory)) {
                 follow(follower, 1);
@@ -92,7 +92,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void aNewLeaderGetsTheConnection() throws IOException {
+    void theChannelConnectsToANewLeader() throws IOException {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory);
                 TestPeer three = TestPeer.start(3, all, directory)) {
@@ -108,7 +108,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void sessionReportsAndStatusGoThrough() throws IOException {
+    void sessionReportsAndStatusRequestsArrive() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
                 TestPeer follower = TestPeer.start(2, all, directory)) {
             follow(follower, 1);
@@ -128,7 +128,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void aChangeOfMembersIsAskedForAndAnswered() throws IOException {
+    void aRequestToChangeMembersIsAnswered() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
                 TestPeer follower = TestPeer.start(2, all, directory)) {
             byte[] answer = follower.channel()
@@ -142,7 +142,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void aServerIsFoundWhereItIsAndNowhereElse() throws IOException {
+    void aServerIsFoundOnlyAtItsOwnAddress() throws IOException {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory)) {
             assertThat(isThere(one, 2, all.get(2))).isTrue();
@@ -161,7 +161,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void aServerIsRemovedWhenTheOthersSaySo() throws IOException {
+    void aServerCountsAsRemovedWhenTheOthersReportThat() throws IOException {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory);
                 TestPeer three = TestPeer.start(3, all, directory)) {
@@ -189,7 +189,7 @@ class PeerChannelTest {
     }
 
     @Test
-    void aServerThatIsNotWhereItShouldBeIsNotedAndNotUsed() throws IOException {
+    void aServerAtTheAddressOfAnotherIsReportedAndNotUsed() throws IOException {
         Map<Integer, PeerAddress> mixedUp = Map.of(1, all.get(3), 2, all.get(2), 3, all.get(1));
         try (TestPeer three = TestPeer.start(3, all, directory);
                 TestPeer two = TestPeer.start(TestPeer.settings(2, "test", mixedUp), directory, 1)) {

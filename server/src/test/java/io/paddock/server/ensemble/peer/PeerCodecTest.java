@@ -72,7 +72,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void whatIsEncodedIsDecoded() {
+    void everyMessageSurvivesARoundTrip() {
         for (PeerMessage message : ONE_OF_EACH) {
             assertThat(PeerCodec.decode(encode(message))).isEqualTo(message);
         }
@@ -115,7 +115,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void nonsenseIsRefusedAndNothingElseHappens() {
+    void randomBytesCauseOnlyARefusal() {
         long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 200_000; round++) {

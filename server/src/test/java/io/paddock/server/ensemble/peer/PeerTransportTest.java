@@ -93,7 +93,7 @@ class PeerTransportTest {
     }
 
     @Test
-    void strangersWhoBeginHandshakesShareAFewThreads() throws Exception {
+    void handshakesOfUnknownPeersShareAFewThreads() throws Exception {
         SlowKeys keys = new SlowKeys();
         int port = FreePorts.next();
         byte[] hello = hello();

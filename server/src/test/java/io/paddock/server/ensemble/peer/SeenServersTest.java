@@ -14,7 +14,7 @@ class SeenServersTest {
     private Path directory;
 
     @Test
-    void whoTookPartIsRememberedAlsoAfterARestart() throws IOException {
+    void aMemberIsRememberedAfterARestart() throws IOException {
         SeenServers seen = SeenServers.open(directory);
         assertThat(seen.record(3, 7)).isZero();
         seen.membersAre(Set.of(1, 2, 3));
@@ -24,7 +24,7 @@ class SeenServersTest {
     }
 
     @Test
-    void aServerThatWasRemovedIsForgottenAlsoIfItGoesOnCalling() throws IOException {
+    void aRemovedServerIsForgottenAlsoIfItKeepsConnecting() throws IOException {
         SeenServers seen = SeenServers.open(directory);
         seen.record(3, 7);
         seen.membersAre(Set.of(1, 2, 3));
@@ -36,7 +36,7 @@ class SeenServersTest {
     }
 
     @Test
-    void itIsRememberedAgainOnceItIsAMemberAgain() throws IOException {
+    void aServerThatIsAddedAgainIsRememberedAgain() throws IOException {
         SeenServers seen = SeenServers.open(directory);
         seen.record(3, 7);
         seen.membersAre(Set.of(1, 2, 3));

@@ -28,7 +28,7 @@ class SnapshotTransferTest {
     private final Map<Integer, PeerAddress> all = TestPeer.addresses(2);
 
     @Test
-    void everyFileArrivesAsItWas() throws IOException {
+    void everyFileArrivesUnchanged() throws IOException {
         byte[] large = new byte[5_000_000];
         new Random(1).nextBytes(large);
         try (TestPeer one = TestPeer.start(1, all, directory);
@@ -50,7 +50,7 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void aServerWithoutASnapshotSaysSo() throws IOException {
+    void aServerWithoutASnapshotReportsThat() throws IOException {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory)) {
             assertThat(two.channel()
@@ -63,7 +63,7 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsAFailure() throws IOException {
+    void anUnreachableServerFailsTheTransfer() throws IOException {
         try (TestPeer two = TestPeer.start(2, all, directory)) {
             assertThatThrownBy(() -> two.channel()
                             .fetch(1, directory.resolve("received"))

@@ -39,7 +39,7 @@ class ListedServersTest {
     }
 
     @Test
-    void itStaysSoAtTheNextStartAndWhenTheServerMovesBack() throws IOException {
+    void aChangedAddressAlsoWinsAtTheNextStartAndWhenTheServerMovesBack() throws IOException {
         start(OLD, true);
         start(NEW, true);
 
@@ -49,14 +49,14 @@ class ListedServersTest {
 
     /** The file of a server need not follow each reconfig. */
     @Test
-    void anAddressThatClientsChangedWinsOverALineThatStayedAsItWas() throws IOException {
+    void anAddressThatAReconfigChangedWinsOverAnUnchangedLine() throws IOException {
         start(OLD, true);
 
         assertThat(start(OLD, true).current(member("c:21:22;c:23"))).isEqualTo(member("c:21:22;c:23"));
     }
 
     @Test
-    void withoutReconfigTheConfigurationIsAlwaysRight() throws IOException {
+    void withoutReconfigTheConfigurationFileAlwaysWins() throws IOException {
         assertThat(start(NEW, false).current(member("c:21:22;c:23"))).isEqualTo(member(NEW));
     }
 }

@@ -22,19 +22,19 @@ class MembersPathTest {
     }
 
     @Test
-    void theLeaderIsTheLastToGo() {
+    void theLeaderIsRemovedLast() {
         MembersPath path = MembersPath.of(members(1, 2, 3), members(3), 1);
 
         assertThat(path.stops()).containsExactly(members(1, 3), members(3));
     }
 
     @Test
-    void whatIsThereAlreadyNeedsNoStep() {
+    void unchangedMembersNeedNoStep() {
         assertThat(MembersPath.of(members(1, -2), members(1, -2), 1).stops()).isEmpty();
     }
 
     @Test
-    void aNewLeaderGoesOnFromEveryStopOfAnotherOne() {
+    void aNewLeaderCanContinueFromEveryIntermediateStep() {
         List<RaftMember> from = members(1, 2, 3, -4);
         List<RaftMember> to = members(-2, 3, 4, 5);
 
@@ -46,7 +46,7 @@ class MembersPathTest {
     }
 
     @Test
-    void whatIsNeitherOfTheTwoIsNotBetweenThem() {
+    void aConfigurationWithOtherMembersIsNoIntermediateStep() {
         List<RaftMember> from = members(1, 2, 3);
         List<RaftMember> to = members(1, 2, 4);
 

@@ -26,7 +26,7 @@ class MembersPortsTest {
     }
 
     @Test
-    void aServerThatStandsAloneHasNone() {
+    void aStandaloneServerHasNoPortsForPeers() {
         RaftMember alone = new RaftMember(1, "h", RaftMember.NO_PORT, RaftMember.NO_PORT, false, "");
 
         assertThat(alone.raftPort()).isEqualTo(alone.peerPort()).isZero();

@@ -29,7 +29,7 @@ class HelpersTest {
         "* L F - -, false",
         "* L F -, false",
     })
-    void aDamagedServerGivesUpItsDataOnlyIfTheOthersGoOnWithoutIt(String servers, boolean canRepair) {
+    void aDamagedServerGivesUpItsDataOnlyIfTheOthersHaveAQuorumWithoutIt(String servers, boolean canRepair) {
         String[] words = servers.split(" ", -1);
         Set<Integer> voters = new HashSet<>();
         Map<Integer, PeerReport> reports = new HashMap<>();

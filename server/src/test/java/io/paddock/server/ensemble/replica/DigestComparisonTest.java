@@ -49,7 +49,7 @@ class DigestComparisonTest {
     }
 
     @Test
-    void twoOfThreeThatDifferDoNotKnowWhoIsWrong() {
+    void twoDifferingServersOfThreeCannotDecideWhichIsWrong() {
         var reports = Map.of(1, List.of(sample(10, 7)), 2, List.of(sample(10, 8)), 3, List.<Sample>of());
 
         var mismatch = DigestComparison.compare(reports, THREE).orElseThrow();
@@ -72,7 +72,7 @@ class DigestComparisonTest {
     }
 
     @Test
-    void observersAreJudgedAndDoNotJudge() {
+    void observersAreComparedButDoNotCountForTheMajority() {
         var reports = Map.of(
                 1, List.of(sample(10, 7)),
                 2, List.of(sample(10, 7)),

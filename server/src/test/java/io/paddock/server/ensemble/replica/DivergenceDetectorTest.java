@@ -66,7 +66,7 @@ class DivergenceDetectorTest {
     }
 
     @Test
-    void aServerThatAgreesWithTheMajorityCountsTheMismatchAndGoesOn() {
+    void aServerThatAgreesWithTheMajorityCountsTheMismatchAndKeepsServing() {
         answers.put(2, holding(new Sample(10, 1, 7)));
         answers.put(3, holding(new Sample(10, 1, -5)));
 
@@ -77,7 +77,7 @@ class DivergenceDetectorTest {
     }
 
     @Test
-    void twoServersThatDifferGoOnWhileTheThirdIsDown() {
+    void twoServersThatDifferKeepServingWhileTheThirdIsDown() {
         answers.put(2, holding(new Sample(10, 1, 5)));
 
         detector.compare();
@@ -98,7 +98,7 @@ class DivergenceDetectorTest {
     }
 
     @Test
-    void nobodyIsAskedWhileNothingWasAppliedSinceAllAgreed() {
+    void noServerIsAskedWhileNothingWasAppliedSinceAllAgreed() {
         answers.put(2, holding(new Sample(10, 1, 7)));
         answers.put(3, holding(new Sample(10, 1, 7)));
         detector.compare();

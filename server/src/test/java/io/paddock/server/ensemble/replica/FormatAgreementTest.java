@@ -170,7 +170,7 @@ class FormatAgreementTest {
     }
 
     @Test
-    void aMemberThatIsDownMayComeBackAsTheReleaseBefore() {
+    void aMemberThatIsDownMayReturnWithThePreviousRelease() {
         applyTransaction();
         statuses.put(2, THIS_RELEASE);
 

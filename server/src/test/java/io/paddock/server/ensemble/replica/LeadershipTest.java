@@ -36,14 +36,14 @@ class LeadershipTest {
     }
 
     @Test
-    void itBeginsAloneAndTakesNoForwardedBatch() {
+    void aServerStartsWithoutALeaderAndRefusesForwardedBatches() {
         assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
         assertThat(leadership.leader()).isEmpty();
         assertThat(batcher.addForwarded(BATCH)).isFalse();
     }
 
     @Test
-    void itLeadsOnlyOnceAllOfEarlierTermsIsApplied() {
+    void aServerLeadsOnlyAfterItHasAppliedAllEarlierTerms() {
         leadership.leaderChanged(OptionalInt.of(SELF));
         assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
         leadership.ready();
@@ -53,7 +53,7 @@ class LeadershipTest {
     }
 
     @Test
-    void readinessMayBeToldBeforeWhoLeads() {
+    void readinessMayBeReportedBeforeTheLeaderIsKnown() {
         leadership.ready();
         assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
         leadership.leaderChanged(OptionalInt.of(SELF));
@@ -61,7 +61,7 @@ class LeadershipTest {
     }
 
     @Test
-    void itFollowsOnlyALeaderThatItReaches() {
+    void aServerFollowsOnlyALeaderThatItReaches() {
         leadership.leaderChanged(OptionalInt.of(OTHER));
         assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
         leadership.channelUp(OTHER + 1);
@@ -71,7 +71,7 @@ class LeadershipTest {
     }
 
     @Test
-    void theEndOfAnOldChannelDoesNotTouchANewOne() {
+    void theEndOfAnOldChannelDoesNotAffectANewOne() {
         leadership.leaderChanged(OptionalInt.of(OTHER));
         leadership.channelUp(OTHER);
         leadership.channelDown(OTHER + 1);
@@ -81,7 +81,7 @@ class LeadershipTest {
     }
 
     @Test
-    void aLeaderThatLostItsOfficeIsAloneUntilItReachesTheNext() {
+    void aDeposedLeaderHasNoLeaderUntilItReachesTheNextOne() {
         leadership.leaderChanged(OptionalInt.of(SELF));
         leadership.ready();
         leadership.lost();
@@ -95,7 +95,7 @@ class LeadershipTest {
     }
 
     @Test
-    void sinceWhenItStandsSoMovesWithTheStandingOnly() {
+    void theTimeOfTheLastChangeMovesOnlyWhenTheRoleChanges() {
         long alone = leadership.sinceNanos();
         leadership.leaderChanged(OptionalInt.of(OTHER));
         assertThat(leadership.sinceNanos()).isEqualTo(alone);

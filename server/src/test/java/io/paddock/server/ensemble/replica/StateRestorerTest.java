@@ -68,7 +68,7 @@ final class StateRestorerTest {
     }
 
     @Test
-    void theTrialRefusesWhatThisServerCouldNotHold() throws IOException {
+    void theTrialRefusesATreeThatThisServerCannotHold() throws IOException {
         ForgedBackup containers = new ForgedBackup();
         for (int i = 0; i < 1_000; i++) {
             containers.with("/c" + i, 0, Long.MIN_VALUE);
@@ -81,7 +81,7 @@ final class StateRestorerTest {
     }
 
     @Test
-    void theTrialNamesWhatEarlierReleasesRestoreWrongly() throws IOException {
+    void theTrialNamesATreeThatEarlierReleasesRestoreWrongly() throws IOException {
         ForgedBackup many = new ForgedBackup();
         for (int i = 0; i < 2_000; i++) {
             many.with("/n" + i).with("/n" + i + "/child");
@@ -119,7 +119,7 @@ final class StateRestorerTest {
     }
 
     @Test
-    void anEnsembleWhoseStateHoldsTheNumberOfNoUploadRestoresAgain() throws IOException {
+    void aRestoreWorksAfterARestoreBatchWithAnImpossibleUploadNumber() throws IOException {
         server.apply(RestoreBatch.of(99_999_999_999_999_999L));
 
         restore(server, new ForgedBackup().with("/a"));

@@ -127,7 +127,7 @@ class ChangesTest {
     }
 
     @Test
-    void aReaderSeesOnlyWhatItMayRead() throws Exception {
+    void aReaderSeesOnlyChangesOfZnodesThatItMayRead() throws Exception {
         try (EventStream stranger = follow("you:guess", "/secrets", "");
                 EventStream owner = follow("me:secret", "/secrets", "")) {
             send("POST /znodes/secrets", "", "Paddock-Acl", "auth::cdrwa");

@@ -105,7 +105,7 @@ class HiddenZnodesTest {
     }
 
     @Test
-    void aServerWithoutSnapshotsNamesThatSetting(@TempDir Path other) throws Exception {
+    void aServerThatRefusesBackupsNamesTheSetting(@TempDir Path other) throws Exception {
         try (ApiServer strict = ApiServer.with(other, "admin.snapshot.enabled=false")) {
             assertThat(compact(strict.send("GET /login", ""))).contains("\"snapshotEnabled\":false");
             assertThat(strict.send("POST /backups", "").body()).contains("NoAuth", "admin.snapshot.enabled");

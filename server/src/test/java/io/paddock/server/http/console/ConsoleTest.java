@@ -110,7 +110,7 @@ class ConsoleTest {
     }
 
     @Test
-    void nothingElseIsServed() {
+    void noOtherFileIsServed() {
         String folder = script().replace("main.js", "");
 
         assertThat(Stream.of(

@@ -26,7 +26,7 @@ class HttpConversationTest {
     private final AtomicLong bodyBytes = new AtomicLong();
 
     @Test
-    void aLongAnswerWaitsUntilOthersHaveReadTheirs() {
+    void aLongAnswerWaitsUntilOtherClientsHaveReadTheirs() {
         assertThat(status("/long")).isEqualTo(200);
         assertThat(unsentBytes).hasValue(0);
 
@@ -38,7 +38,7 @@ class HttpConversationTest {
     }
 
     @Test
-    void whoAsksLetterByLetterIsSentAway() {
+    void aClientThatSendsItsRequestTooSlowlyIsDisconnected() {
         Client client = new Client();
 
         for (int i = 0; i < 3; i++) {
@@ -51,7 +51,7 @@ class HttpConversationTest {
     }
 
     @Test
-    void anAnswerMayBeLongInTheMaking() {
+    void theIdleTimeoutPausesWhileAnAnswerIsPrepared() {
         Client client = new Client();
         client.send("GET / HTTP/1.1\r\n\r\n");
 
@@ -66,7 +66,7 @@ class HttpConversationTest {
     }
 
     @Test
-    void anAnswerMayBeReadSlowlyButNotLeft() {
+    void aSlowReaderStaysConnectedUntilItStopsReading() {
         Client client = new Client();
         client.reads = false;
         client.send("GET / HTTP/1.1\r\n\r\n");

@@ -71,7 +71,7 @@ class HttpListenerTest {
     }
 
     @Test
-    void aPageIsAskedForByItsPathAndParameters() throws IOException {
+    void aPageIsRequestedByItsPathAndParameters() throws IOException {
         assertThat(ask("GET /a%20b?x=1&x=2&y= HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"))
                 .startsWith("HTTP/1.1 200 OK\r\n")
                 .endsWith("\r\n\r\n/a b{x=1, y=} 1");
@@ -79,7 +79,7 @@ class HttpListenerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void requestsThatComeTogetherAreAnsweredOneAfterTheOther(boolean endsItsSide) throws IOException {
+    void pipelinedRequestsAreAnsweredInOrder(boolean endsItsSide) throws IOException {
         StringBuilder requests = new StringBuilder();
         StringBuilder expected = new StringBuilder();
         for (int i = 0; i < 100; i++) {
@@ -102,7 +102,7 @@ class HttpListenerTest {
         "NONSENSE,400",
         "GET /fault HTTP/1.1,500"
     })
-    void whatCannotBeAnsweredIsRefused(String request, int status) throws IOException {
+    void anInvalidRequestIsRefusedWithItsStatus(String request, int status) throws IOException {
         String answer = ask(request + "\r\nHost: h\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
 
         assertThat(answer).containsPattern("^" + HEAD.replace("\\d+", Integer.toString(status)));
@@ -116,19 +116,19 @@ class HttpListenerTest {
     }
 
     @Test
-    void aHeadHasNoBody() throws IOException {
+    void theAnswerToAHeadRequestHasNoBody() throws IOException {
         assertThat(ask("HEAD /a HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"))
                 .contains("content-length: 6\r\n")
                 .endsWith("\r\n\r\n");
     }
 
     @Test
-    void whoEndsItsSideWithoutAskingIsSentAway() throws IOException {
+    void aClientThatClosesItsOutputWithoutARequestIsDisconnected() throws IOException {
         assertThat(ask("", true)).isEmpty();
     }
 
     @Test
-    void whoSaysNothingIsSentAway() throws IOException {
+    void aSilentClientIsDisconnected() throws IOException {
         try (HttpListener impatient = open(1);
                 Socket silent = connect(impatient)) {
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
@@ -149,7 +149,7 @@ class HttpListenerTest {
     }
 
     @Test
-    void whoComesWhenThereAreTooManyIsSentAway() throws IOException {
+    void aConnectionBeyondTheLimitIsClosed() throws IOException {
         List<Socket> others = new ArrayList<>();
         try {
             for (int i = 0; i < CONNECTIONS_MAX; i++) {

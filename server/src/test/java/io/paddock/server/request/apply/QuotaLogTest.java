@@ -14,7 +14,7 @@ final class QuotaLogTest {
     private final QuotaLog log = new QuotaLog(lines::add);
 
     @Test
-    void eachLimitIsToldInZooKeepersWords() {
+    void eachExceededLimitIsLoggedWithZooKeepersText() {
         log.tell(
                 List.of(
                         new QuotaExcess("/a", Measure.COUNT, 3, 2, false),
@@ -30,7 +30,7 @@ final class QuotaLogTest {
     }
 
     @Test
-    void aLimitThatIsPassedAgainAndAgainIsToldOnceAMinute() {
+    void aRepeatedlyExceededLimitIsLoggedOnceAMinute() {
         for (int i = 0; i < 100; i++) {
             log.tell(List.of(new QuotaExcess("/a", Measure.COUNT, i, 2, false)), i * QuotaLog.QUIET_NANOS / 50);
         }
@@ -42,7 +42,7 @@ final class QuotaLogTest {
     }
 
     @Test
-    void howManyAreRememberedHasABound() {
+    void theNumberOfRememberedQuotasIsLimited() {
         for (int i = 0; i <= 2 * QuotaLog.LIMITS_MAX; i++) {
             log.tell(List.of(new QuotaExcess("/a" + i, Measure.COUNT, 3, 2, false)), 7);
         }

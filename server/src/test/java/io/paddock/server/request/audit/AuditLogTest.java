@@ -45,7 +45,7 @@ class AuditLogTest {
     }
 
     @Test
-    void aMultiThatFailedIsALineAndOneThatWasDoneIsItsChanges() {
+    void aFailedMultiIsOneLineAndASuccessfulOneALineForEachChange() {
         Command multi =
                 new Command.Multi(List.of(create("/a", 0), new Command.Check("/a", 0), new Command.Delete("/a", -1)));
         Result.Part done = new Result.Part(ErrorCode.OK, Result.None.INSTANCE);
@@ -73,7 +73,7 @@ class AuditLogTest {
     }
 
     @Test
-    void whatIsNoChangeAndWhatIsOffWritesNothing() {
+    void onlyChangesAreLoggedAndOnlyIfAuditingIsOn() {
         answered(OpCode.SYNC, new Command.Sync(), ErrorCode.OK);
         AuditLog.off().serverStops();
 

@@ -52,7 +52,7 @@ class ManyWatchesTest {
     }
 
     @Test
-    void watchesBeyondTheBudgetAreRefusedToWhoeverHasMany() {
+    void watchesBeyondTheBudgetAreRefusedToAClientThatHasMany() {
         Client greedy = server.client();
         Client other = server.client();
         fill(greedy);
@@ -91,7 +91,7 @@ class ManyWatchesTest {
     }
 
     @Test
-    void ephemeralsCountAndAreRefusedToWhoeverHasMuch() {
+    void ephemeralsBeyondTheBudgetAreRefusedToAClientThatHasMany() {
         Client greedy = server.client();
         Client other = server.client();
         long before = server.budget().bytes();
@@ -118,7 +118,7 @@ class ManyWatchesTest {
     }
 
     @Test
-    void whatAClientHasProvenToBeCountsUntilItIsGone() {
+    void theIdentitiesOfAClientCountUntilItDisconnects() {
         Client client = server.client();
         long before = server.budget().bytes();
 
@@ -131,7 +131,7 @@ class ManyWatchesTest {
     }
 
     @Test
-    void longIdentitiesAreRefusedWhereThereIsNoMemory() {
+    void longIdentitiesAreRefusedWhenTheBudgetIsFull() {
         fill(server.client());
         Client client = server.client();
 

@@ -31,7 +31,7 @@ class ReadMarksTest {
     }
 
     @Test
-    void aReadIsAnsweredOnlyOnceWhatWasInTheLogBeforeItIsApplied() {
+    void aReadWaitsUntilAllEarlierEntriesAreApplied() {
         Client client = server.client();
 
         client.send(new Call.GetData("/", false));
@@ -42,7 +42,7 @@ class ReadMarksTest {
     }
 
     @Test
-    void allThatWaitShareAMarkAndThoseThatComeLaterGetTheNext() {
+    void waitingReadsShareAMarkAndLaterOnesGetTheNext() {
         Client first = server.client();
         Client second = server.client();
 
@@ -57,7 +57,7 @@ class ReadMarksTest {
     }
 
     @Test
-    void theOrderOfAConnectionIsThatOfItsRequests() {
+    void theRepliesOfAConnectionKeepTheOrderOfItsRequests() {
         Client client = server.client();
 
         client.send(
@@ -74,7 +74,7 @@ class ReadMarksTest {
     }
 
     @Test
-    void whatSaysNothingOfTheTreeDoesNotWait() {
+    void aRequestThatDoesNotReadTheTreeDoesNotWait() {
         Client client = server.client();
 
         client.send(new Call.Ping(), new Call.WhoAmI());
@@ -83,7 +83,7 @@ class ReadMarksTest {
     }
 
     @Test
-    void aConnectionThatEndsWhileItsReadWaitsDisturbsNobody() {
+    void aConnectionThatEndsWhileItsReadWaitsDisturbsNoOther() {
         Client gone = server.client();
         Client other = server.client();
         gone.send(new Call.GetData("/", false));

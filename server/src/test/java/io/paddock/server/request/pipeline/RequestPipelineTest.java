@@ -73,7 +73,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void whatAClientProvesIsKeptUpToABound() {
+    void theIdentitiesOfAClientAreKeptUpToALimit() {
         Client client = server.client();
         Identity known = new Identity("digest", "a".repeat(1000));
 
@@ -88,7 +88,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void readsOfOthersDoNotWaitForAWrite() {
+    void readsOfOtherClientsDoNotWaitForAWrite() {
         Client writer = server.client();
         Client reader = server.client();
         writer.send(OneServer.create("/a"));
@@ -123,7 +123,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void aWatchTellsOnceAndNotAfterTheConnectionIsOver() {
+    void aWatchFiresOnceAndNotAfterItsConnectionHasEnded() {
         Client writer = server.client();
         Client watcher = server.client();
         Client leaver = server.client();
@@ -139,7 +139,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void anEventOfManyWatchersWakesTheirLoopWhileTheOthersAreToldAndTellsEachOnce() {
+    void anEventForManyWatchersIsSentEarlyAndOnceToEach() {
         Client writer = server.client();
         writer.send(OneServer.create("/a"));
         server.applyAll();
@@ -182,7 +182,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void whatMustBeLoadedIsAnsweredInItsPlace() throws InterruptedException {
+    void aColdReadIsAnsweredInOrder() throws InterruptedException {
         server.close();
         server = new OneServer(folder.resolve("cold"), 1);
         Client client = server.client();
@@ -196,7 +196,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void whatManyColdReadsNeedIsLoadedAtOnce() throws InterruptedException {
+    void theZnodesOfManyColdReadsAreLoadedTogether() throws InterruptedException {
         Client writer = server.client();
         for (int i = 0; i < 20; i++) {
             writer.send(OneServer.create("/a" + i));
@@ -230,7 +230,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void aColdReadBeforeAWriteSeesWhatWasBeforeIt() throws InterruptedException {
+    void aColdReadBeforeAWriteSeesTheOldState() throws InterruptedException {
         server.close();
         server = new OneServer(folder.resolve("cold"), 1);
         Client client = server.client();
@@ -277,7 +277,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void whatIsAnsweredAtOnceIsBoundedAndAllIsAnswered() {
+    void repliesAreSentInLimitedPortionsUntilAllAreAnswered() {
         Client client = server.client();
         Call[] reads = new Call[3 * RequestQueue.PORTION_BYTES / 256];
         Arrays.fill(reads, new Call.Exists("/", false));
@@ -326,7 +326,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void aWrongPasswordIsAnsweredWithNoSessionAndTheEnd() {
+    void aWrongPasswordGetsNoSessionAndClosesTheConnection() {
         Client owner = server.client();
         Client thief = server.connection();
         thief.connect(owner.pipeline().sessionId(), new Command.AttachSession(OneServer.password(99), 10_000));
@@ -335,7 +335,7 @@ class RequestPipelineTest {
     }
 
     @Test
-    void aWriteThatASnapshotBroughtEndsItsConnectionAndDisturbsNoOther() {
+    void aWriteAppliedThroughASnapshotClosesOnlyItsOwnConnection() {
         Client writer = server.client();
         Client other = server.client();
         writer.send(OneServer.create("/a"), new Call.GetData("/a", false));

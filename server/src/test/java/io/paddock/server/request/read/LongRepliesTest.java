@@ -43,7 +43,7 @@ final class LongRepliesTest {
     }
 
     @Test
-    void itGetsTheReplyAgainAfterSomeMinutes() {
+    void aClientGetsTheLongReplyAgainAfterSomeMinutes() {
         loseConnection("/big", LONG);
         loseConnection("/big", LONG);
 
@@ -54,7 +54,7 @@ final class LongRepliesTest {
     }
 
     @Test
-    void aConnectionThatEndsLaterSaysNothingAboutTheLimit() {
+    void aConnectionThatEndsLongAfterAReplyDoesNotCountAsALoss() {
         for (int i = 0; i < 5; i++) {
             LongReplies.OfConnection connection = replies.new OfConnection();
             assertThat(connection.mayReceive(SESSION, "/big", LONG)).isTrue();

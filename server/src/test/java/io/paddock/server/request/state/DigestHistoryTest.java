@@ -19,7 +19,7 @@ class DigestHistoryTest {
     }
 
     @Test
-    void theLastEntriesAreAllThere() {
+    void theDigestsOfTheLastEntriesAreAllKept() {
         assertThat(upTo(1_000).byIndex())
                 .hasSize(DigestHistory.LENGTH)
                 .containsEntry(1_000L, 31_000L)
@@ -37,7 +37,7 @@ class DigestHistoryTest {
     }
 
     @Test
-    void nothingIsLeftAfterTheStateWasReplaced() {
+    void replacingTheStateClearsTheDigests() {
         DigestHistory history = upTo(10_000);
 
         history.clear();

@@ -27,14 +27,14 @@ class OutboxTest {
     private final Outbox.Frame event = ReplyWriter.event(Change.Kind.DATA_CHANGED, "/a", 7);
 
     @AfterEach
-    void nothingIsLeftInMemory() {
+    void theOutboxReleasesAllItsBuffers() {
         outbox.close();
         assertThat(allocator.metric().usedDirectMemory()).isZero();
         assertThat(allocator.metric().usedHeapMemory()).isZero();
     }
 
     @Test
-    void anEventForManyIsTheSameForEach() {
+    void aSharedEventIsTheSameForEachClient() {
         Outbox other = new Outbox(allocator, budget);
         int length = outbox.append(event);
         other.append(event);
@@ -48,7 +48,7 @@ class OutboxTest {
     }
 
     @Test
-    void whatIsTakenIsNotThereAnyMore() {
+    void takenFramesLeaveTheOutbox() {
         outbox.append(event);
         outbox.append(number(1));
         taken(outbox);
@@ -59,7 +59,7 @@ class OutboxTest {
     }
 
     @Test
-    void aClosedOneTakesNothing() {
+    void aClosedOutboxAcceptsNoFrames() {
         outbox.append(event);
         outbox.close();
 
@@ -69,7 +69,7 @@ class OutboxTest {
     }
 
     @Test
-    void framesLeaveInTheirOrderWhateverTheyAre() {
+    void framesOfAllKindsLeaveInOrder() {
         long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         List<Byte> expected = new ArrayList<>();
@@ -94,7 +94,7 @@ class OutboxTest {
 
     /** Whatever is long, the client sees one frame after the other, and memory is held for as long as it is there. */
     @Test
-    void longPartsLeaveInPortionsInTheirPlace() {
+    void longPartsLeaveInPortionsAndInOrder() {
         byte[] data = new byte[100_000];
         Arrays.fill(data, (byte) 7);
         TextSet names = new TextSet();

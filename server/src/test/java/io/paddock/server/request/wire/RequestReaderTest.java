@@ -89,7 +89,7 @@ final class RequestReaderTest {
     }
 
     @Test
-    void aRecordCutShortIsMalformedWhereverItIsCut() throws IOException {
+    void aTruncatedRecordIsMalformedWhereverItEnds() throws IOException {
         byte[] whole = bytes(new CreateRequest("/abc", new byte[] {1, 2, 3}, ACL, 0));
 
         for (int length = 0; length < whole.length; length++) {
@@ -101,20 +101,20 @@ final class RequestReaderTest {
     }
 
     @Test
-    void aWriteThatCouldBeReadButNamesNoPathFailsAsAWrite() throws IOException {
+    void aDecodableWriteWithoutAPathFailsAsAWrite() throws IOException {
         assertThat(RequestReader.read(OpCode.DELETE, written(new DeleteRequest(null, 0))))
                 .isEqualTo(MALFORMED_WRITE);
     }
 
     @Test
-    void aSetDataThatNamesNoPathIsLeftToFailAsABadArgument() throws IOException {
+    void aSetDataWithoutAPathFailsLaterWithBadArguments() throws IOException {
         Call call = RequestReader.read(OpCode.SET_DATA, written(new SetDataRequest(null, new byte[0], 0)));
 
         assertThat(call).isEqualTo(new Call.Write(new Command.SetData("\0", Bytes.of(new byte[0]), 0)));
     }
 
     @Test
-    void aMultiCutShortFailsAsAWriteAndOneThatMakesANodeWithANullAclDoesNot() throws IOException {
+    void aTruncatedMultiIsAMalformedWriteAndOneWithANullAclAMalformedRequest() throws IOException {
         ByteBuf cut = written(new MultiHeader(2, false, -1));
         ByteBuf withoutAcl = written(
                 new MultiHeader(1, false, -1),
@@ -126,7 +126,7 @@ final class RequestReaderTest {
     }
 
     @Test
-    void aMultiReadIsSpoiledWhereAPathIsNullAndByWritesAltogether() throws IOException {
+    void aMultiReadIsCutOffAtANullPathAndMalformedWithAWrite() throws IOException {
         ByteBuf withNull = written(
                 new MultiHeader(4, false, -1),
                 new GetDataRequest("/a", true),
@@ -149,7 +149,7 @@ final class RequestReaderTest {
     }
 
     @Test
-    void watchesSetAnewAreSpoiledFromTheFirstNullOn() throws IOException {
+    void setWatchesIsCutOffAtTheFirstNullPath() throws IOException {
         SetWatches request = new SetWatches(7, List.of("/a"), Arrays.asList("/b", null, "/c"), List.of("/d"));
 
         assertThat(RequestReader.read(OpCode.SET_WATCHES, written(request)))
@@ -157,7 +157,7 @@ final class RequestReaderTest {
     }
 
     @Test
-    void aVectorThatClaimsMoreThanIsLeftIsMalformed() throws IOException {
+    void aVectorLongerThanItsRecordIsMalformed() throws IOException {
         byte[] bytes = bytes(new SetWatches(1, List.of(), List.of(), List.of()));
         // The first vector's count stands after the zxid.
         bytes[8] = 0x7f;

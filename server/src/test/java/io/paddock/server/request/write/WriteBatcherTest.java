@@ -97,7 +97,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void whatTheLeaderDidNotTakeIsSentAgainInOrder() {
+    void batchesThatTheLeaderRefusedAreSentAgainInOrder() {
         follow();
         add(write(1));
         add(write(2));
@@ -113,7 +113,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void aRefusalOfAnEarlierLeaderMeansNothingToTheLeader() {
+    void aLeaderIgnoresARefusalFromAnEarlierLeader() {
         lead();
         add(write(1));
         awaitEntries(1);
@@ -141,7 +141,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void whatComesWhileTheWindowIsFullBecomesOneBatchInTheOrderOfArrival() {
+    void writesThatArriveWhileTheWindowIsFullFormOneBatchInOrder() {
         lead();
         for (int i = 1; i <= BATCHES_MAX; i++) {
             add(write(i));
@@ -197,7 +197,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void longWritesOfTheLeaderDoNotKeepThoseOfOthersWaiting() throws Exception {
+    void longWritesOfTheLeaderDoNotDelayThoseOfOtherServers() throws Exception {
         leadWithoutTimer();
         for (int i = 0; i < 4; i++) {
             Command large = new Command.SetData("/a", Bytes.of(new byte[BATCH_BYTES]), i);
@@ -210,7 +210,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void whatFillsAnEntryDoesNotWaitForTheOnesBeforeUpToABound() throws Exception {
+    void fullEntriesDoNotWaitForEarlierOnesUpToALimit() throws Exception {
         lead();
         int half = BATCH_BYTES / 2;
         for (int i = 1; i <= 12; i++) {
@@ -243,7 +243,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void whatGathersWhereOneEntryIsInFlightLeavesAlsoWhenNobodyElseComes() {
+    void aCoalescedBatchIsProposedAlsoIfNoFurtherWriteArrives() {
         batcher = batcher(1);
         lead();
         batcher.addForwarded(foreign(1));
@@ -290,7 +290,7 @@ class WriteBatcherTest {
 
     /** A handshake, and what the server itself writes, counted for nothing, and waited for the timer's next look: up to a second. */
     @Test
-    void aWriteThatCameOverNoWireDoesNotWaitAfterAnEntryOfOthers() throws Exception {
+    void anInternalWriteIsNotDelayedForCoalescing() throws Exception {
         leadWithoutTimer();
         applyFirst(foreign(1));
 
@@ -327,7 +327,7 @@ class WriteBatcherTest {
 
     /** Where a session ends with very many ephemerals, the writes of other servers' clients waited for the leader as well as for their own server. */
     @Test
-    void whatComesWhileAnEntryTakesLongDoesNotWaitForIt() throws Exception {
+    void newWritesDoNotWaitForASlowEntry() throws Exception {
         leadWithoutTimer();
         batcher.addForwarded(foreign(1));
         batcher.move();
@@ -346,7 +346,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void entriesThatTakeLongAreBoundedToo() throws Exception {
+    void theNumberOfSlowEntriesInFlightIsLimited() throws Exception {
         leadWithoutTimer();
         for (int i = 1; i <= 6; i++) {
             nowMs.addAndGet(1000);
@@ -358,7 +358,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void nothingIsSaidToComeAtOnceUnlessEnoughWaits() throws Exception {
+    void theNextEntryIsAnnouncedOnlyIfEnoughWritesWait() throws Exception {
         batcher = batcher(1);
         lead();
         IntStream.rangeClosed(1, 3).forEach(i -> batcher.addForwarded(foreign(i)));
@@ -373,7 +373,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void aFollowerSendsItsBatchesToTheLeaderAndTakesNobodyElses() {
+    void aFollowerSendsItsBatchesToTheLeaderAndRefusesForwardedOnes() {
         follow();
         assertThat(batcher.addForwarded(foreign(1))).isFalse();
         add(write(1));
@@ -383,7 +383,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void withoutALeaderWritesWaitAndGoOutWhenThereIsOne() {
+    void writesWaitUntilALeaderIsKnown() {
         batcher.waitForLeader();
         awaitTimer();
         add(write(1));
@@ -395,7 +395,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void anotherLeaderIsSentAllThatIsNotAppliedInOrderAndTheSameBytes() {
+    void aNewLeaderGetsAllUnappliedBatchesUnchangedAndInOrder() {
         follow();
         add(write(1));
         awaitSent(1);
@@ -407,7 +407,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void aNewLeaderProposesWhatItHadSentAsAFollower() {
+    void aNewLeaderProposesTheBatchesThatItSentAsAFollower() {
         follow();
         add(write(1));
         awaitSent(1);
@@ -417,7 +417,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void whatIsAppliedIsNotSentAgain() {
+    void anAppliedBatchIsNotSentAgain() {
         follow();
         add(write(1));
         awaitSent(1);
@@ -431,7 +431,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void whatASnapshotBroughtIsNotWaitedForAnyMore() {
+    void aBatchAppliedThroughASnapshotIsNoLongerAwaited() {
         follow();
         add(write(1));
         awaitSent(1);
@@ -444,7 +444,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void anEntryOfUnknownFateIsProposedAgain() {
+    void anEntryWithAnUnknownOutcomeIsProposedAgain() {
         lead();
         add(write(1));
         awaitEntries(1);
@@ -464,7 +464,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void writesOfManyThreadsAllGoOutOnceAndEachThreadsInItsOrder() throws InterruptedException {
+    void concurrentWritesAreEachSentOnceAndInTheOrderOfTheirThread() throws InterruptedException {
         lead();
         int threads = 4;
         int each = 500;
@@ -497,7 +497,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void aLogThatRefusesIsAskedAgainAndNotInALoopThatNeverEnds() {
+    void aRefusedProposalIsRetriedWithoutABusyLoop() {
         lead();
         log.refuses = 3;
         add(write(1));
@@ -507,7 +507,7 @@ class WriteBatcherTest {
 
     /** What the server itself writes came over no wire, and what a client has proven goes along with each of its writes. */
     @Test
-    void aBatchIsAsLongAsWhatIsInItAndNotAsWhatCameOverTheWire() {
+    void aBatchIsLimitedByItsEncodedLengthAndNotByThatOfItsRequests() {
         String halfOfABatch = "x".repeat(BATCH_BYTES / 4);
         lead();
         for (int i = 1; i <= BATCHES_MAX; i++) {

@@ -13,19 +13,19 @@ class WriteCoalescingTest {
     private long now = 1;
 
     @Test
-    void theFirstEntryWaitsForNobody() {
+    void theFirstEntryIsNotDelayed() {
         assertThat(gathering.waitNanos(1, now)).isZero();
     }
 
     @Test
-    void aLoneClientWaitsForNobody() {
+    void aLoneClientIsNotDelayed() {
         entry(100, 0);
 
         assertThat(gathering.waitNanos(100, now)).isZero();
     }
 
     @Test
-    void aLoneClientThatWritesAgainBeforeItsEntryIsDoneWaitsForNobody() {
+    void aLoneClientThatWritesAgainBeforeItsEntryIsDoneIsNotDelayed() {
         gathering.left(100, now);
         gathering.answering(0);
         now += TOOK_NANOS;
@@ -35,7 +35,7 @@ class WriteCoalescingTest {
     }
 
     @Test
-    void aLoneClientThatAnotherServerAnsweredSoonerWaitsForNobody() {
+    void aLoneClientThatAnotherServerAnsweredSoonerIsNotDelayed() {
         entry(1, 0);
         entry(1, 1);
 
@@ -43,7 +43,7 @@ class WriteCoalescingTest {
     }
 
     @Test
-    void anEntryThatWasRefusedAnsweredNobody() {
+    void theClientsOfARefusedEntryAreNotAwaited() {
         entry(1_000, 1_000);
         gathering.left(1_000, now);
         gathering.done(3_000, now + TOOK_NANOS);
@@ -53,7 +53,7 @@ class WriteCoalescingTest {
     }
 
     @Test
-    void theNextEntryWaitsForMostOfThoseThatAreAnswered() {
+    void theNextEntryWaitsForMostOfTheAnsweredClients() {
         entry(1_000, 1_000);
         entry(1_000, 1_000);
 
@@ -63,7 +63,7 @@ class WriteCoalescingTest {
     }
 
     @Test
-    void itWaitsNoLongerThanTwiceTheTimeOfAnEntry() {
+    void theDelayIsAtMostTwiceTheTimeOfAnEntry() {
         entry(1_000, 0);
 
         assertThat(gathering.waitNanos(100, now + TOOK_NANOS)).isEqualTo(TOOK_NANOS);
@@ -72,7 +72,7 @@ class WriteCoalescingTest {
     }
 
     @Test
-    void itNeverWaitsLong() {
+    void theDelayHasAFixedMaximum() {
         gathering.left(1_000, now);
         now += TimeUnit.SECONDS.toNanos(5);
         gathering.done(0, now);
@@ -81,7 +81,7 @@ class WriteCoalescingTest {
     }
 
     @Test
-    void thoseWhoDoNotComeAgainAreNotWaitedForTwice() {
+    void clientsThatDoNotReturnAreNotAwaitedTwice() {
         entry(1_000, 0);
         entry(100, 0);
 
@@ -97,7 +97,7 @@ class WriteCoalescingTest {
     }
 
     @Test
-    void whatWaitsWhileAnEntryIsOnItsWayIsEnoughWhenItIsMostOfAll() {
+    void waitingWritesAreEnoughOnceTheyAreMostOfAllWrites() {
         gathering.left(1_000, now);
 
         assertThat(gathering.isEnough(1_000)).isFalse();

@@ -106,7 +106,7 @@ class JaasFileTest {
     }
 
     @Test
-    void usersWhoCannotBeMeantSoAreNamed() throws ConfigException {
+    void missingUsersAreNamed() throws ConfigException {
         AuthSettings settings = settings("superUser=eve\nSASLAuthenticationProvider.superPassword=x");
 
         assertThat(new DigestUsers(Map.of()).mistakes(settings))
@@ -122,7 +122,7 @@ class JaasFileTest {
     }
 
     @Test
-    void textInQuotesStaysAsItIs() {
+    void textInQuotesStaysUnchanged() {
         String text = "Server { a.B required user_x=\"\u201c# //\u00a0\\\"\" user_y='\"#' ; }; // \u201cz\u201d\n";
 
         assertThat(JaasText.usual(text)).isEqualTo(text);

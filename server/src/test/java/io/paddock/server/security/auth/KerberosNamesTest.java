@@ -20,7 +20,7 @@ class KerberosNamesTest {
         "hbase/h1.example.org@HERE,true,true,hbase",
         "bob@ELSEWHERE,true,true,bob@ELSEWHERE"
     })
-    void aPrincipalKeepsItsNameButForWhatIsToBeLeftOut(
+    void aPrincipalLosesHostAndRealmOnlyIfConfigured(
             String principal, boolean removesHost, boolean removesRealm, String expected) {
         KerberosNames names = new KerberosNames("DEFAULT", REALM, removesHost, removesRealm);
 
@@ -38,7 +38,7 @@ class KerberosNamesTest {
         "RULE:[1:$1@$0]s/(.*)@HERE/$1/,bob@HERE,bob",
         "RULE:[1:$1@$0] DEFAULT,bob@HERE,bob@HERE"
     })
-    void aRuleShortensThePrincipalsThatItFits(String rules, String principal, String expected) {
+    void aRuleShortensThePrincipalsThatItMatches(String rules, String principal, String expected) {
         KerberosNames names = new KerberosNames(rules, REALM, true, true);
 
         assertThat(names.nameOf(principal)).isEqualTo(expected);
@@ -55,13 +55,13 @@ class KerberosNamesTest {
                 "RULE:[1:$1]s/a/$1/",
                 "RULE:[1:$1]s/a/$/"
             })
-    void whatIsNoRuleIsRefused(String rules) {
+    void anInvalidRuleIsRefused(String rules) {
         assertThatThrownBy(() -> new KerberosNames(rules, REALM, false, false))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void whatIsNoPrincipalHasNoName() {
+    void anInvalidPrincipalHasNoName() {
         KerberosNames names = new KerberosNames("DEFAULT", REALM, false, false);
 
         assertThatThrownBy(() -> names.nameOf("a/b/c@HERE")).isInstanceOf(IllegalArgumentException.class);

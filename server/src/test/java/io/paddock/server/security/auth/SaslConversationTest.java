@@ -38,7 +38,7 @@ class SaslConversationTest {
     }
 
     @Test
-    void whoKnowsThePasswordIsWhoHeSays() throws SaslException {
+    void theCorrectPasswordAuthenticatesItsUser() throws SaslException {
         SaslConversation conversation = new SaslConversation(USERS);
 
         Bytes last = converse(conversation, "bob", "bobsecret");
@@ -64,7 +64,7 @@ class SaslConversationTest {
 
     @ParameterizedTest
     @CsvSource({"bob,adminsecret", "bob,BOBSECRET", "nobody,bobsecret"})
-    void whoDoesNotProvesNothing(String user, String password) throws SaslException {
+    void aWrongUserOrPasswordGivesNoIdentity(String user, String password) throws SaslException {
         SaslConversation conversation = new SaslConversation(USERS);
 
         assertThatThrownBy(() -> converse(conversation, user, password)).isInstanceOf(SaslException.class);
@@ -75,7 +75,7 @@ class SaslConversationTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"username=\"\"", "username=\"bob\",maxbuf=\"\"", "username=\"bob\",maxbuf=x", "nonsense", ""})
-    void whatMakesNoSenseFailsAsAWrongPasswordDoes(String response) throws SaslException {
+    void aMalformedTokenFailsLikeAWrongPassword(String response) throws SaslException {
         SaslConversation conversation = new SaslConversation(USERS);
         String challenge = new String(conversation.step(Bytes.EMPTY).array(), StandardCharsets.UTF_8);
         String nonce = challenge.replaceAll("(?s).*nonce=\"([^\"]*)\".*", "$1");
@@ -87,7 +87,7 @@ class SaslConversationTest {
     }
 
     @Test
-    void theUsersStandInTheServersSectionAsZooKeepersUsersWriteThem() throws Exception {
+    void usersAreReadFromTheServerSectionAsInZooKeeper() throws Exception {
         install("org.apache.zookeeper.server.auth.DigestLoginModule");
 
         SaslPolicy policy = SaslPolicy.read(
@@ -106,7 +106,7 @@ class SaslConversationTest {
         "com.sun.security.auth.module.Krb5LoginModule,does not log this server in to Kerberos",
         "org.example.LoginModule,names the login modules [org.example.LoginModule]"
     })
-    void aSectionThatIsOfNoUseIsRefusedByName(String module, String reason) {
+    void anInvalidSectionIsRefusedByName(String module, String reason) {
         install(module);
 
         assertThatThrownBy(() -> SaslPolicy.read(settings("", "")))
@@ -115,7 +115,7 @@ class SaslConversationTest {
     }
 
     @Test
-    void withoutAJaasFileThereAreNoUsersButOneThatIsNotThereIsAnError() throws Exception {
+    void noJaasFileMeansNoUsersButAMissingFileIsAnError() throws Exception {
         Configuration.setConfiguration(new Configuration() {
             @Override
             public AppConfigurationEntry[] getAppConfigurationEntry(String name) {

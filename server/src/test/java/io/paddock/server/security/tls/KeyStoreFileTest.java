@@ -18,7 +18,7 @@ class KeyStoreFileTest {
     /** The file may be read while it is written, and a server that runs must live on. */
     @ParameterizedTest
     @ValueSource(strings = {"", "A", "AAAAA", "AAAA"})
-    void whatIsNoKeyIsRefusedWithTheFilesName(String body) throws IOException {
+    void anInvalidKeyStoreIsRefusedWithTheNameOfItsFile(String body) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("half.pem"), "-----BEGIN CERTIFICATE-----\n" + body + "\n-----END CERTIFICATE-----\n");
         KeyStoreSettings settings = new KeyStoreSettings(file, "", Path.of(""), KeyStoreSettings.Type.PEM);

@@ -91,7 +91,7 @@ class PemFileTest {
         "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t,it is encoded in base64 as a whole",
         "'-----BEGIN PKCS7-----\nAA==\n-----END PKCS7-----',expected certificates and a private key but found PKCS7"
     })
-    void whatIsNoPemFileIsRefusedWithTheReason(String text, String reason) {
+    void anInvalidPemFileIsRefusedWithTheReason(String text, String reason) {
         assertThatThrownBy(() -> read(text.getBytes(StandardCharsets.ISO_8859_1)))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith(folder.resolve("file.pem") + ": cannot be read as PEM: " + reason);

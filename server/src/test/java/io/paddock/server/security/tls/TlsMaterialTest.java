@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 class TlsMaterialTest {
 
     @AfterEach
-    void askOfAllAgain() {
+    void resetTheRevocationProperty() {
         Security.setProperty(TlsMaterial.ONLY_END_ENTITIES, "false");
     }
 
     /** The store was made by {@code openssl pkcs12 -export -nokeys}. */
     @Test
-    void aTrustStoreWithoutATrustedCertificateIsRefusedWithTheCure() {
+    void aTrustStoreWithoutATrustedCertificateIsRefusedWithTheRemedy() {
         TlsSettings settings = new TlsSettings(
                 store("identity.pem", KeyStoreSettings.Type.PEM),
                 store("trust-by-openssl.p12", KeyStoreSettings.Type.PKCS12),
@@ -72,7 +72,7 @@ class TlsMaterialTest {
     }
 
     @Test
-    void whereJavaAsksAboutTheLastCertificateOfAChainOnlyItDoesSoHereToo() {
+    void revocationChecksFollowJavasSettingForEndEntities() {
         assertThat(TlsMaterial.options(Revocation.RESPONDER)).isEmpty();
 
         Security.setProperty(TlsMaterial.ONLY_END_ENTITIES, "true");

@@ -47,7 +47,7 @@ class TrialHandshakeTest {
     }
 
     @Test
-    void oneSuiteThatFitsIsEnough() throws IOException {
+    void oneMatchingCipherSuiteIsEnough() throws IOException {
         TlsSettings settings = settings(
                 List.of("TLSv1.3", "TLSv1.2"),
                 List.of("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"));

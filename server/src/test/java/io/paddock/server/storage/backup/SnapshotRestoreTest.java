@@ -163,7 +163,7 @@ final class SnapshotRestoreTest {
     }
 
     @Test
-    void theTreeIsAsIfAllSessionsHadEndedWhenItWasSaved() throws Exception {
+    void theRestoredTreeEqualsTheSavedOneWithoutItsSessions() throws Exception {
         byte[] file = save();
         apply(new Command.CloseSession());
         SortedMap<String, Seen> expected = read(store);

@@ -231,7 +231,7 @@ class ChangeFeedTest {
     }
 
     @Test
-    void aReaderThatIsTooSlowTakesLittleMemoryAndIsToldThatItMissedChanges() throws InterruptedException {
+    void aSlowReaderTakesLittleMemoryAndIsNotifiedOfMissedChanges() throws InterruptedException {
         Client fast = new Client("/a", List.of(), Cursor.after(0), false);
         Client slow = new Client("/a", List.of(), Cursor.after(0), true);
         for (int i = 0; i < 200; i++) {
@@ -301,7 +301,7 @@ class ChangeFeedTest {
     }
 
     @Test
-    void thereIsAPlaceForEachReaderUpToTheLimit() throws InterruptedException {
+    void readersAreAcceptedUpToTheLimit() throws InterruptedException {
         List<Runnable> ended = new ArrayList<>();
         for (int i = 0; i < READERS_MAX; i++) {
             assertThat(feed.reserve()).isTrue();
