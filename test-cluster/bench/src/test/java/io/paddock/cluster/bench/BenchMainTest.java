@@ -38,7 +38,7 @@ final class BenchMainTest {
     }
 
     @Test
-    void aWrongCommandLineEndsWithStatusTwoAndTheReason() {
+    void anInvalidCommandLineExitsWithStatusTwoAndTheReason() {
         assertThat(run("--rows", "w17")).isEqualTo(2);
 
         assertThat(said()).contains("there is no row 'w17'").contains("--help");
@@ -46,7 +46,7 @@ final class BenchMainTest {
     }
 
     @Test
-    void aFileInAFolderThatIsNotThereIsFoundBeforeAnythingRuns() {
+    void aMissingOutputFolderIsReportedBeforeTheRun() {
         assertThat(run("--svg", folder.resolve("no/such.svg").toString())).isEqualTo(2);
 
         assertThat(said()).contains("there is no folder for");
@@ -61,7 +61,7 @@ final class BenchMainTest {
     }
 
     @Test
-    void noServerIsStatusOneAndNamesIt() throws IOException {
+    void anUnreachableServerIsNamedAndExitsWithStatusOne() throws IOException {
         int port = FreePorts.next();
 
         assertThat(run("--servers", "127.0.0.1:" + port)).isEqualTo(1);
@@ -70,7 +70,7 @@ final class BenchMainTest {
     }
 
     @Test
-    void aRunOnServersThatRunGivesTableAndFilesAndLeavesNothingBehind()
+    void aRunOnExistingServersWritesTableAndFilesAndDeletesItsZnodes()
             throws IOException, InterruptedException, KeeperException {
         Path json = folder.resolve("all.json");
         Path svg = folder.resolve("all.svg");

@@ -35,7 +35,7 @@ final class OptionsTest {
     }
 
     @Test
-    void everythingCanBeSaid() {
+    void everyOptionIsParsed() {
         Options options = parse("--servers a:1,b:2 --rows w16,one --rounds 5 --seconds 9 --settle 0 --warmup 1"
                 + " --sessions 1k --size 16k --keys 7 --watchers 12 --output json o.json --svg o.svg --color yes");
 
@@ -53,7 +53,7 @@ final class OptionsTest {
     }
 
     @Test
-    void aPictureIsNamedAfterWhatDoesNotGrow() {
+    void theTitleOfAPictureNamesTheConstantParameters() {
         List<String> sides = List.of("one", "other");
 
         assertThat(BenchMain.title(parse(""), sides))
@@ -67,7 +67,7 @@ final class OptionsTest {
     }
 
     @Test
-    void theLastOfAnOptionCountsButConfigLinesAddUp() {
+    void theLastValueOfAnOptionCountsButConfigLinesAddUp() {
         Options options = parse("--rounds 1 --rounds 2 --rows w1 --rows r16 --config a=1 --config b=x=y --heap 512m");
 
         assertThat(options.rounds()).isEqualTo(2);
@@ -131,7 +131,7 @@ final class OptionsTest {
         --output json                      | option '--output' at index 0 (json FILE) requires at least 2 values
         --color green                      | --color is yes or no
         """)
-    void whatIsWrongIsSaid(String line, String reason) {
+    void anInvalidOptionIsExplained(String line, String reason) {
         assertThatThrownBy(() -> parse(line)).isInstanceOf(UsageException.class).hasMessageContaining(reason);
     }
 }

@@ -52,7 +52,7 @@ final class CompareEnsemblesTest {
 
     /** This test kills the leader; {@link #aWriteThatIsLostWhenAServerDiesIsFound} kills a follower. */
     @Test
-    void bothShowTheSameAlsoWhenAServerDies() throws IOException, InterruptedException {
+    void bothEnsemblesBehaveTheSameAlsoWhenAServerDies() throws IOException, InterruptedException {
         long seed = Long.getLong("paddock.seed", 1);
         Script script = ScriptGenerator.generate(seed, ScriptShape.ensemble(REQUESTS, 1));
         Optional<Difference> found = difference(script);
@@ -126,7 +126,7 @@ final class CompareEnsemblesTest {
     }
 
     @Test
-    void aServerThatIsSaidToHaveDiedAndHasNotIsFound() throws IOException, InterruptedException {
+    void aServerThatSurvivesItsKillIsFound() throws IOException, InterruptedException {
         Script script = Script.parse("planted", """
                 ann open timeout=400000 readOnly=no server=1
                 all failover of=follower
@@ -140,7 +140,7 @@ final class CompareEnsemblesTest {
     }
 
     @Test
-    void aRunThatCannotGoOnSaysWhereAndWhy() throws IOException, InterruptedException {
+    void anAbortedRunReportsTheStepAndTheReason() throws IOException, InterruptedException {
         Script script = Script.parse("stuck", """
                 ann open timeout=400000 readOnly=no server=1
                 all failover of=leader
@@ -156,7 +156,7 @@ final class CompareEnsemblesTest {
     }
 
     @Test
-    void whatStopsAZooKeeperEnsembleIsAnsweredAsByOneThatStandsAlone() throws IOException, InterruptedException {
+    void paddockAnswersMalformedWritesLikeAStandaloneZooKeeper() throws IOException, InterruptedException {
         Script script = Script.parse("malformed", Files.readString(Path.of(MALFORMED + ".script")));
 
         assertThat(ScriptRunner.run(paddock.target(), script, "malformed").text())

@@ -36,7 +36,7 @@ final class CompareTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void bothShowTheSame(long seed) throws IOException, InterruptedException {
+    void paddockAndZooKeeperBehaveTheSame(long seed) throws IOException, InterruptedException {
         Comparison comparison = compare(seed);
         if (!comparison.unexplained().isEmpty()) {
             // Some behaviour of ZooKeeper depends on timing, such as when it closes an older connection. Only a

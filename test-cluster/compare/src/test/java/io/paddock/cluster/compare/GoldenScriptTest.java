@@ -42,7 +42,7 @@ final class GoldenScriptTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void zookeeperDoesWhatIsWrittenDown(String name) throws IOException, InterruptedException {
+    void zookeeperGivesTheRecordedAnswers(String name) throws IOException, InterruptedException {
         String transcript = transcript(name, ServerKind.ZOOKEEPER, zookeeper);
 
         Path expected = FOLDER.resolve(name + EXPECTED);
@@ -54,7 +54,7 @@ final class GoldenScriptTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void paddockDoesWhatIsWrittenDown(String name) throws IOException, InterruptedException {
+    void paddockGivesTheRecordedAnswers(String name) throws IOException, InterruptedException {
         assertThat(transcript(name, ServerKind.PADDOCK, paddock))
                 .isEqualTo(Files.readString(FOLDER.resolve(name + EXPECTED)));
     }

@@ -15,7 +15,7 @@ final class KnownDifferencesTest {
     private static final Path PAGE = Path.of("..", "..", "docs", "compatibility.md");
 
     @Test
-    void thePageListsWhatTheComparisonLetsPass() throws IOException {
+    void thePageListsTheDifferencesThatTheComparisonAccepts() throws IOException {
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.createDirectories(PAGE.getParent());
             Files.writeString(PAGE, KnownDifferences.page());

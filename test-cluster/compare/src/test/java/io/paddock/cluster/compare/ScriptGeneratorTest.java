@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class ScriptGeneratorTest {
     @Test
-    void equalSeedsGiveEqualScriptsAndOtherSeedsOthers() {
+    void onlyEqualSeedsGiveEqualScripts() {
         Script script = ScriptGenerator.generate(7, ScriptShape.alone(200));
 
         assertThat(ScriptGenerator.generate(7, ScriptShape.alone(200))).isEqualTo(script);
@@ -32,7 +32,7 @@ final class ScriptGeneratorTest {
     }
 
     @Test
-    void allKindsOfStepsAndRequestsComeUp() {
+    void allKindsOfStepsAndRequestsOccur() {
         Set<Step.Kind> steps = EnumSet.noneOf(Step.Kind.class);
         Set<OperationKind> operations = EnumSet.noneOf(OperationKind.class);
         for (long seed = 0; seed < 50; seed++) {
@@ -50,7 +50,7 @@ final class ScriptGeneratorTest {
     }
 
     @Test
-    void asManyServersDieAsAskedForAndNoneUnasked() {
+    void exactlyTheRequestedNumberOfServersDies() {
         assertThat(ScriptGenerator.generate(3, ScriptShape.ensemble(200, 3)).steps())
                 .filteredOn(Step.Failover.class::isInstance)
                 .hasSize(3);

@@ -55,7 +55,7 @@ final class WordsBeforeHandshakeTest {
     }
 
     @Test
-    void aWordThatComesInTwoPiecesIsAWord() throws IOException {
+    void aCommandThatArrivesInTwoPiecesIsAnswered() throws IOException {
         try (Socket asker = new Socket(server().getAddress(), server().getPort())) {
             asker.setSoTimeout(TIMEOUT_MS);
             asker.setTcpNoDelay(true);
@@ -70,19 +70,19 @@ final class WordsBeforeHandshakeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dump", "stat", "conf", "isro"})
-    void aWordThatIsNotInTheListIsNamedInTheAnswer(String word) throws IOException {
+    void aCommandOutsideTheWhitelistIsNamedInTheAnswer(String word) throws IOException {
         assertThat(new FourLetterWords(server()).answer(word))
                 .isEqualTo(word + " is not executed because it is not in the whitelist.\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"RUOK", "abcd", "imok"})
-    void fourLettersThatAreNoWordEndTheConnectionWithoutAnAnswer(String letters) throws IOException {
+    void anUnknownCommandEndsTheConnectionWithoutAnAnswer(String letters) throws IOException {
         assertThat(new FourLetterWords(server()).answer(letters)).isEmpty();
     }
 
     @Test
-    void afterTheHandshakeAWordIsNone() throws IOException, InterruptedException {
+    void aCommandIsNotRecognisedAfterTheHandshake() throws IOException, InterruptedException {
         try (RawClient client = RawClient.openSession(server(), TIMEOUT_MS)) {
             client.sendBytes(Bytes.ofText("ruok"));
 

@@ -56,7 +56,7 @@ final class ScriptTest {
     }
 
     @Test
-    void theRootStandsForItselfInPathsAndNowhereElse() {
+    void theDollarSignStandsForTheRootOnlyInPaths() {
         Request request = Operation.parse("create path=$/x data=$ acl=[31:world:anyone] flags=0")
                 .request(1, NAMES);
 
@@ -66,7 +66,7 @@ final class ScriptTest {
     }
 
     @Test
-    void nullAndEmptyAreTwoThings() {
+    void nullDiffersFromEmpty() {
         WireReader body = new WireReader(Operation.parse("setData path=~ data= version=0")
                 .request(1, NAMES)
                 .body());
@@ -76,7 +76,7 @@ final class ScriptTest {
     }
 
     @Test
-    void someKindsHaveTheirOwnRequestNumber() {
+    void pingsAndSetWatchesHaveFixedXids() {
         assertThat(Operation.parse("ping").request(5, NAMES).xid()).isEqualTo(Xid.PING);
         assertThat(Operation.parse("setWatches zxid=0 data=[] exist=[] child=[]")
                         .request(5, NAMES)
@@ -86,7 +86,7 @@ final class ScriptTest {
     }
 
     @Test
-    void aMultiIsItsPartsWithAHeaderEachAndAnEndMark() {
+    void aMultiHasAHeaderForEachPartAndAnEndMark() {
         Request request = Operation.parse("multi { delete path=/x version=3 }").request(1, NAMES);
 
         Bytes expected = new WireWriter()
@@ -120,7 +120,7 @@ final class ScriptTest {
     }
 
     @Test
-    void whatAReplyHoldsBeyondItsRecordIsShown() {
+    void extraBytesAfterAReplyAreShown() {
         Received.Reply reply = new Received.Reply(
                 1, 5, 0, new WireWriter().text("/run/x").int32(9).toBytes());
 

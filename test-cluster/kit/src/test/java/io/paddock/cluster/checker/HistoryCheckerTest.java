@@ -18,7 +18,7 @@ final class HistoryCheckerTest {
     private static final long SESSION = 77;
 
     @Test
-    void aHistoryInWhichAllIsThereBreaksNoRule() {
+    void aCompleteHistoryBreaksNoRule() {
         List<Attempt> attempts =
                 List.of(set(0, 0, "a", 10, 1), set(1, 1, "b", 11, 2), made(2, "x", 12, 0), unknownSet(3, 2, "c"));
 
@@ -95,7 +95,7 @@ final class HistoryCheckerTest {
     }
 
     @Test
-    void differentDigestsOfOneIndexAreFoundAndEqualOnesOfTheNewestCommonIndexAreGiven() {
+    void differentDigestsAreFoundAndTheNewestCommonOneIsReturned() {
         var one = ReplicaChecker.byIndex(Map.of("applied_index", "9", "digest", "aa", "digest.7", "bb"));
         var equal = ReplicaChecker.byIndex(Map.of("applied_index", "8", "digest", "cc", "digest.7", "bb"));
         var other = ReplicaChecker.byIndex(Map.of("applied_index", "9", "digest", "dd"));

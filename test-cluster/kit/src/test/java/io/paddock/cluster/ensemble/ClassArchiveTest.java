@@ -31,7 +31,7 @@ final class ClassArchiveTest {
     }
 
     @Test
-    void itIsMadeOnceAndFoundByTheNextProcess() throws IOException {
+    void theArchiveIsCreatedOnceAndFoundByTheNextProcess() throws IOException {
         ClassArchive archive = archive(List.of(jar), this::record);
 
         Path first = file(archive.options());
@@ -43,7 +43,7 @@ final class ClassArchiveTest {
     }
 
     @Test
-    void whoComesWhileItIsMadeWaitsForIt() throws Exception {
+    void aSecondCallerWaitsWhileTheArchiveIsCreated() throws Exception {
         AtomicReference<ClassArchive> shared = new AtomicReference<>();
         AtomicReference<CompletableFuture<List<String>>> other = new AtomicReference<>();
         shared.set(archive(List.of(jar), file -> {
@@ -59,7 +59,7 @@ final class ClassArchiveTest {
     }
 
     @Test
-    void aJarOfAnotherTimeOrSizeHasAnArchiveOfItsOwnAndTheEarlierOneGoes() throws IOException {
+    void aChangedJarGetsANewArchiveAndTheOldOneIsDeleted() throws IOException {
         Path first = file(archive(List.of(jar), this::record).options());
 
         Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000_000));
@@ -74,13 +74,13 @@ final class ClassArchiveTest {
     }
 
     @Test
-    void aClassPathWithAFolderHasNone() {
+    void aClassPathWithAFolderGetsNoArchive() {
         assertThat(archive(List.of(jar, folder), this::record).options()).isEmpty();
         assertThat(recordings).hasValue(0);
     }
 
     @Test
-    void whereItCannotBeMadeServersStartWithoutAndNothingHalfMadeIsLeft() throws IOException {
+    void aFailedArchiveLeavesNoFileAndServersStartWithoutIt() throws IOException {
         ClassArchive archive = archive(List.of(jar), file -> {
             record(file);
             throw new IOException("planted: no space left");

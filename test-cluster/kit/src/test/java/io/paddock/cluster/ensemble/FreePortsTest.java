@@ -14,7 +14,7 @@ class FreePortsTest {
     private static final int MANY = 400;
 
     @Test
-    void whatOneProcessHandsOutNoOtherDoes() throws Exception {
+    void twoProcessesNeverGetTheSamePort() throws Exception {
         URL classes = FreePorts.class.getProtectionDomain().getCodeSource().getLocation();
         Set<Integer> own = new TreeSet<>();
         Set<Integer> others = new TreeSet<>();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class DeadlineTest {
     @Test
-    void waitsUntilTheConditionHolds() throws InterruptedException {
+    void aDeadlineWaitsUntilTheConditionHolds() throws InterruptedException {
         AtomicInteger asked = new AtomicInteger();
 
         Deadline.in(Duration.ofSeconds(30)).await("asked three times", () -> asked.incrementAndGet() == 3);
@@ -18,7 +18,7 @@ final class DeadlineTest {
     }
 
     @Test
-    void namesWhatDidNotHappen() {
+    void aMissedDeadlineNamesItsCondition() {
         Deadline passed = Deadline.in(Duration.ZERO);
 
         assertThatThrownBy(() -> passed.await("pigs fly", () -> false))

@@ -144,7 +144,7 @@ final class OpenTreeTest {
     }
 
     @Test
-    void aSnapshotHasNoSecretFromBelowZookeeper() throws Exception {
+    void aBackupHasNoSecretFromBelowZookeeper() throws Exception {
         plant("/zookeeper/secret");
 
         assertThat(get(stranger, "rights")).contains("operator=true");
@@ -272,7 +272,7 @@ final class OpenTreeTest {
     }
 
     @Test
-    void snapshotsAndRestoresCanBeSwitchedOffForTheSuperUserToo() throws Exception {
+    void backupsAndRestoresCanBeSwitchedOffForTheSuperUserToo() throws Exception {
         EnsembleSettings settings =
                 SETTINGS.withConfig("admin.snapshot.enabled", "false").withConfig("admin.restore.enabled", "false");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);

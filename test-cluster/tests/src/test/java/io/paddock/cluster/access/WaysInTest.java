@@ -63,7 +63,7 @@ final class WaysInTest {
 
     @ParameterizedTest(name = "paddock.operators and admin.needClientAuth are set: {0}")
     @ValueSource(booleans = {false, true})
-    void everyWayInGivesEachCallerOnlyWhatItMayHave(boolean isStrict) throws Exception {
+    void everyEntryPointGivesEachCallerOnlyItsPermittedAccess(boolean isStrict) throws Exception {
         try (GuardedServer server = new GuardedServer(isStrict, certificates, folder)) {
             server.prepare();
             assertThat(WAYS.stream()

@@ -227,7 +227,7 @@ final class AdminServerTest {
     }
 
     @Test
-    void thereAreTheCommandsOfZooKeeperButForThoseThatAreMeantToBeMissing() throws Exception {
+    void allCommandsOfZooKeeperExistExceptTheDocumentedOnes() throws Exception {
         Set<String> missing = commands(ServerKind.ZOOKEEPER);
         missing.removeAll(commands(ServerKind.PADDOCK));
         Set<String> own = commands(ServerKind.PADDOCK);
@@ -253,7 +253,7 @@ final class AdminServerTest {
     }
 
     @Test
-    void theMonitorTellsWhatMntrTells() throws Exception {
+    void theMonitorCommandMatchesMntr() throws Exception {
         ServerProcess server = SERVERS.get(Part.LEADER).get(ServerKind.PADDOCK);
         JsonNode answer =
                 JSON.readTree(ask(PORTS.get(server), "/commands/monitor").body());
@@ -269,7 +269,7 @@ final class AdminServerTest {
     }
 
     @Test
-    void prometheusIsToldWhatHappens() throws Exception {
+    void prometheusMetricsFollowTheActivityOfTheServer() throws Exception {
         ServerProcess server = SERVERS.get(Part.STANDALONE).get(ServerKind.PADDOCK);
         double before = metric("commit_count");
         try (OfficialClient client = OfficialClient.connect(server.connectString(), TIMEOUT_MS)) {
@@ -282,7 +282,7 @@ final class AdminServerTest {
     }
 
     @Test
-    void whileTheServerStartsPrometheusIsToldSoAndNotOfAFault() {
+    void aStartingServerAnswersPrometheusWith503AndNoOtherError() {
         assertThat(METRICS_AT_START).isSubsetOf(503, 200);
     }
 

@@ -29,7 +29,7 @@ final class AuditTest {
     private static final String LAST = "znode=/last";
 
     @Test
-    void theSameChangesAreTheSameLines() throws Exception {
+    void theAuditLogHasTheSameLinesAsThatOfZooKeeper() throws Exception {
         List<String> zookeeper = linesOf(ServerKind.ZOOKEEPER);
 
         List<String> paddock = linesOf(ServerKind.PADDOCK);

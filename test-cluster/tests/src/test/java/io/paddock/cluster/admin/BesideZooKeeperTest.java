@@ -147,7 +147,7 @@ final class BesideZooKeeperTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyWordIsAnsweredWithTheSameText(Part part) throws Exception {
+    void everyFourLetterCommandAnswersWithZooKeepersText(Part part) throws Exception {
         String paddock = wordsWhileAClientWorks(part.of(ServerKind.PADDOCK));
         String zookeeper = wordsWhileAClientWorks(part.of(ServerKind.ZOOKEEPER));
         // ZooKeeper counts an answer after it has sent it, sometimes too late for the next command.
@@ -187,7 +187,7 @@ final class BesideZooKeeperTest {
 
     @ParameterizedTest
     @EnumSource
-    void mntrHasTheKeysOfZooKeeperButForThoseThatThePageNames(Part part) throws Exception {
+    void mntrHasTheKeysOfZooKeeperExceptTheDocumentedOnes(Part part) throws Exception {
         Set<String> zookeeper = keysAfterWork(part.of(ServerKind.ZOOKEEPER));
         Set<String> paddock = keysAfterWork(part.of(ServerKind.PADDOCK));
         Set<String> missing = without(zookeeper, paddock);
@@ -277,7 +277,7 @@ final class BesideZooKeeperTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LEADER", "FOLLOWER"})
-    void whatAServerDoesIsCounted(Part part) throws Exception {
+    void mntrCountsTheActivityOfAServer(Part part) throws Exception {
         SoftAssertions softly = new SoftAssertions();
         for (ServerKind kind : ServerKind.values()) {
             ServerProcess server = part.of(kind);
@@ -299,7 +299,7 @@ final class BesideZooKeeperTest {
     }
 
     @Test
-    void whatRaftDoesIsTold() throws IOException {
+    void theStateOfRaftIsReported() throws IOException {
         Map<String, String> told = Part.LEADER.of(ServerKind.PADDOCK).words().monitor();
 
         assertThat(number(told, "raft_term")).isPositive();
@@ -340,7 +340,7 @@ final class BesideZooKeeperTest {
     }
 
     @Test
-    void theShellSaysWhichServersZooKeeperDoesNotTellIt() throws Exception {
+    void theShellReportsTheServersOfZooKeeperThatItCannotFind() throws Exception {
         ServerProcess named = ENSEMBLES.get(ServerKind.ZOOKEEPER).server(1);
 
         assertThat(status(named.connectString()))

@@ -40,7 +40,7 @@ final class FirstServerTest {
 
     @ParameterizedTest
     @EnumSource
-    void itSaysThatItRunsAndDoesNotServe(ServerKind kind) throws Exception {
+    void aServerThatWaitsForItsEnsembleAnswersRuokAndDoesNotServe(ServerKind kind) throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(kind, 3))) {
             ServerProcess first = ensemble.server(1);
             first.start();

@@ -16,7 +16,7 @@ final class FourLetterWordsTest {
     static final EnsembleExtension ZOOKEEPER = new EnsembleExtension(EnsembleSettings.of(ServerKind.ZOOKEEPER, 1));
 
     @Test
-    void theWholeAnswerIsGiven() throws IOException {
+    void theCompleteAnswerIsReturned() throws IOException {
         FourLetterWords words = ZOOKEEPER.ensemble().server(1).words();
 
         assertThat(words.answer("ruok")).isEqualTo("imok");
@@ -32,7 +32,7 @@ final class FourLetterWordsTest {
     }
 
     @Test
-    void aServerThatIsNotThereHasNoRole() {
+    void anUnreachableServerHasNoRole() {
         FourLetterWords words = new FourLetterWords(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
 
         assertThat(words.role()).isEmpty();

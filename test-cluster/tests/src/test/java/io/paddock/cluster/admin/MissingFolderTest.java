@@ -18,7 +18,7 @@ final class MissingFolderTest {
 
     /** A missing folder once stopped the server. */
     @Test
-    void aWordThatLooksAtAFolderThatIsGoneIsAnsweredAndTheServerGoesOn() throws Exception {
+    void aCommandThatReadsAMissingFolderIsAnsweredAndTheServerKeepsRunning() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1))) {
             ServerProcess server = ensemble.server(1);
             delete(server.dataFolder().resolve("raft"));

@@ -25,7 +25,7 @@ final class OpenPortsTest {
     private static final Pattern WORDS = Pattern.compile(" +");
 
     @Test
-    void aServerAloneListensToItsClientsOnly() throws Exception {
+    void aStandaloneServerListensOnlyForClients() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1))) {
             ServerProcess server = ensemble.server(1);
 
@@ -34,7 +34,7 @@ final class OpenPortsTest {
     }
 
     @Test
-    void aServerOfAnEnsembleListensToTheOthersToo() throws Exception {
+    void aServerOfAnEnsembleAlsoListensForItsPeers() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
             ServerProcess server = ensemble.server(1);
 

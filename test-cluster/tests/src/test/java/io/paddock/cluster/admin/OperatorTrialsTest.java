@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class OperatorTrialsTest {
 
     @Test
-    void aTakenMetricsPortIsAWarningWithTheRemedyAndSigtermEndsWithStatusZero() throws Exception {
+    void aTakenMetricsPortIsAWarningWithTheRemedyAndSigtermExitsWithStatusZero() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
                     .withConfig(

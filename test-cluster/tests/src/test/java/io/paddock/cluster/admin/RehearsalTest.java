@@ -17,7 +17,7 @@ final class RehearsalTest {
      * first client needs.
      */
     @Test
-    void itsClientsAreServedAndLeaveNothingBehind() throws Exception {
+    void theRehearsalServesItsClientsAndLeavesNoFiles() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1))) {
             Rehearsal.main(
                     new String[] {String.valueOf(ensemble.server(1).address().getPort())});

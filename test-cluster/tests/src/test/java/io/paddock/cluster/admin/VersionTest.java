@@ -26,7 +26,7 @@ final class VersionTest {
     static final EnsembleExtension PADDOCK = new EnsembleExtension(EnsembleSettings.of(ServerKind.PADDOCK, 1));
 
     @Test
-    void aServerTellsTheVersionOfItsJarAndWhenItWasBuilt() throws IOException {
+    void aServerReportsTheVersionAndBuildTimeOfItsJar() throws IOException {
         String answer = PADDOCK.ensemble().server(1).words().answer("srvr");
 
         assertThat(answer.lines().findFirst()).contains("Zookeeper version: 3.9.5-paddock-" + expected());

@@ -45,7 +45,7 @@ final class AccessTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void skippedAclsLetEverybodyInButMustBeLegalAndAreShown(ServerKind kind) throws Exception {
+    void skipAclAllowsEveryClientButStillValidatesAndReturnsAcls(ServerKind kind) throws Exception {
         on(EnsembleSettings.of(kind, 1).withJvmArgument("-Dzookeeper.skipACL=yes"), ensemble -> {
             try (OfficialClient client = client(ensemble)) {
                 ZooKeeper zk = client.zookeeper();
@@ -64,7 +64,7 @@ final class AccessTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void anAddressIsWithinItsRangeOrNot(ServerKind kind) throws Exception {
+    void anIpAclAllowsOnlyAddressesInItsRange(ServerKind kind) throws Exception {
         on(usual(kind), ensemble -> {
             try (OfficialClient client = client(ensemble)) {
                 ZooKeeper zk = client.zookeeper();
@@ -113,7 +113,7 @@ final class AccessTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void withoutDigestsNobodyProvesAndNoAclNamesOne(ServerKind kind) throws Exception {
+    void aDisabledDigestSchemeWorksNeitherForLoginsNorInAcls(ServerKind kind) throws Exception {
         EnsembleSettings settings =
                 EnsembleSettings.of(kind, 1).withJvmArgument("-Dzookeeper.DigestAuthenticationProvider.enabled=false");
         on(settings, ensemble -> {
@@ -131,7 +131,7 @@ final class AccessTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void aClientOfAnotherEnsembleIsCutOff(ServerKind kind) throws Exception {
+    void aClientOfAnotherEnsembleIsDisconnected(ServerKind kind) throws Exception {
         on(usual(kind), ensemble -> {
             try (RawClient own = RawClient.openSession(ensemble.server(1).address(), TIMEOUT_MS);
                     RawClient stranger =
@@ -148,7 +148,7 @@ final class AccessTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void whoMayNotReadAZnodeHearsNothingOfItsChange(ServerKind kind) throws Exception {
+    void aClientThatMayNotReadAZnodeGetsNoEventsForIt(ServerKind kind) throws Exception {
         on(usual(kind), ensemble -> {
             try (OfficialClient alice = client(ensemble);
                     RawClient outsider =

@@ -137,7 +137,7 @@ final class KerberosTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPrincipalOwnsWhatOthersMayNotSee(ServerKind kind) throws Exception {
+    void aPrincipalCanProtectItsZnodesFromOtherClients(ServerKind kind) throws Exception {
         EnsembleSettings settings = settings(kind);
         if (kind == ServerKind.PADDOCK) {
             // Paddock needs neither a default realm nor name resolution. This hosts file gives the host a name without
@@ -171,7 +171,7 @@ final class KerberosTest {
         "PADDOCK,RULE:[2:$1-$2]s/-/_/g RULE:[1:$1],sasl:bob,sasl:hbase_h_1",
         "ZOOKEEPER,RULE:[2:$1-$2]s/-/_/g RULE:[1:$1],sasl:bob,sasl:hbase_h_1"
     })
-    void theSettingsSayWhatAPrincipalIsCalled(ServerKind kind, String rules, String ofBob, String ofHbase)
+    void theSettingsDetermineTheNameOfAPrincipal(ServerKind kind, String rules, String ofBob, String ofHbase)
             throws Exception {
         EnsembleSettings settings = settings(kind)
                 .withJvmArgument("-Dzookeeper.security.auth_to_local=" + rules)

@@ -97,7 +97,7 @@ final class SaslTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void aUserOfTheJaasFileOwnsWhatOthersMayNotSee(ServerKind kind) throws Exception {
+    void aUserOfTheJaasFileCanProtectItsZnodesFromOtherClients(ServerKind kind) throws Exception {
         on(settings(kind), server -> {
             try (ToldClient bob = user(server, "bob").await(KeeperState.SaslAuthenticated, soon());
                     ToldClient eve = user(server, "eve").await(KeeperState.SaslAuthenticated, soon());
@@ -120,7 +120,7 @@ final class SaslTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void whatAnyUserMayDoIsForAllWhoProvedToBeOne(ServerKind kind) throws Exception {
+    void letAnySaslUserDoXAppliesToEveryAuthenticatedUser(ServerKind kind) throws Exception {
         on(lenient(kind), server -> {
             try (ToldClient bob = user(server, "bob").await(KeeperState.SaslAuthenticated, soon());
                     ToldClient eve = user(server, "eve").await(KeeperState.SaslAuthenticated, soon());
@@ -167,7 +167,7 @@ final class SaslTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void whereSaslIsDemandedNobodyElseIsServed(ServerKind kind) throws Exception {
+    void onlyAuthenticatedClientsAreServedIfSaslIsRequired(ServerKind kind) throws Exception {
         on(settings(kind).withJvmArgument("-Dzookeeper.sessionRequireClientSASLAuth=true"), server -> {
             try (ToldClient bob = user(server, "bob").await(KeeperState.SaslAuthenticated, soon());
                     RawClient nobody = RawClient.openSession(server.server(1).address(), TIMEOUT_MS);
@@ -186,7 +186,7 @@ final class SaslTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void whoFailedMayGoOnAsNobodyWhereThatIsAllowed(ServerKind kind) throws Exception {
+    void aClientWhoseLoginFailedContinuesAnonymouslyIfThatIsAllowed(ServerKind kind) throws Exception {
         on(lenient(kind), server -> {
             try (RawClient client = RawClient.openSession(server.server(1).address(), TIMEOUT_MS)) {
                 client.call(token(1, Bytes.EMPTY), soon());
@@ -200,7 +200,7 @@ final class SaslTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void withoutAJaasFileAClientIsToldNothing(ServerKind kind) throws Exception {
+    void withoutAJaasFileAClientGetsANullToken(ServerKind kind) throws Exception {
         on(EnsembleSettings.of(kind, 1), server -> {
             try (RawClient client = RawClient.openSession(server.server(1).address(), TIMEOUT_MS)) {
                 assertThat(client.call(token(1, Bytes.EMPTY), soon()))

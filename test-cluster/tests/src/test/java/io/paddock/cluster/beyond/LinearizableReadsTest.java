@@ -46,7 +46,7 @@ final class LinearizableReadsTest {
     }
 
     @Test
-    void aReadShowsWhatAnotherClientWasToldOnAnotherServer() throws Exception {
+    void aReadShowsAWriteThatAnotherServerAcknowledged() throws Exception {
         List<RawClient> clients = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {
             clients.add(RawClient.openSession(server.address(), TIMEOUT_MS));
@@ -108,7 +108,7 @@ final class LinearizableReadsTest {
     }
 
     @Test
-    void aClientFindsOutWhatTheServerCanDoAndNoListingShowsIt() throws Exception {
+    void aClientCanReadTheFeaturesOfTheServerButNoListingShowsThem() throws Exception {
         try (OfficialClient client = OfficialClient.connect(ensemble.server(1).connectString(), TIMEOUT_MS)) {
             soon().await(
                             "the new ensemble writes format 4",

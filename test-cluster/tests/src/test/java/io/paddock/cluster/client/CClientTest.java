@@ -92,7 +92,7 @@ final class CClientTest {
     }
 
     @Test
-    void everyCallOfTheProgramIsAnsweredAsItExpects() throws IOException, InterruptedException {
+    void everyCallOfTheCProgramGetsItsExpectedAnswer() throws IOException, InterruptedException {
         String program = folder.resolve("client").toString();
         ChildCommand.Result compiled = ChildCommand.run(List.of(
                 "cc",

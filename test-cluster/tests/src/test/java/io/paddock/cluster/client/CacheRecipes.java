@@ -49,7 +49,7 @@ interface CacheRecipes {
     }
 
     @Test
-    default void aCacheShowsAllThatOthersWroteAndTellsEachOnce() throws Exception {
+    default void aCacheShowsAllWritesOfOtherClientsAndReportsEachOnce() throws Exception {
         List<String> events = new CopyOnWriteArrayList<>();
         String parent = CREW.root() + "/below";
         CREW.client(0).create().creatingParentsIfNeeded().forPath(parent, bytes(""));
@@ -77,7 +77,7 @@ interface CacheRecipes {
     }
 
     @Test
-    default void aCacheOfOneNodeFollowsItAlone() throws Exception {
+    default void aCacheOfOneNodeFollowsOnlyThatNode() throws Exception {
         String path = CREW.root() + "/node";
         CREW.client(1).create().creatingParentsIfNeeded().forPath(path, bytes("one"));
         List<String> heard = new CopyOnWriteArrayList<>();
@@ -102,7 +102,7 @@ interface CacheRecipes {
     }
 
     @Test
-    default void aBridgeToWhatTheServerCanDoIsACuratorCacheHere() throws Exception {
+    default void theCacheBridgeChoosesACuratorCache() throws Exception {
         try (CuratorCacheBridge bridge =
                 CuratorCache.bridgeBuilder(CREW.client(0), CREW.root()).build()) {
             bridge.start();
@@ -121,7 +121,7 @@ interface CacheRecipes {
 
     @Test
     @SuppressWarnings("deprecation") // Deprecated but widely used, and it sets other watches than its successor.
-    default void theOlderCacheOfChildrenShowsAllThatOthersWrote() throws Exception {
+    default void aPathChildrenCacheShowsAllWritesOfOtherClients() throws Exception {
         try (var cache =
                 new org.apache.curator.framework.recipes.cache.PathChildrenCache(CREW.client(0), CREW.root(), true)) {
             cache.start();
@@ -136,7 +136,7 @@ interface CacheRecipes {
 
     @Test
     @SuppressWarnings("deprecation") // Deprecated but widely used.
-    default void theOlderCacheOfATreeShowsAllThatOthersWrote() throws Exception {
+    default void aTreeCacheShowsAllWritesOfOtherClients() throws Exception {
         try (var cache = new org.apache.curator.framework.recipes.cache.TreeCache(CREW.client(0), CREW.root())) {
             cache.start();
 
@@ -159,7 +159,7 @@ interface CacheRecipes {
 
     @Test
     @SuppressWarnings("deprecation") // Deprecated but widely used.
-    default void theOlderCacheOfOneNodeFollowsIt() throws Exception {
+    default void aNodeCacheFollowsItsNode() throws Exception {
         try (var cache = new org.apache.curator.framework.recipes.cache.NodeCache(CREW.client(0), CREW.root())) {
             cache.start(true);
             assertThat(cache.getCurrentData()).isNull();
@@ -178,7 +178,7 @@ interface CacheRecipes {
     }
 
     @Test
-    default void aPersistentWatcherHearsOfEveryChangeBelowInOrder() throws Exception {
+    default void aPersistentWatcherReceivesEveryChangeOfItsSubtreeInOrder() throws Exception {
         List<String> heard = new CopyOnWriteArrayList<>();
         CountDownLatch set = new CountDownLatch(1);
         try (PersistentWatcher watcher = new PersistentWatcher(CREW.client(0), CREW.root(), true)) {

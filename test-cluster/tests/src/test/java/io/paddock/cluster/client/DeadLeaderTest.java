@@ -53,7 +53,7 @@ final class DeadLeaderTest {
     }
 
     @Test
-    void javasClientGoesOn() throws Exception {
+    void theJavaClientSurvivesADeadLeader() throws Exception {
         try (OfficialClient client = clientOfTheLeader()) {
             ZooKeeper zookeeper = client.zookeeper();
             zookeeper.create("/java", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
@@ -91,14 +91,14 @@ final class DeadLeaderTest {
     }
 
     @Test
-    void kazooGoesOn() throws Exception {
+    void kazooSurvivesADeadLeader() throws Exception {
         Clients.require("kazoo (Debian's python3-kazoo)", List.of(PYTHON, "-c", "import kazoo.client"));
 
         assertGoesOn(PYTHON, SCRIPT.toString());
     }
 
     @Test
-    void goZookeeperGoesOn(@TempDir Path folder) throws Exception {
+    void goZookeeperSurvivesADeadLeader(@TempDir Path folder) throws Exception {
         String program = folder.resolve("moving").toString();
         Clients.require(
                 "go-zookeeper (Debian's golang-go and golang-github-samuel-go-zookeeper-dev)",

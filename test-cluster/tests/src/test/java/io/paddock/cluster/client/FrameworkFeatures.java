@@ -38,7 +38,7 @@ interface FrameworkFeatures {
     long TTL_MS = 200;
 
     @Test
-    default void aTransactionIsDoneAsAWholeOrNotAtAll() throws Exception {
+    default void aTransactionIsAtomic() throws Exception {
         CuratorFramework client = CREW.client(0);
         client.create().forPath(CREW.root(), bytes("x"));
 
@@ -63,7 +63,7 @@ interface FrameworkFeatures {
 
     @Test
     @SuppressWarnings("deprecation") // Deprecated, but older applications use it.
-    default void aTemporaryClientReadsAndWritesAndItsOlderTransactionsAreWhole() throws Exception {
+    default void aTemporaryClientReadsAndWritesAndItsLegacyTransactionsAreAtomic() throws Exception {
         try (var temporary = CREW.onServer(2).buildTemp()) {
             temporary
                     .inTransaction()
@@ -91,7 +91,7 @@ interface FrameworkFeatures {
     }
 
     @Test
-    default void whatWasMadeOrSetAlreadyMayBeAgain() throws Exception {
+    default void idempotentWritesCanBeRepeated() throws Exception {
         CREW.client(0).create().idempotent().forPath(CREW.root(), bytes("x"));
         CREW.catchUp(1);
 
@@ -106,7 +106,7 @@ interface FrameworkFeatures {
     }
 
     @Test
-    default void protectedNodesHaveNamesOfTheirOwnAndASequence() throws Exception {
+    default void protectedNodesHaveUniqueNamesAndASequence() throws Exception {
         List<String> made = new ArrayList<>();
         for (CuratorFramework client : CREW.clients()) {
             made.add(client.create()
@@ -124,7 +124,7 @@ interface FrameworkFeatures {
     }
 
     @Test
-    default void containersAndNodesWithATimeGoAwayByThemselves() throws Exception {
+    default void containersAndTtlNodesAreRemovedAutomatically() throws Exception {
         CuratorFramework client = CREW.client(0);
         String timed = client.create()
                 .withTtl(TTL_MS)
@@ -139,7 +139,7 @@ interface FrameworkFeatures {
     }
 
     @Test
-    default void watchesAreAddedAndTakenBack() throws Exception {
+    default void watchesAreAddedAndRemoved() throws Exception {
         List<String> heard = new CopyOnWriteArrayList<>();
         Watcher watcher = event -> heard.add(event.getType() + " " + event.getPath());
         CuratorFramework client = CREW.client(0);
@@ -185,7 +185,7 @@ interface FrameworkFeatures {
     }
 
     @Test
-    default void aServiceIsDiscoveredUntilItIsTakenBackOrItsSessionEnds() throws Exception {
+    default void aServiceIsDiscoveredUntilItIsUnregisteredOrItsSessionEnds() throws Exception {
         CuratorFramework mortal = CREW.onServer(1).build();
         mortal.start();
         ServiceDiscovery<String> provider = discovery(mortal);
@@ -212,7 +212,7 @@ interface FrameworkFeatures {
     }
 
     @Test
-    default void aCacheOfServicesHearsOfThoseThatComeAndGo() throws Exception {
+    default void aServiceCacheReportsAddedAndRemovedServices() throws Exception {
         List<Set<String>> heard = new CopyOnWriteArrayList<>();
         try (ServiceDiscovery<String> provider = discovery(CREW.client(0));
                 ServiceDiscovery<String> consumer = discovery(CREW.client(1));
@@ -245,7 +245,7 @@ interface FrameworkFeatures {
     }
 
     @Test
-    default void aProviderGivesEachServiceInTurnButThoseThatFailed() throws Exception {
+    default void aProviderReturnsEachServiceInTurnExceptFailedOnes() throws Exception {
         try (ServiceDiscovery<String> registering = discovery(CREW.client(0));
                 ServiceDiscovery<String> consumer = discovery(CREW.client(1));
                 ServiceProvider<String> provider = consumer.serviceProviderBuilder()

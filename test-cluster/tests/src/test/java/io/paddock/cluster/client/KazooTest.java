@@ -64,7 +64,7 @@ final class KazooTest {
                 "multi_lease",
                 "basics"
             })
-    void theRecipeWorks(String scenario) throws IOException, InterruptedException {
+    void eachRecipeOfKazooWorks(String scenario) throws IOException, InterruptedException {
         ChildCommand.Result result =
                 ChildCommand.run(List.of(PYTHON, SCRIPT.toString(), scenario, ensemble.connectString()));
 

@@ -38,7 +38,7 @@ interface LockRecipes {
     long SHORT_MS = 100;
 
     @Test
-    default void aMutexLetsOneInAtATime() throws Exception {
+    default void aMutexHasOneHolderAtATime() throws Exception {
         List<InterProcessLock> locks = new ArrayList<>();
         for (CuratorFramework client : CREW.clients()) {
             locks.add(new InterProcessMutex(client, CREW.root()));
@@ -48,7 +48,7 @@ interface LockRecipes {
     }
 
     @Test
-    default void aSemaphoreMutexLetsOneInAtATimeAndNobodyTwice() throws Exception {
+    default void aSemaphoreMutexHasOneHolderAtATimeAndIsNotReentrant() throws Exception {
         List<InterProcessLock> locks = new ArrayList<>();
         for (CuratorFramework client : CREW.clients()) {
             locks.add(new InterProcessSemaphoreMutex(client, CREW.root()));
@@ -116,7 +116,7 @@ interface LockRecipes {
     }
 
     @Test
-    default void aHolderHearsThatAnotherWantsItsMutex() throws Exception {
+    default void theHolderOfAMutexReceivesARevocationRequest() throws Exception {
         CountDownLatch asked = new CountDownLatch(1);
         InterProcessMutex held = new InterProcessMutex(CREW.client(0), CREW.root());
         InterProcessMutex wanted = new InterProcessMutex(CREW.client(1), CREW.root());
@@ -134,7 +134,7 @@ interface LockRecipes {
     }
 
     @Test
-    default void aLockOfSeveralIsHadAsAWholeOrNotAtAll() throws Exception {
+    default void aMultiLockIsAcquiredCompletelyOrNotAtAll() throws Exception {
         List<String> paths = List.of(CREW.root() + "/a", CREW.root() + "/b");
         InterProcessMultiLock both = new InterProcessMultiLock(CREW.client(0), paths);
         InterProcessMutex second = new InterProcessMutex(CREW.client(1), paths.get(1));
@@ -186,7 +186,7 @@ interface LockRecipes {
     }
 
     @Test
-    default void aSemaphoreGivesSoManyLeasesAndThoseOfAnEndedSessionComeBack() throws Exception {
+    default void aSemaphoreLimitsItsLeasesAndRecoversThoseOfAnEndedSession() throws Exception {
         CuratorFramework mortal = CREW.onServer(1).build();
         mortal.start();
         InterProcessSemaphoreV2 zero = new InterProcessSemaphoreV2(mortal, CREW.root(), 2);
@@ -224,7 +224,7 @@ interface LockRecipes {
 
     @Test
     @SuppressWarnings("deprecation") // Deprecated, but older applications use it.
-    default void theOlderSemaphoreGivesSoManyLeases() throws Exception {
+    default void theLegacySemaphoreLimitsItsLeases() throws Exception {
         InterProcessSemaphore one = new InterProcessSemaphore(CREW.client(0), CREW.root(), 2);
         InterProcessSemaphore two = new InterProcessSemaphore(CREW.client(1), CREW.root(), 2);
 
@@ -237,7 +237,7 @@ interface LockRecipes {
     }
 
     @Test
-    default void aDoubleBarrierLetsAllInAndOutTogether() throws Exception {
+    default void allClientsEnterAndLeaveADoubleBarrierTogether() throws Exception {
         AtomicInteger came = new AtomicInteger();
         AtomicInteger went = new AtomicInteger();
         List<Callable<Boolean>> parts = new ArrayList<>();
@@ -258,7 +258,7 @@ interface LockRecipes {
     }
 
     @Test
-    default void aBarrierHoldsAllUntilItIsRemoved() throws Exception {
+    default void aBarrierBlocksAllClientsUntilItIsRemoved() throws Exception {
         DistributedBarrier barrier = new DistributedBarrier(CREW.client(0), CREW.root());
         barrier.setBarrier();
         List<Callable<Boolean>> waits = new ArrayList<>();

@@ -59,7 +59,7 @@ interface MemberRecipes {
     }
 
     @Test
-    default void everyLatchKnowsTheOthersAndWhoLeadsAlsoAfterTheSessionOfTheLeaderEnded() throws Exception {
+    default void everyLatchKnowsParticipantsAndLeaderAlsoAfterTheLeadersSessionEnds() throws Exception {
         CuratorFramework mortal = CREW.onServer(1).build();
         mortal.start();
         LeaderLatch first = new LeaderLatch(mortal, CREW.root(), "first");
@@ -127,7 +127,7 @@ interface MemberRecipes {
     }
 
     @Test
-    default void aSelectorThatIsInterruptedMakesRoomAndStandsInLineAgain() throws Exception {
+    default void anInterruptedSelectorYieldsAndQueuesAgain() throws Exception {
         BlockingQueue<Integer> leaders = new LinkedBlockingQueue<>();
         List<LeaderSelector> selectors = new ArrayList<>();
         for (int number = 0; number < CuratorCrew.SIZE; number++) {
@@ -232,7 +232,7 @@ interface MemberRecipes {
 
     @Test
     @SuppressWarnings("deprecation") // Deprecated, but older applications use it, with protected names.
-    default void theOlderPersistentNodeComesBackUnderItsProtectedName() throws Exception {
+    default void theLegacyPersistentNodeComesBackUnderItsProtectedName() throws Exception {
         try (var node = new org.apache.curator.framework.recipes.nodes.PersistentEphemeralNode(
                 CREW.client(0),
                 org.apache.curator.framework.recipes.nodes.PersistentEphemeralNode.Mode.PROTECTED_EPHEMERAL_SEQUENTIAL,
@@ -253,7 +253,7 @@ interface MemberRecipes {
     }
 
     @Test
-    default void aNodeThatIsTouchedOutlivesItsTimeAndDoesNotWhenNobodyTouchesIt() throws Exception {
+    default void aTtlNodeLivesOnlyWhileItIsTouched() throws Exception {
         String path = CREW.root() + "/node";
         try (PersistentTtlNode node = new PersistentTtlNode(CREW.client(0), path, TTL_MS, bytes("x"))) {
             node.start();

@@ -25,7 +25,7 @@ final class NodeClientTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.client.Clients#ensembles")
-    void whatTheClientCanDoWorks(EnsembleSettings settings) throws IOException, InterruptedException {
+    void everyFeatureOfTheNodeClientWorks(EnsembleSettings settings) throws IOException, InterruptedException {
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
             ChildCommand.Result result =
                     ChildCommand.run(List.of("node", SCRIPT.toString(), MODULES.toString(), ensemble.connectString()));

@@ -41,7 +41,7 @@ interface QueueRecipes {
     List<String> ITEMS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
 
     @Test
-    default void aQueueHandsOverEachItemOnceAndInOrder() throws Exception {
+    default void aQueueDeliversEachItemOnceAndInOrder() throws Exception {
         Collecting got = new Collecting();
         try (DistributedQueue<String> out = queue(1, got).buildQueue();
                 DistributedQueue<String> in = queue(0, null).buildQueue()) {
@@ -83,7 +83,7 @@ interface QueueRecipes {
     }
 
     @Test
-    default void aQueueWithLocksHandsAnItemOverAgainWhoseConsumerFailed() throws Exception {
+    default void aQueueWithLocksRedeliversAnItemWhoseConsumerFailed() throws Exception {
         Collecting got = new Collecting();
         Failing failing = new Failing(got);
         try (DistributedQueue<String> out =
@@ -102,7 +102,7 @@ interface QueueRecipes {
     }
 
     @Test
-    default void aPriorityQueueHandsOverTheMostUrgentFirst() throws Exception {
+    default void aPriorityQueueDeliversTheMostUrgentItemFirst() throws Exception {
         Collecting got = new Collecting();
         try (DistributedPriorityQueue<String> in = queue(0, null).buildPriorityQueue(0);
                 DistributedPriorityQueue<String> out = queue(1, got).buildPriorityQueue(0)) {
@@ -123,7 +123,7 @@ interface QueueRecipes {
     }
 
     @Test
-    default void aDelayQueueHandsOverNothingBeforeItsTime() throws Exception {
+    default void aDelayQueueDeliversNoItemBeforeItsTime() throws Exception {
         List<Long> times = new CopyOnWriteArrayList<>();
         Collecting got = new Collecting(item -> times.add(System.currentTimeMillis()));
         try (DistributedDelayQueue<String> out = queue(1, got).buildDelayQueue();
@@ -142,7 +142,7 @@ interface QueueRecipes {
     }
 
     @Test
-    default void anItemOfAnIdQueueCanBeTakenBackByItsId() throws Exception {
+    default void anItemOfAnIdQueueCanBeRemovedByItsId() throws Exception {
         Collecting got = new Collecting();
         try (DistributedIdQueue<String> in = queue(0, null).buildIdQueue();
                 DistributedIdQueue<String> out = queue(1, got).buildIdQueue()) {

@@ -61,7 +61,7 @@ interface ValueRecipes {
     }
 
     @Test
-    default void aCounterThatTakesALockWhenOthersAreFasterLosesNothing() throws Exception {
+    default void aCounterThatFallsBackToALockLosesNoIncrement() throws Exception {
         PromotedToLock lock = PromotedToLock.builder()
                 .lockPath(CREW.root() + "-lock")
                 .retryPolicy(STUBBORN)
@@ -114,7 +114,7 @@ interface ValueRecipes {
     }
 
     @Test
-    default void ofSeveralThatSetAValueToBeginWithOneSucceedsAndOfSeveralThatCompareToo() throws Exception {
+    default void onlyOneClientInitialisesAValueAndOnlyOneWinsACompareAndSet() throws Exception {
         List<Callable<Boolean>> beginnings = new ArrayList<>();
         List<Callable<Boolean>> changes = new ArrayList<>();
         for (int i = 0; i < CuratorCrew.SIZE; i++) {
@@ -135,7 +135,7 @@ interface ValueRecipes {
     }
 
     @Test
-    default void aSharedCountIsHeardOfByAllAndChangedOnlyByWhoKnowsIt() throws Exception {
+    default void aSharedCountNotifiesAllClientsAndChangesOnlyFromItsCurrentValue() throws Exception {
         List<Integer> heard = new CopyOnWriteArrayList<>();
         try (SharedCount one = new SharedCount(CREW.client(0), CREW.root(), 1);
                 SharedCount other = new SharedCount(CREW.client(1), CREW.root(), 1)) {
@@ -166,7 +166,7 @@ interface ValueRecipes {
     }
 
     @Test
-    default void ofSeveralThatChangeASharedValueTheyKnowOneSucceeds() throws Exception {
+    default void onlyOneOfSeveralConcurrentChangesOfASharedValueSucceeds() throws Exception {
         List<SharedValue> values = new ArrayList<>();
         try {
             List<Callable<Boolean>> parts = new ArrayList<>();

@@ -148,7 +148,7 @@ final class WebConsoleTest {
     }
 
     @Test
-    void theConsoleShowsTheRightsOfALoginAndOffersOnlyWhatTheyPermit() throws Exception {
+    void theConsoleShowsTheRightsOfALoginAndOffersOnlyPermittedActions() throws Exception {
         zookeeper().create("/fixed", new byte[0], Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
 
         logIn("super", "wrong", "Not the super user");
@@ -287,7 +287,7 @@ final class WebConsoleTest {
     }
 
     @Test
-    void theConsoleShowsAKilledServerAndSurvivesThatOfItsOwn() throws Exception {
+    void theConsoleShowsAKilledServerAndSurvivesTheDeathOfItsOwn() throws Exception {
         browser.go("#/ensemble");
         browser.find("[data-server='3']", "Heap");
         ensemble.server(3).kill9();

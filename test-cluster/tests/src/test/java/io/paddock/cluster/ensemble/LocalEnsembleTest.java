@@ -16,8 +16,7 @@ final class LocalEnsembleTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
-    void threeServersElectALeaderAnewWhenItIsKilledAndTheOldOneFollowsAfterItsRestart()
-            throws IOException, InterruptedException {
+    void threeServersReplaceAKilledLeaderWhichFollowsAfterItsRestart() throws IOException, InterruptedException {
         try (LocalEnsemble ensemble =
                 LocalEnsemble.start(EnsembleSettings.of(ServerKind.ZOOKEEPER, 3).withTickTimeMs(500))) {
             ServerProcess first = ensemble.awaitLeader(PATIENCE);
@@ -47,7 +46,7 @@ final class LocalEnsembleTest {
     }
 
     @Test
-    void aStoppedServerStartsOnItsDataAndAWipedOneOnNone() throws IOException, InterruptedException {
+    void aStoppedServerKeepsItsDataAndAWipedOneStartsEmpty() throws IOException, InterruptedException {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.ZOOKEEPER, 1))) {
             ServerProcess server = ensemble.server(1);
             long firstPid = server.pid();
@@ -66,7 +65,7 @@ final class LocalEnsembleTest {
     }
 
     @Test
-    void aServerThatEndsInsteadOfServingIsReportedWithItsLog() throws IOException {
+    void aServerThatExitsInsteadOfServingIsReportedWithItsLog() throws IOException {
         EnsembleSettings wrong = EnsembleSettings.of(ServerKind.ZOOKEEPER, 1).withConfig("clientPort", "no-number");
 
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(wrong)) {

@@ -25,7 +25,7 @@ final class DamagedStoreTest {
     private static final String HEALED = "it votes again";
 
     @Test
-    void aStandaloneServerWithADamagedStoreEndsAndNamesItsNewestBackup() throws Exception {
+    void aStandaloneServerWithADamagedStoreExitsAndNamesItsNewestBackup() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1))) {
             ServerProcess server = ensemble.server(1);
             server.stop();
@@ -46,7 +46,7 @@ final class DamagedStoreTest {
     }
 
     @Test
-    void damageOfALeaderDoesNotReachAServerThatIsRebuiltAndIsRepairedAlsoAtAStart() throws Exception {
+    void aDamagedLeaderDoesNotInfectARebuiltServerAndIsRepairedAlsoAtAStart() throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 3)
                 .withConfig("paddock.snapshotLogBytes", "1m")
                 .withConfig("paddock.logEntriesKept", "5");

@@ -35,12 +35,12 @@ final class DeposedLeaderTest {
     private static final Request READ = Requests.getData(2, PATH);
 
     @Test
-    void aSyncThroughADeposedLeaderShowsWhatTheNewOneAcknowledged() throws Exception {
+    void aSyncThroughADeposedLeaderShowsTheWritesOfTheNewOne() throws Exception {
         deposeTimeAndAgain(FaultTrial.settings(), List.of(Requests.sync(1, PATH), READ));
     }
 
     @Test
-    void aLinearizableReadThroughADeposedLeaderShowsWhatTheNewOneAcknowledged() throws Exception {
+    void aLinearizableReadThroughADeposedLeaderShowsTheWritesOfTheNewOne() throws Exception {
         deposeTimeAndAgain(FaultTrial.settings().withConfig("paddock.linearizableReads", "true"), List.of(READ));
     }
 

@@ -29,7 +29,7 @@ final class DivergenceTest {
     private static final int NOT_STARTED = 1;
 
     @Test
-    void aServerWhoseStateDiffersGoesOutOfServiceAndTheOthersGoOn() throws Exception {
+    void aServerWhoseStateDiffersStopsServingWhileTheOthersContinue() throws Exception {
         assumeTrue(FaultTrial.settings().kind() == ServerKind.PADDOCK, "it changes Paddock's store");
         FaultTrial.run(FaultTrial.settings(), ensemble -> {
             try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {

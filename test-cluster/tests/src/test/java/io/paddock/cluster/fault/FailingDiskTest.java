@@ -35,7 +35,7 @@ final class FailingDiskTest {
     private static final int NODE_BYTES = 10_000;
 
     @Test
-    void aServerAloneStopsAndSaysWhyAndLosesNothingThatItAcknowledged() throws Exception {
+    void aStandaloneServerLogsTheReasonStopsAndLosesNoAcknowledgedWrite() throws Exception {
         FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), ensemble -> {
             ServerProcess server = ensemble.server(1);
             int acknowledged = writeUntilItFails(server);
@@ -93,7 +93,7 @@ final class FailingDiskTest {
     }
 
     @Test
-    void theOthersGoOnWithoutALeaderWhoseDiskFailsAndItComesBackWhenThereIsRoomAgain() throws Exception {
+    void aLeaderWhoseDiskFailsIsReplacedAndReturnsWhenItHasSpace() throws Exception {
         EnsembleSettings settings = FaultTrial.settings();
         assumeTrue(settings.kind() == ServerKind.PADDOCK, "ZooKeeper does not stop with this status");
         FaultTrial.run(settings, ensemble -> {

@@ -19,7 +19,7 @@ final class KilledServersTest {
     static final EnsembleExtension SERVERS = new EnsembleExtension(FaultTrial.settings());
 
     @Test
-    void killingTheLeaderLosesNothingDoublesNothingAndWritesGoOn() throws Exception {
+    void killingTheLeaderNeitherLosesNorRepeatsAWriteAndWritesResume() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         try (Workload workload = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS)) {
             workload.awaitRounds(ROUNDS, soon());

@@ -45,7 +45,7 @@ final class LaggingServerTest {
             .withConfig("paddock.logEntriesKept", "5"));
 
     @BeforeEach
-    void onlyPaddockHasThese() {
+    void skipUnlessPaddock() {
         assumeTrue(FaultTrial.settings().kind() == ServerKind.PADDOCK, "the purge settings are Paddock's");
     }
 

@@ -30,7 +30,7 @@ final class LostDataTest {
     private final ServerProcess three = SERVERS.ensemble().server(3);
 
     @Test
-    void anOldCopyElectsNobodyAtItsSecondStartEitherAndHealsWhenTheOthersHaveALeader() throws Exception {
+    void anOldCopyDoesNotVoteAtItsSecondStartEitherAndHealsWhenTheOthersHaveALeader() throws Exception {
         three.stop();
         Path copy = three.copyData();
         three.start();

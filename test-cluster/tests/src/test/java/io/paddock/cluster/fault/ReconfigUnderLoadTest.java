@@ -28,7 +28,7 @@ final class ReconfigUnderLoadTest {
     static final EnsembleExtension SERVERS = new EnsembleExtension(Administrator.admittedTo(FaultTrial.settings()));
 
     @Test
-    void serversComeAndGoAndLoseTheirVoteAndGetItBackUnderLoad() throws Exception {
+    void serversJoinLeaveAndChangeTheirVoteUnderLoad() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess four = prepareFour(ensemble);
         try (Workload load = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS);
@@ -62,7 +62,7 @@ final class ReconfigUnderLoadTest {
     }
 
     @Test
-    void theLeaderHandsOverBeforeItIsRemovedAndKeepsRunningOutside() throws Exception {
+    void aRemovedLeaderTransfersTheLeadershipFirstAndKeepsRunning() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         try (Workload load = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS);
                 Administrator admin = Administrator.connect(ensemble.connectString())) {
@@ -123,7 +123,7 @@ final class ReconfigUnderLoadTest {
     }
 
     @Test
-    void anotherMachineTakesTheNumberOfADeadOneAtItsOwnAddress() throws Exception {
+    void aNewServerTakesTheIdOfADeadOneAtAnotherAddress() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess dead = follower(ensemble);
         String others = running(ensemble).stream()

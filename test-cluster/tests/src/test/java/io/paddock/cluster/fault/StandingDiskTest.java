@@ -27,12 +27,12 @@ final class StandingDiskTest {
             .withJvmArgument(DiskStall.JVM_ARGUMENT));
 
     @Test
-    void allClientsGoOnWhileTheDiskOfTheLeaderStandsStill() throws Exception {
+    void allClientsContinueWhileTheDiskOfTheLeaderStalls() throws Exception {
         run(ensemble -> ensemble.awaitLeader(FaultTrial.PATIENCE));
     }
 
     @Test
-    void allClientsGoOnWhileTheDiskOfAFollowerStandsStill() throws Exception {
+    void allClientsContinueWhileTheDiskOfAFollowerStalls() throws Exception {
         run(StandingDiskTest::followerWithMostClients);
     }
 

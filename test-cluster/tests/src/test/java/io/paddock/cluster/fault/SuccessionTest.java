@@ -35,12 +35,12 @@ final class SuccessionTest {
             new EnsembleExtension(FaultTrial.settings().withTickTimeMs(SLOW_TICK_MS));
 
     @BeforeEach
-    void onlyPaddockLogsThis() {
+    void skipUnlessPaddock() {
         assumeTrue(FaultTrial.settings().kind() == ServerKind.PADDOCK, "the lines are Paddock's");
     }
 
     @Test
-    void aKilledLeaderIsFollowedBecauseItsConnectionsEnded() throws Exception {
+    void aKilledLeaderIsReplacedBecauseItsConnectionsEnded() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
         List<ServerProcess> others = others(ensemble, leader);
@@ -56,7 +56,7 @@ final class SuccessionTest {
     }
 
     @Test
-    void aLeaderThatIsToldToEndHandsOver() throws Exception {
+    void aStoppedLeaderTransfersTheLeadership() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
         List<ServerProcess> others = others(ensemble, leader);
@@ -73,7 +73,7 @@ final class SuccessionTest {
     }
 
     @Test
-    void aLeaderThatStandsStillIsFollowedAfterTheTimeOut() throws Exception {
+    void aPausedLeaderIsReplacedAfterTheElectionTimeout() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
         List<ServerProcess> others = others(ensemble, leader);

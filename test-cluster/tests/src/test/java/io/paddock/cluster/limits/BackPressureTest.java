@@ -45,7 +45,7 @@ final class BackPressureTest {
     private static final Duration OPERATION_WAIT = Duration.ofSeconds(1);
 
     @Test
-    void aClientIsReadNoFurtherWhileMoreIsUnderWayThanTheLimit() throws Exception {
+    void theServerStopsReadingFromAClientWithTooManyRequestsInProgress() throws Exception {
         whileFollowersArePaused(settings().withConfig("globalOutstandingLimit", "10"), (leader, followers) -> {
             try (RawClient idle = RawClient.openSession(leader.address(), TIMEOUT_MS);
                     SocketChannel flooding = SocketChannel.open(leader.address())) {
@@ -87,7 +87,7 @@ final class BackPressureTest {
     }
 
     @Test
-    void whatTheThrottleKeptWaitingTooLongIsRefusedInItsPlace() throws Exception {
+    void aRequestThatTheThrottleDelayedTooLongIsRefusedInOrder() throws Exception {
         EnsembleSettings settings = settings()
                 .withJvmArgument("-Dzookeeper.request_throttle_max_requests=5")
                 .withJvmArgument("-Dzookeeper.request_throttle_stall_time=20")

@@ -39,7 +39,7 @@ final class LimitsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void allTogetherGetNoMoreConnectionsThanMaxCnxns(ServerKind kind) throws Exception {
+    void allClientsTogetherGetNoMoreConnectionsThanMaxCnxns(ServerKind kind) throws Exception {
         givesAPlaceAgainWhenOneIsLeft(kind, "maxCnxns", 2);
     }
 
@@ -105,7 +105,7 @@ final class LimitsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void aSessionsTimeoutIsBroughtWithinItsBounds(ServerKind kind) throws Exception {
+    void aSessionTimeoutIsClampedToItsBounds(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1)
                 .withConfig("minSessionTimeout", "7000")
                 .withConfig("maxSessionTimeout", "11000");
@@ -166,7 +166,7 @@ final class LimitsTest {
     /** The default time-out is ten seconds, longer than this test waits. */
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void whoConnectsAndSaysNothingIsHungUpOn(ServerKind kind) throws Exception {
+    void aClientThatSendsNoHandshakeIsDisconnected(ServerKind kind) throws Exception {
         EnsembleSettings settings =
                 EnsembleSettings.of(kind, 1).withJvmArgument("-Dzookeeper.nio.sessionlessCnxnTimeout=500");
         on(settings, server -> {
@@ -182,7 +182,7 @@ final class LimitsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void whoComesWhenTheConnectionTokensAreUsedUpIsCutOff(ServerKind kind) throws Exception {
+    void aClientIsDisconnectedWhenTheConnectionTokensAreUsedUp(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1)
                 .withJvmArgument("-Dzookeeper.connection_throttle_tokens=2")
                 .withJvmArgument("-Dzookeeper.connection_throttle_fill_time=100000000");
@@ -199,7 +199,7 @@ final class LimitsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void aLargeRequestThatIsOneTooManyEndsItsConnection(ServerKind kind) throws Exception {
+    void aLargeRequestBeyondTheLimitClosesItsConnection(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1)
                 .withJvmArgument("-Dzookeeper.largeRequestThreshold=1000")
                 .withJvmArgument("-Dzookeeper.largeRequestMaxBytes=4000");
@@ -222,7 +222,7 @@ final class LimitsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void whoMustProveWhoItIsIsAnsweredOnlyAfterThat(ServerKind kind) throws Exception {
+    void aClientThatMustAuthenticateIsServedOnlyAfterItsLogin(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1)
                 .withJvmArgument("-Dzookeeper.enforce.auth.enabled=true")
                 .withJvmArgument("-Dzookeeper.enforce.auth.schemes=digest");

@@ -25,7 +25,7 @@ final class LongAclsTest {
     private static final int ALL_PERMISSIONS = 31;
 
     @Test
-    void aServerTakesThemAndStartsAgain() throws Exception {
+    void aServerStoresManyLongAclsAndRestarts() throws Exception {
         EnsembleSettings settings =
                 EnsembleSettings.of(KindsUnderTest.first(), 1).withJvmArgument("-Xmx128m");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {

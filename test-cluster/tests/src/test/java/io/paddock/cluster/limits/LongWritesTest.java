@@ -28,7 +28,7 @@ final class LongWritesTest {
     private static final int SEQUENTIAL = 2;
 
     @Test
-    void allAreStoredWhileOthersAreAnsweredAndTheServersStartAgain() throws Exception {
+    void manyLongWritesAreStoredWhileOtherClientsAreServedAndSurviveARestart() throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(KindsUnderTest.first(), 3)
                 .withConfig("maxSessionTimeout", Integer.toString(TIMEOUT_MS))
                 .withJvmArgument("-Xmx128m");

@@ -64,7 +64,7 @@ final class SlowClientsTest {
     }
 
     @Test
-    void aClientThatAsksForMoreThanAServerHoldsGetsAllOfItAndNobodyElseWaits() throws Exception {
+    void aClientThatReadsMoreThanTheHeapHoldsGetsAllRepliesAndDelaysNoOther() throws Exception {
         try (PatientClient greedy = PatientClient.open(server, Handshake.forNewSession(TIMEOUT_MS));
                 RawClient other = RawClient.openSession(server, TIMEOUT_MS)) {
             greedy.send(reads(READS));
@@ -137,7 +137,7 @@ final class SlowClientsTest {
 
     /** More requests than may wait at once, and more than the server reads ahead from a waiting client. */
     @Test
-    void manyReadsOfWhatIsNotInMemoryAreAllAnswered() throws Exception {
+    void manyColdReadsAreAllAnswered() throws Exception {
         int count = 5_000;
         try (PatientClient client = PatientClient.open(server, Handshake.forNewSession(TIMEOUT_MS))) {
             client.send(IntStream.rangeClosed(1, count)
@@ -171,7 +171,7 @@ final class SlowClientsTest {
     }
 
     @Test
-    void aConnectionWhoseSessionEndsIsClosedWhateverItHasNotRead() throws Exception {
+    void aConnectionWhoseSessionEndsIsClosedDespiteUnreadReplies() throws Exception {
         ServerProcess process = RUNNING.ensemble().server(1);
         try (PatientClient silent = PatientClient.open(server, Handshake.forNewSession(SHORT_TIMEOUT_MS))) {
             silent.send(reads(READS / 4));
@@ -182,7 +182,7 @@ final class SlowClientsTest {
 
     /** Together, the lists would need several times the heap. */
     @Test
-    void longListsForOperatorsWhoDoNotReadThemTakeNoMemoryAndDelayNobody() throws Exception {
+    void longListsThatOperatorsDoNotReadTakeNoMemoryAndDelayNoClient() throws Exception {
         String folder = "/watched/" + "x".repeat(600) + "/";
         ServerProcess process = RUNNING.ensemble().server(1);
         List<Socket> silent = new ArrayList<>();

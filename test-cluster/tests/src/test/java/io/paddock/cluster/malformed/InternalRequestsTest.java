@@ -42,7 +42,7 @@ final class InternalRequestsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {OpCode.DELETE_CONTAINER, OpCode.CREATE_SESSION})
-    void whatServersAloneMayAskIsRefused(int opCode) throws IOException, InterruptedException {
+    void aClientCannotSendInternalRequests(int opCode) throws IOException, InterruptedException {
         try (RawClient client = open();
                 RawClient bystander = open()) {
             String path = "/kept-from-" + opCode;

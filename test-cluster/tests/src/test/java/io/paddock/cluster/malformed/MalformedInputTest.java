@@ -76,7 +76,7 @@ final class MalformedInputTest {
     }
 
     @Test
-    void aFourLetterWordIsAnsweredAlsoWhenTheAskerHasEndedItsSide() throws IOException {
+    void aFourLetterCommandIsAnsweredAfterTheClientHasClosedItsOutput() throws IOException {
         try (Socket asker = new Socket(server().getAddress(), server().getPort())) {
             asker.setSoTimeout(TIMEOUT_MS);
             asker.getOutputStream().write("ruok".getBytes(StandardCharsets.US_ASCII));
@@ -86,7 +86,7 @@ final class MalformedInputTest {
     }
 
     @Test
-    void aClientThatEndsItsSideIsHungUpOn() throws IOException {
+    void aClientThatClosesItsOutputIsDisconnected() throws IOException {
         try (Socket silent = new Socket(server().getAddress(), server().getPort())) {
             silent.setSoTimeout(TIMEOUT_MS);
             silent.getOutputStream().write(new byte[] {0, 0});
@@ -126,7 +126,7 @@ final class MalformedInputTest {
     }
 
     @Test
-    void aHandshakeThatEndsInTheMiddleDisturbsNobody() throws IOException, InterruptedException {
+    void aTruncatedHandshakeDisturbsNoOtherClient() throws IOException, InterruptedException {
         Bytes whole = Handshake.forNewSession(TIMEOUT_MS).frame();
         for (int length = 1; length < whole.length(); length += 7) {
             try (RawClient half = RawClient.connect(server())) {
@@ -198,7 +198,7 @@ final class MalformedInputTest {
 
     /** A server sends all identities of a client along with each of its writes. */
     @Test
-    void whoProvesTooMuchDisturbsNobody() throws IOException, InterruptedException {
+    void aClientWithTooManyIdentitiesDisturbsNoOther() throws IOException, InterruptedException {
         String name = "u".repeat(MUCH);
         int proven = 0;
         Received last = auth(proven + name);
@@ -249,7 +249,8 @@ final class MalformedInputTest {
                 "/zookeeper/.",
                 "/zookeeper/a\u0001b"
             })
-    void aCreateOfABadPathIsRefusedAndTheConnectionGoesOn(String path) throws IOException, InterruptedException {
+    void aCreateOfAnInvalidPathIsRefusedAndTheConnectionStaysOpen(String path)
+            throws IOException, InterruptedException {
         Received.Reply refused = client.call(Requests.create(1, path, "", 0), soon());
 
         assertThat(refused.error()).isEqualTo(BAD_ARGUMENTS);
@@ -271,7 +272,7 @@ final class MalformedInputTest {
 
     @ParameterizedTest
     @CsvSource({"3", "4", "5", "6", "7", "8", "9", "12", "14", "16", "18", "22", "101", "103", "104", "105", "106"})
-    void aRecordThatEndsEarlyIsAnsweredOrEndsThisConnectionAlone(int opCode) throws IOException, InterruptedException {
+    void aTruncatedRecordIsAnsweredOrClosesOnlyItsConnection(int opCode) throws IOException, InterruptedException {
         client.send(new Request(1, opCode, new WireWriter().int32(1000).int32(0).toBytes()));
         client.send(Requests.exists(2, "/"));
 
@@ -280,7 +281,7 @@ final class MalformedInputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {OpCode.SET_WATCHES, OpCode.SET_WATCHES_2})
-    void aVectorThatClaimsMoreThanThereIsIsAnsweredOrEndsThisConnectionAlone(int opCode)
+    void aVectorLongerThanItsRecordIsAnsweredOrClosesOnlyItsConnection(int opCode)
             throws IOException, InterruptedException {
         client.send(new Request(
                 1, opCode, new WireWriter().int64(0).int32(Integer.MAX_VALUE).toBytes()));

@@ -27,7 +27,7 @@ final class ListedMembersTest {
     private static final int NOT_STARTED = 1;
 
     @Test
-    void aServerGetsCompanyAndLosesItAgain() throws Exception {
+    void aStandaloneServerGrowsToAnEnsembleAndShrinksAgain() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
             fillAlone(ensemble.server(1));
 
@@ -60,7 +60,7 @@ final class ListedMembersTest {
     }
 
     @Test
-    void whatOthersBeganWithoutItsDataDoesNotReplaceIt() throws Exception {
+    void anEnsembleFoundedWithoutAServerDoesNotReplaceItsData() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
             ServerProcess old = ensemble.server(1);
             fillAlone(old);

@@ -31,7 +31,7 @@ final class MovedServersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"false", "true"})
-    void theyServeAtTheAddressesInTheFilesAndTellClientsOfThem(String reconfigEnabled) throws Exception {
+    void movedServersServeAtTheirNewAddressesAndPublishThem(String reconfigEnabled) throws Exception {
         EnsembleSettings settings =
                 EnsembleSettings.of(ServerKind.PADDOCK, SERVERS).withConfig("reconfigEnabled", reconfigEnabled);
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {

@@ -32,7 +32,7 @@ final class MovingClientTest {
             new EnsembleExtension(EnsembleSettings.of(KindsUnderTest.first(), 3));
 
     @Test
-    void theNextServerAcceptsIt() throws Exception {
+    void theNextServerAcceptsAClientRightAfterItsWrite() throws Exception {
         List<ServerProcess> servers = RUNNING.ensemble().servers();
         RawClient client = RawClient.openSession(servers.get(0).address(), TIMEOUT_MS);
         HandshakeReply session = client.session();

@@ -34,7 +34,7 @@ final class ObserverTest {
             EnsembleSettings.of(KindsUnderTest.first(), 3).withObservers(1).withConfig("maxSessionTimeout", "60000"));
 
     @Test
-    void anObserverSaysThatItIsOne() throws Exception {
+    void anObserverReportsItsRole() throws Exception {
         ServerProcess observer = RUNNING.ensemble().server(OBSERVER);
 
         assertThat(observer.words().answer("srvr")).contains("Mode: observer\n");
@@ -45,7 +45,7 @@ final class ObserverTest {
     }
 
     @Test
-    void theLeaderCountsItAmongItsLearners() throws Exception {
+    void theLeaderCountsAnObserverAmongItsLearners() throws Exception {
         ServerProcess leader = RUNNING.ensemble().awaitLeader(PATIENCE);
 
         Deadline.in(PATIENCE).await("the leader knows its observer", () -> {
@@ -81,7 +81,7 @@ final class ObserverTest {
     }
 
     @Test
-    void anObserverThatDiesTakesNoVoteAlongAndOneThatLivesGivesNone() throws Exception {
+    void anObserverNeverCountsForTheQuorum() throws Exception {
         LocalEnsemble ensemble = RUNNING.ensemble();
         ServerProcess observer = ensemble.server(OBSERVER);
         ensemble.awaitLeader(PATIENCE);

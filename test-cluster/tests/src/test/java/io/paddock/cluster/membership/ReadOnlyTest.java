@@ -56,7 +56,7 @@ final class ReadOnlyTest {
     private static HandshakeReply session;
 
     @BeforeAll
-    static void comeBeforeTheLoss() throws Exception {
+    static void connectBeforeTheQuorumIsLost() throws Exception {
         ServerProcess left = RUNNING.ensemble().server(1);
         before = OfficialClient.connect(left.connectString(), TIMEOUT_MS);
         before.zookeeper().create("/kept", bytes("kept"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -66,7 +66,7 @@ final class ReadOnlyTest {
     }
 
     @AfterAll
-    static void leave() {
+    static void closeClient() {
         before.close();
     }
 
@@ -94,7 +94,7 @@ final class ReadOnlyTest {
     }
 
     @Test
-    void aClientThatAskedForItReadsAndCannotWriteAndWritesWhenTheOthersAreBack() throws Exception {
+    void aReadOnlyClientCanReadAndWritesOnlyWhenTheQuorumReturns() throws Exception {
         ServerProcess left = RUNNING.ensemble().server(1);
         List<KeeperState> states = new CopyOnWriteArrayList<>();
 
@@ -128,7 +128,7 @@ final class ReadOnlyTest {
     }
 
     @Test
-    void theHandshakeSaysSoAndWritesAndSyncAreRefusedInTheirPlace() throws Exception {
+    void theHandshakeReportsReadOnlyAndWritesAndSyncAreRefusedInOrder() throws Exception {
         ServerProcess left = RUNNING.ensemble().server(1);
 
         try (RawClient client = RawClient.connect(left.address())) {
@@ -160,7 +160,7 @@ final class ReadOnlyTest {
     }
 
     @Test
-    void aSessionOfTheEnsembleGoesOnReadingButOnlyWithItsPassword() throws Exception {
+    void anExistingSessionKeepsReadingButOnlyWithItsPassword() throws Exception {
         ServerProcess left = RUNNING.ensemble().server(1);
         long id = session.sessionId();
         Optional<Boolean> readOnly = Optional.of(true);
@@ -184,7 +184,7 @@ final class ReadOnlyTest {
     }
 
     @Test
-    void whoDidNotAskForItIsRefusedAndSoIsASessionOfTheEnsemble() throws Exception {
+    void aClientWithoutTheReadOnlyFlagIsRefusedAlsoWithAnExistingSession() throws Exception {
         ServerProcess left = RUNNING.ensemble().server(1);
 
         for (Handshake refused : List.of(
@@ -200,7 +200,7 @@ final class ReadOnlyTest {
 
     /** The session may have been created while this server was down, and may still be alive. */
     @Test
-    void aSessionThatItDoesNotKnowIsNotCalledExpired() throws Exception {
+    void anUnknownSessionIsNotReportedAsExpired() throws Exception {
         ServerProcess left = RUNNING.ensemble().server(1);
         Handshake madeElsewhere = new Handshake(
                 0, TIMEOUT_MS, session.sessionId() + 1000, Optional.of(session.password()), Optional.of(true));
@@ -213,7 +213,7 @@ final class ReadOnlyTest {
     }
 
     @Test
-    void theWordsSayThatItOnlyReads() throws Exception {
+    void fourLetterCommandsReportTheReadOnlyMode() throws Exception {
         ServerProcess left = RUNNING.ensemble().server(1);
 
         assertThat(left.words().answer("srvr"))

@@ -64,7 +64,7 @@ final class ReconfigTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("ensembles")
-    void whatIsWrongIsRefusedWithZooKeepersErrorInItsOrder(LocalEnsemble ensemble) throws Exception {
+    void anInvalidReconfigGetsZooKeepersErrorsInZooKeepersOrder(LocalEnsemble ensemble) throws Exception {
         String others = "server.7=127.0.0.1:1:2;3,server.8=127.0.0.1:1:2;3,server.9=127.0.0.1:1:2;3";
         String observed = ensemble.line(1, "participant") + "," + ensemble.line(2, "observer");
         List<Wrong> wrongs = List.of(
@@ -104,7 +104,7 @@ final class ReconfigTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("ensembles")
-    void whoHasNoRightIsToldSoAfterAllElse(LocalEnsemble ensemble) throws Exception {
+    void permissionsAreCheckedAfterAllOtherErrors(LocalEnsemble ensemble) throws Exception {
         try (Administrator nobody = Administrator.withoutRights(ensemble.connectString())) {
             List<Wrong> wrongs = List.of(
                     new Wrong(ensemble.line(1, "participant"), null, null, 12345, -103),
@@ -136,7 +136,7 @@ final class ReconfigTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("ensembles")
-    void theConfigurationSaysWhoIsThereAndItsVersionIsTheZxidOfTheChange(LocalEnsemble ensemble) throws Exception {
+    void theConfigurationListsTheMembersAndItsVersionIsTheZxidOfTheChange(LocalEnsemble ensemble) throws Exception {
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
             Stat stat = new Stat();
             String told = new String(admin.client().reconfigure(null, "9", null, -1, stat), StandardCharsets.UTF_8);
@@ -158,7 +158,7 @@ final class ReconfigTest {
     /** Truncated to 32 bits, the second and third id would be 2, which is a member. */
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("ensembles")
-    void whoIsNotThereCanLeaveWhateverItsNumber(LocalEnsemble ensemble) throws Exception {
+    void removingAnUnknownServerChangesNoMember(LocalEnsemble ensemble) throws Exception {
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
             for (String nobody : List.of("9", "4294967298", "-4294967294")) {
                 assertThat(error(admin.client(), new Wrong(null, nobody, null, -1, 0)))
@@ -170,7 +170,7 @@ final class ReconfigTest {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("ensembles")
-    void aServerLosesItsVoteAndGetsItBackAndWatchersHearOfIt(LocalEnsemble ensemble) throws Exception {
+    void aServerLosesAndRegainsItsVoteAndWatchersGetEvents(LocalEnsemble ensemble) throws Exception {
         ServerProcess leader = ensemble.awaitLeader(PATIENCE);
         ServerProcess changing = ensemble.server(leader.id() == 3 ? 2 : 3);
         List<EventType> heard = new CopyOnWriteArrayList<>();
@@ -229,7 +229,7 @@ final class ReconfigTest {
 
     /** Raft cannot add a server that does not answer, so Paddock refuses it; ZooKeeper accepts it. */
     @Test
-    void aServerThatIsNotThereCannotJoin() throws Exception {
+    void anUnreachableServerCannotJoin() throws Exception {
         LocalEnsemble ensemble = paddock();
 
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
@@ -242,7 +242,7 @@ final class ReconfigTest {
      * Raft needs the ports of every server; a leader that adopted such a text as its configuration could not continue.
      */
     @Test
-    void whatSomebodyWritesIntoTheConfigurationIsPutRight() throws Exception {
+    void theLeaderRestoresAnOverwrittenConfigurationZnode() throws Exception {
         LocalEnsemble ensemble = paddock();
 
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
@@ -324,7 +324,7 @@ final class ReconfigTest {
     }
 
     @Test
-    void aServerAloneIsNoEnsembleToChange() throws Exception {
+    void aStandaloneServerRefusesReconfig() throws Exception {
         EnsembleSettings settings = Administrator.admittedTo(EnsembleSettings.of(KindsUnderTest.first(), 1));
 
         try (LocalEnsemble alone = LocalEnsemble.start(settings);

@@ -35,7 +35,7 @@ final class ImportTest {
     private static final List<ACL> OPEN = ZooDefs.Ids.OPEN_ACL_UNSAFE;
 
     @Test
-    void everyZnodeIsThereWithItsNumbers() throws Exception {
+    void everyImportedZnodeKeepsItsStat() throws Exception {
         EnsembleSettings settings =
                 EnsembleSettings.of(ServerKind.ZOOKEEPER, 1).withJvmArgument("-Dzookeeper.extendedTypesEnabled=true");
         try (LocalEnsemble old = LocalEnsemble.start(settings);

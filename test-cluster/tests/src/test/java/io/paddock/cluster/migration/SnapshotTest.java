@@ -53,7 +53,7 @@ final class SnapshotTest {
     Path folder;
 
     @Test
-    void aSnapshotPreservesEveryNumberAndTheSumOfTheAccounts() throws Exception {
+    void aBackupPreservesEveryStatAndTheSumOfTheAccounts() throws Exception {
         Path file = folder.resolve("app.snapshot");
         SortedMap<String, SampleTree.Seen> before;
         EnsembleSettings scheduled = paddock(3)

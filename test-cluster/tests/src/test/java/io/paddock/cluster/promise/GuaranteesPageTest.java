@@ -27,7 +27,7 @@ final class GuaranteesPageTest {
     private static final Pattern NAME = Pattern.compile("`([A-Z]\\w*Test)?(?:\\.(\\w+))?`");
 
     @Test
-    void everyPromiseNamesATestAndEveryTestNamedIsThere() throws IOException {
+    void everyPromiseNamesATestThatExists() throws IOException {
         Map<String, String> tests = tests();
         List<String> wrong = new ArrayList<>();
         List<String> rows = Stream.concat(

@@ -80,7 +80,7 @@ final class PromisesTest {
     }
 
     @Test
-    void anOwnChangeIsToldBeforeItsReply() throws Exception {
+    void theEventOfAClientsOwnWriteArrivesBeforeItsReply() throws Exception {
         Crew crew = new Crew();
         for (int thread = 0; thread < THREADS; thread++) {
             RawClient client = open(thread);
@@ -119,7 +119,7 @@ final class PromisesTest {
     }
 
     @Test
-    void aChangeOfAnotherIsToldOnceAndBeforeAnyReplyThatShowsIt() throws Exception {
+    void aChangeByAnotherClientCausesOneEventBeforeAnyReplyThatShowsIt() throws Exception {
         Crew crew = new Crew();
         RawClient maker = open(0);
         List<WatchingReader> readers = new ArrayList<>();
@@ -168,7 +168,7 @@ final class PromisesTest {
     }
 
     @Test
-    void aPersistentRecursiveWatchTellsEveryChangeOnceAndInOrder() throws Exception {
+    void aPersistentRecursiveWatchReportsEveryChangeOnceAndInOrder() throws Exception {
         Crew crew = new Crew();
         make("/tree", open(0));
         List<RawClient> watchers = List.of(open(0), open(1), open(2));
@@ -213,7 +213,7 @@ final class PromisesTest {
     }
 
     @Test
-    void aMultiIsNeverSeenHalf() throws Exception {
+    void noClientSeesAPartOfAMulti() throws Exception {
         Crew crew = new Crew();
         RawClient maker = open(0);
         List<String> both = List.of(make("/half-one", maker), make("/half-other", maker));
@@ -295,7 +295,7 @@ final class PromisesTest {
     }
 
     @Test
-    void repliesComeInTheOrderOfTheRequestsWhateverTheyAre() throws Exception {
+    void repliesOfAllKindsArriveInTheOrderOfTheRequests() throws Exception {
         Crew crew = new Crew();
         for (int thread = 0; thread < THREADS; thread++) {
             RawClient client = open(thread);
@@ -337,7 +337,7 @@ final class PromisesTest {
     }
 
     @Test
-    void aSyncShowsWhatAnotherClientWasToldOnAnotherServer() throws Exception {
+    void aSyncShowsAWriteThatAnotherServerAcknowledged() throws Exception {
         Crew crew = new Crew();
         for (int thread = 0; thread < THREADS; thread++) {
             RawClient writer = open(thread);

@@ -51,7 +51,7 @@ final class SettingsTest {
 
     @ParameterizedTest
     @EnumSource(Way.class)
-    void aSettingTakesEffectInWhicheverWayItIsGiven(Way way) throws Exception {
+    void aSettingTakesEffectHoweverItIsGiven(Way way) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1);
         settings = way.give(settings, "extendedTypesEnabled", "true");
         settings = way.give(settings, "enforceQuota", "true");
@@ -76,7 +76,7 @@ final class SettingsTest {
     }
 
     @Test
-    void anEmptyContainerGoesWithinTheIntervalAlsoIfATickIsLonger() throws Exception {
+    void anEmptyContainerIsRemovedWithinTheIntervalAlsoIfATickIsLonger() throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
                 .withConfig("tickTime", "60000")
                 .withConfig("znode.container.checkIntervalMs", "250");
@@ -87,7 +87,7 @@ final class SettingsTest {
     }
 
     @Test
-    void withoutThemTheDefaultsOfZooKeeperHold() throws Exception {
+    void zooKeepersDefaultsApplyWithoutSettings() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1));
                 OfficialClient client = OfficialClient.connect(ensemble.connectString(), Integer.MAX_VALUE)) {
             ZooKeeper zk = client.zookeeper();
@@ -104,7 +104,7 @@ final class SettingsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void aLimitThatIsPassedIsToldInTheLog(ServerKind kind) throws Exception {
+    void anExceededQuotaIsLogged(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1).withJvmArgument("-Dzookeeper.enforceQuota=true");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
                 OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {

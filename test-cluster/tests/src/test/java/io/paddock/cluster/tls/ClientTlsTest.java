@@ -60,7 +60,7 @@ final class ClientTlsTest {
 
     @ParameterizedTest
     @CsvSource({"PADDOCK,p12", "PADDOCK,jks", "PADDOCK,pem", "ZOOKEEPER,p12"})
-    void aClientIsWhoItsCertificateSays(ServerKind kind, String form) throws Exception {
+    void aClientHasTheIdentityOfItsCertificate(ServerKind kind, String form) throws Exception {
         int port = FreePorts.next();
         EnsembleSettings settings = secure(kind, form, port)
                 .withJvmArgument("-Dzookeeper.X509AuthenticationProvider.superUser=" + certificates.id("root"));
@@ -96,7 +96,7 @@ final class ClientTlsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void withoutACertificateThatIsTrustedNobodyIsServed(ServerKind kind) throws Exception {
+    void aClientWithoutATrustedCertificateIsRefused(ServerKind kind) throws Exception {
         int port = FreePorts.next();
         on(secure(kind, "p12", port), ensemble -> {
             assertThat(srvr(port, "bob")).contains("Zookeeper version");
@@ -110,7 +110,7 @@ final class ClientTlsTest {
 
     @ParameterizedTest
     @CsvSource({"PADDOCK,want", "PADDOCK,none", "ZOOKEEPER,none"})
-    void whereItIsNotDemandedAClientComesWithoutACertificate(ServerKind kind, String clientAuth) throws Exception {
+    void aClientNeedsNoCertificateIfClientAuthAllowsThat(ServerKind kind, String clientAuth) throws Exception {
         int port = FreePorts.next();
         on(secure(kind, "p12", port).withConfig("ssl.clientAuth", clientAuth), ensemble -> {
             try (ToldClient nobody = new ToldClient("127.0.0.1:" + port, TIMEOUT_MS, tls(""))) {
@@ -124,7 +124,7 @@ final class ClientTlsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void aPortMaySpeakBoth(ServerKind kind) throws Exception {
+    void onePortServesBothTlsAndPlainText(ServerKind kind) throws Exception {
         EnsembleSettings settings = tlsSettings(kind, "p12").withConfig("client.portUnification", "true");
         on(settings, ensemble -> {
             int port = ensemble.server(1).address().getPort();
@@ -148,7 +148,7 @@ final class ClientTlsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void onlyTheProtocolsAllowedAreSpoken(ServerKind kind) throws Exception {
+    void onlyTheEnabledProtocolsAreAccepted(ServerKind kind) throws Exception {
         int port = FreePorts.next();
         on(secure(kind, "p12", port).withConfig("ssl.enabledProtocols", "TLSv1.2"), ensemble -> {
             SSLContext context = certificates.context("bob", List.of("server"));
@@ -159,7 +159,7 @@ final class ClientTlsTest {
 
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
-    void newConnectionsFollowTheFilesOfKeysAndCertificates(ServerKind kind) throws Exception {
+    void newConnectionsUseReloadedKeysAndCertificates(ServerKind kind) throws Exception {
         int port = FreePorts.next();
         Path keys = Files.copy(certificates.keys("server", "p12"), folder.resolve("keys-" + kind + ".p12"));
         Path trust = Files.copy(certificates.trust("p12", KNOWN), folder.resolve("trust-" + kind + ".p12"));
@@ -187,7 +187,7 @@ final class ClientTlsTest {
     }
 
     @Test
-    void keysThatCannotBeReadChangeNothing() throws Exception {
+    void unreadableKeysLeaveTheOldOnesInUse() throws Exception {
         int port = FreePorts.next();
         Path keys = Files.copy(certificates.keys("server", "p12"), folder.resolve("keys-spoilt.p12"));
         Path password = Files.writeString(folder.resolve("password"), Certificates.PASSWORD + "\n");

@@ -49,7 +49,8 @@ final class OperatorTlsTest {
         "ZOOKEEPER,admin.portUnification,false",
         "ZOOKEEPER,admin.forceHttps,true"
     })
-    void whoMayAskIsSaidByTheSettings(ServerKind kind, String encryption, String needsClientAuth) throws Exception {
+    void theSettingsDetermineWhichClientsReachTheAdminPort(ServerKind kind, String encryption, String needsClientAuth)
+            throws Exception {
         int port = FreePorts.next();
         EnsembleSettings settings = settings(kind, port, encryption, needsClientAuth);
 

@@ -63,7 +63,7 @@ final class PeerTlsTest {
     }
 
     @Test
-    void anEnsembleServesOverMutualTlsAndSurvivesItsLeader() throws Exception {
+    void anEnsembleServesOverMutualTlsAndSurvivesTheLossOfItsLeader() throws Exception {
         Path trust = certificates.trust("p12", List.of("peer", "signer"));
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings(trust).withConfig("ssl.quorum.ocsp", "true"))) {
             for (ServerProcess server : ensemble.servers()) {
@@ -153,7 +153,7 @@ final class PeerTlsTest {
     }
 
     @Test
-    void serversThatRunFollowTheFilesOfKeysAndCertificates() throws Exception {
+    void runningServersReloadTheirKeysAndCertificates() throws Exception {
         Path keys = Files.copy(certificates.keys("peer", "p12"), folder.resolve("keys.p12"));
         Path trust = Files.copy(certificates.trust("p12", List.of("peer")), folder.resolve("trust.p12"));
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings(trust)

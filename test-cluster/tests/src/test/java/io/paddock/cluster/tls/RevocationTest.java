@@ -70,7 +70,7 @@ final class RevocationTest {
 
     @ParameterizedTest
     @CsvSource({"PADDOCK,ssl.crl,true", "PADDOCK,ssl.crl,false", "PADDOCK,ssl.ocsp,true", "ZOOKEEPER,ssl.crl,true"})
-    void whoseCertificateWasRevokedIsRefusedIfThatIsAsked(ServerKind kind, String setting, boolean isAsked)
+    void aRevokedCertificateIsRefusedIfRevocationIsChecked(ServerKind kind, String setting, boolean isAsked)
             throws Exception {
         int port = FreePorts.next();
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings(kind, port, setting, isAsked))) {
@@ -81,7 +81,7 @@ final class RevocationTest {
     }
 
     @Test
-    void whoseCertificateWasRevokedSinceCannotGoOnWithWhatWasAgreedOnBefore() throws Exception {
+    void aClientWithARevokedCertificateCannotResumeItsTlsSession() throws Exception {
         int port = FreePorts.next();
         SSLContext ann = certificates.context("ann", List.of("server"));
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings(ServerKind.PADDOCK, port, "ssl.ocsp", true))) {

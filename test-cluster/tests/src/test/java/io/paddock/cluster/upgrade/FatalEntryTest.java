@@ -35,7 +35,7 @@ final class FatalEntryTest {
             "has failed \\d+ times at entry \\d+, which holds: 1 create of session 0x(\\w+).*(paddock.skipEntries=\\S+)");
 
     @Test
-    void theEnsembleReturnsWithEverythingBeforeTheEntry() throws Exception {
+    void skippingAFatalEntryKeepsAllEarlierWrites() throws Exception {
         Optional<ReleasedBuild> first = Optional.of(ReleasedBuild.of(ReleasedBuild.FIRST));
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 3)
                 .withJvmArgument("-Xmx128m")

@@ -46,7 +46,7 @@ final class RollingUpgradeTest {
     }
 
     @Test
-    void serversOfTheFirstReleaseAreReplacedOneByOneAndOneIsPutBack() throws Exception {
+    void serversOfTheFirstReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
         Optional<ReleasedBuild> next = Optional.of(ReleasedBuild.installedIn(ReleasedBuild.unpack(folder)));
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(FaultTrial.settings())) {
             try {

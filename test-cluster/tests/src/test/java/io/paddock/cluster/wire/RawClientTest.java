@@ -56,7 +56,7 @@ final class RawClientTest {
     }
 
     @Test
-    void aClientThatHasSeenTheFutureIsCutOffWithoutAnAnswer() throws IOException, InterruptedException {
+    void aClientWithAFutureZxidIsDisconnectedWithoutAnAnswer() throws IOException, InterruptedException {
         Handshake ahead = new Handshake(
                 Long.MAX_VALUE,
                 TIMEOUT_MS,
@@ -70,7 +70,7 @@ final class RawClientTest {
     }
 
     @Test
-    void aSessionIsTakenUpByItsPasswordOnAnotherConnection() throws IOException, InterruptedException {
+    void aSessionIsResumedWithItsPasswordOnAnotherConnection() throws IOException, InterruptedException {
         try (RawClient first = RawClient.openSession(server(), TIMEOUT_MS);
                 RawClient second = RawClient.connect(server())) {
             Optional<HandshakeReply> reply =
@@ -107,7 +107,7 @@ final class RawClientTest {
     }
 
     @Test
-    void theEndOfTheConnectionIsRecordedAndGivenAgainAndAgain() throws IOException, InterruptedException {
+    void theEndOfTheConnectionIsReturnedByEveryLaterRead() throws IOException, InterruptedException {
         try (RawClient client = RawClient.openSession(server(), TIMEOUT_MS)) {
             client.send(new Request(1, OpCode.CLOSE_SESSION, Bytes.EMPTY));
 
@@ -118,7 +118,7 @@ final class RawClientTest {
     }
 
     @Test
-    void waitingForWhatDoesNotComeEndsWithTheDeadline() throws IOException, InterruptedException {
+    void waitingForAMissingReplyEndsAtTheDeadline() throws IOException, InterruptedException {
         try (RawClient client = RawClient.openSession(server(), TIMEOUT_MS)) {
             assertThatThrownBy(() -> client.take(Deadline.in(Duration.ZERO)))
                     .isInstanceOf(DeadlinePassedException.class);

@@ -62,7 +62,7 @@ final class FrameParserTest {
     }
 
     @Test
-    void aFrameIsToldOnlyWhenItsLastByteIsThere() throws IOException {
+    void aFrameIsDeliveredOnlyWithItsLastByte() throws IOException {
         FrameParser parser = new FrameParser();
         Listener listener = new Listener();
         byte[] bytes = STREAM.toArray();
@@ -73,7 +73,7 @@ final class FrameParserTest {
     }
 
     @Test
-    void whatIsNoReplyIsRefused() throws IOException {
+    void anInvalidReplyIsRefused() throws IOException {
         FrameParser parser = new FrameParser();
         Listener listener = new Listener();
         parser.consume(ByteBuffer.wrap(STREAM.toArray()), listener);

@@ -94,7 +94,7 @@ final class LoadRunTest {
     }
 
     @Test
-    void allWatchersHaveTheirEvent() {
+    void allWatchersReceiveTheirEvent() {
         Figures figures = new RowRunner(ground(), newRoot(), SHORT, WATCHERS).run(Row.WATCH, SESSIONS, KEYSPACE, "x");
 
         assertThat(figures.value(Metric.EVENTS_MS).orElse(0)).isPositive();
@@ -102,14 +102,14 @@ final class LoadRunTest {
     }
 
     @Test
-    void sessionsComeAndGo() {
+    void sessionsAreOpenedAndClosed() {
         Figures figures = runUntilSomethingIsDone(Row.SESSION, KEYSPACE);
 
         assertThat(figures.value(Metric.ERRORS)).hasValue(0);
     }
 
     @Test
-    void allWorkBelowOneParentWhenItIsShared() {
+    void allSessionsWorkBelowASharedParent() {
         Keyspace shared = new Keyspace(50, 10, true);
 
         Figures figures = runUntilSomethingIsDone(Row.M16, shared);
@@ -118,7 +118,7 @@ final class LoadRunTest {
     }
 
     @Test
-    void whatIsLoadedInBulkCanBeReadBack() {
+    void znodesLoadedInBulkCanBeReadBack() {
         BulkRun bulk = new BulkRun(ground(), newRoot(), 2_500, 100);
 
         Duration took = bulk.load();
@@ -128,7 +128,7 @@ final class LoadRunTest {
     }
 
     @Test
-    void whatWasNotLoadedCannotBeReadBack() {
+    void readingBackFailsIfNothingWasLoaded() {
         BulkRun bulk = new BulkRun(ground(), newRoot(), 10, 100);
 
         assertThatThrownBy(bulk::readBack).isInstanceOf(BenchFailure.class).hasMessageContaining("-101=");
@@ -144,7 +144,7 @@ final class LoadRunTest {
     }
 
     @Test
-    void aRootThatIsThereAlreadyIsAFailureWithTheReason() {
+    void anExistingRootFailsTheRunWithTheReason() {
         LoadSpec spec = Row.W1.spec(SESSIONS, KEYSPACE);
         String root = newRoot();
         LoadRun.prepare(ground(), spec, root).close();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 final class LoadSpecTest {
     @Test
-    void smallValuesAreLoadedAsAsked() {
+    void smallValuesKeepTheRequestedDepthAndKeys() {
         LoadSpec spec = Row.W100.spec(30, new Keyspace(100, 128, false));
 
         assertThat(spec.depth()).isEqualTo(100);
@@ -14,7 +14,7 @@ final class LoadSpecTest {
     }
 
     @Test
-    void largeValuesAreSoFewThatTheyFitIntoAHeap() {
+    void theNumberOfLargeValuesIsReducedToFitIntoAHeap() {
         int bytes = 512 << 10;
 
         LoadSpec spec = Row.W16.spec(30, new Keyspace(100, bytes, false));
@@ -25,7 +25,7 @@ final class LoadSpecTest {
     }
 
     @Test
-    void theRowOfOneSessionHasOneWhateverIsAsked() {
+    void theRowOneAlwaysHasOneSession() {
         LoadSpec spec = Row.ONE.spec(3000, new Keyspace(100, 128, false));
 
         assertThat(spec.sessions()).isEqualTo(1);

@@ -34,8 +34,7 @@ final class LostServerTest {
     }
 
     @Test
-    void aServerThatFailsUnderLoadIsCountedAsErrorsAndTakenUpAgainWhenItIsBack()
-            throws IOException, InterruptedException {
+    void aFailedServerCountsAsErrorsAndIsUsedAgainWhenItReturns() throws IOException, InterruptedException {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1));
                 LoadRun run = LoadRun.prepare(
                         new Place(ensemble.server(1).address()),
@@ -65,7 +64,7 @@ final class LostServerTest {
     }
 
     @Test
-    void noServerAtAllIsAFailureThatNamesIt() throws IOException {
+    void aRunWithoutAReachableServerFailsAndNamesIt() throws IOException {
         Place nobody = new Place(freeAddress());
         LoadLoop loop = LoadLoop.of(nobody.addresses(), Duration.ofSeconds(10));
 

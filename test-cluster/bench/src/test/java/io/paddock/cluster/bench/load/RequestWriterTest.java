@@ -30,7 +30,7 @@ final class RequestWriterTest {
     }
 
     @Test
-    void writesAreThoseOfTheProtocol() throws IOException {
+    void writesAreEncodedAsInTheProtocol() throws IOException {
         writer.create(1, PREFIX, 1234567890123L, DATA, 3);
         assertSent(Requests.create(1, "/a/k1234567890123", "data", 3));
 
@@ -48,7 +48,7 @@ final class RequestWriterTest {
     }
 
     @Test
-    void readsAndPingsAreThoseOfTheProtocol() throws IOException {
+    void readsAndPingsAreEncodedAsInTheProtocol() throws IOException {
         writer.getData(1, PREFIX, 99, false);
         assertSent(Requests.getData(1, "/a/k99"));
 
@@ -67,7 +67,7 @@ final class RequestWriterTest {
     }
 
     @Test
-    void requestsThatDoNotFitItsFirstBufferAreWhole() throws IOException {
+    void requestsLongerThanTheFirstBufferAreComplete() throws IOException {
         byte[] large = new byte[100_000];
         writer.setData(1, PREFIX, 1, DATA);
         writer.setData(2, PREFIX, 2, large);

@@ -15,7 +15,7 @@ final class TallyTest {
     private final Tally tally = new Tally();
 
     @Test
-    void onlyWhatIsAnsweredWhileMeasuringCounts() {
+    void onlyRepliesDuringTheMeasurementCount() {
         tally.replied(Kind.WRITE, 0, MS, 0);
         tally.startMeasuring(0);
         tally.replied(Kind.WRITE, 0, MS, MS);
@@ -29,7 +29,7 @@ final class TallyTest {
     }
 
     @Test
-    void percentilesOfReadsAndWritesAreApartAndWithinOnePercent() {
+    void percentilesOfReadsAndWritesAreSeparateAndWithinOnePercent() {
         tally.startMeasuring(0);
         for (int i = 1; i <= 1000; i++) {
             tally.replied(Kind.WRITE, 0, i * MS, i);
@@ -57,7 +57,7 @@ final class TallyTest {
     }
 
     @Test
-    void theLongestGapHasBeginningAndEndAsBounds() {
+    void theLongestGapIncludesThoseAtBeginningAndEnd() {
         tally.startMeasuring(0);
         tally.replied(Kind.WRITE, 0, 1, 10 * MS);
         tally.replied(Kind.WRITE, 0, 1, 50 * MS);
@@ -68,7 +68,7 @@ final class TallyTest {
     }
 
     @Test
-    void aResetForgetsAll() {
+    void aResetClearsAllCounts() {
         tally.startMeasuring(0);
         tally.replied(Kind.WRITE, 0, MS, MS);
         tally.lost(1, "closed");

@@ -24,7 +24,7 @@ final class FiguresTest {
     }
 
     @Test
-    void nothingHasNoMedian() {
+    void anEmptyListHasNoMedian() {
         assertThatThrownBy(() -> Figures.median(List.<Double>of())).isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -40,7 +40,7 @@ final class FiguresTest {
     }
 
     @Test
-    void aRatioIsTakenOfMetricsThatBothHaveAndNeverOfZero() {
+    void aRatioNeedsTheMetricOnBothSidesAndNeverDividesByZero() {
         Figures base = Figures.of(Map.of(Metric.OPERATIONS, 200.0, Metric.ERRORS, 0.0, Metric.CPU, 4.0));
         Figures other = Figures.of(Map.of(Metric.OPERATIONS, 500.0, Metric.ERRORS, 3.0, Metric.READ_P50, 1.0));
 
@@ -51,7 +51,7 @@ final class FiguresTest {
     }
 
     @Test
-    void ratiosAreThoseOfTheMediansToTheFirstSide() {
+    void ratiosCompareTheMediansWithThoseOfTheFirstSide() {
         Results results = new Results();
         for (double value : new double[] {100, 300, 200}) {
             results.add("w1", "base", operations(value));

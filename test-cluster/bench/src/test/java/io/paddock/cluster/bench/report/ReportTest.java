@@ -81,14 +81,14 @@ final class ReportTest {
     }
 
     @Test
-    void aPictureOfNothingIsStillXml() throws ParserConfigurationException, SAXException, IOException {
+    void aPictureWithoutResultsIsValidXml() throws ParserConfigurationException, SAXException, IOException {
         Document document = parsed(SvgReport.of(new Results(), "empty"));
 
         assertThat(document.getElementsByTagName("title").getLength()).isEqualTo(1);
     }
 
     @Test
-    void theTableShowsWhatThereIsAndDashesForTheRest() {
+    void theTableShowsDashesForMissingFigures() {
         String table = ResultTable.of(twoSides(), false);
 
         List<String> lines = table.lines().toList();
@@ -101,7 +101,7 @@ final class ReportTest {
     }
 
     @Test
-    void coloursTellBetterFromWorseAndDoNotMoveColumns() {
+    void coloursMarkBetterAndWorseAndDoNotMoveColumns() {
         String plain = ResultTable.of(twoSides(), false);
         String colored = ResultTable.of(twoSides(), true);
 

@@ -21,7 +21,7 @@ final class JvmProbeTest {
     }
 
     @Test
-    void noTableIsNoFigure() {
+    void outputWithoutATableGivesNoFigure() {
         assertThat(JvmProbe.used("12345 not found\n")).isEmpty();
     }
 }

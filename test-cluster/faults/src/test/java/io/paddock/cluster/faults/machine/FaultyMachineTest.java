@@ -16,7 +16,7 @@ final class FaultyMachineTest {
     private Path folder;
 
     @Test
-    void aPowerCutTakesBackWhatWasNotFlushed() throws Exception {
+    void aPowerCutDiscardsUnflushedData() throws Exception {
         assumeTrue(FaultyMachine.isPossible(), "it needs a C compiler");
         Path data = Files.createDirectory(folder.resolve("data"));
         Files.writeString(data.resolve("old"), "old");

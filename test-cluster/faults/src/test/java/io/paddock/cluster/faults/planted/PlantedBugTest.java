@@ -15,7 +15,7 @@ final class PlantedBugTest {
 
     @ParameterizedTest
     @EnumSource(PlantedBug.class)
-    void theBugFitsTheProduct(PlantedBug bug) throws Exception {
+    void eachPlantedBugAppliesToTheCurrentSources(PlantedBug bug) throws Exception {
         assertThat(ChangedServer.compile(bug, REPOSITORY, folder).classPath())
                 .startsWith(folder.resolve("classes").toString());
         assertThat(folder.resolve("classes")).isNotEmptyDirectory();
