@@ -1,4 +1,5 @@
 # Read by the scripts in this folder: builds the server when it is missing or older than its sources. Not a program.
+# shellcheck shell=bash
 PADDOCK_TARGET=$PADDOCK_ROOT/server/target
 # An installed release has the same files here, and no sources.
 if [ -d "$PADDOCK_ROOT/lib/server" ]; then PADDOCK_TARGET=$PADDOCK_ROOT/lib/server; fi
@@ -42,7 +43,7 @@ run_maven() {
   mkdir -p "$PADDOCK_TARGET"
   touch "$PADDOCK_TARGET/.built.begin"
   # Maven does not remove the classes of deleted sources, or libraries of other versions.
-  rm -rf "$PADDOCK_TARGET/lib"
+  rm -rf "${PADDOCK_TARGET:?}/lib"
   # A server that runs keeps its jar when that is moved; it would fail if Maven wrote into the file.
   mkdir -p "$before"
   mv -f "$PADDOCK_TARGET"/paddock-server-*.jar "$before" 2>/dev/null || true

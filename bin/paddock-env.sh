@@ -1,4 +1,5 @@
 # Read by the scripts in this folder: where Paddock is, its Java, and which servers run. Not a program.
+# shellcheck shell=bash
 PADDOCK_ROOT=$(cd -P "${BASH_SOURCE[0]%/*}/.." && pwd)
 PADDOCK_JAVA_MIN=17
 
@@ -67,10 +68,12 @@ find_java() {
 server_process() {
   local file pid word
   if [ ! -r /proc/self/cmdline ]; then
+    # shellcheck disable=SC2009 # pgrep would read the path as a pattern.
     ps -axww -o pid=,command= | grep -F -- " -Dpaddock.statusFile=$1/paddock.status " | grep -v -F grep |
       sed -n '1s/^ *\([0-9]*\).*/\1/p' | grep .
     return
   fi
+  # shellcheck disable=SC2013 # These file names have no spaces.
   for file in $(grep -l -s -F -- -Dpaddock.statusFile= /proc/[0-9]*/cmdline); do
     pid=${file//[!0-9]/}
     while IFS= read -r -d '' word; do

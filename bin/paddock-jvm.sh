@@ -1,4 +1,5 @@
 # Read by the scripts in this folder: how the server's Java is started. Not a program.
+# shellcheck shell=bash
 
 # SERVER_JVMFLAGS and JVMFLAGS are as in ZooKeeper's scripts: split at blanks, also those between lines.
 jvm_flags() {
@@ -52,7 +53,7 @@ read_heap() {
 # Prints the number of processors that Java will use with the flags $1. A container's quota counts; $2 is the folder of its
 # control group.
 processor_count() {
-  local count quota= period= group=${2:-/sys/fs/cgroup}
+  local count quota='' period='' group=${2:-/sys/fs/cgroup}
   if [[ $1 =~ .*-XX:ActiveProcessorCount=([1-9][0-9]*) ]]; then
     printf '%s\n' "${BASH_REMATCH[1]}"
     return
@@ -72,7 +73,7 @@ processor_count() {
 # Sets SERVER_COMMAND, an array: everything up to the main class, which callers append.
 #   server_command LOGGING [DATA_DIR LOG_DIR]
 server_command() {
-  local flag file flags=() given heap collector= archive=$PADDOCK_TARGET/server.jsa
+  local flag file flags=() given heap collector='' archive=$PADDOCK_TARGET/server.jsa
   while read -r flag; do if [ -n "$flag" ]; then flags+=("$flag"); fi; done < <(jmx_flags; jvm_flags)
   given=" ${flags[*]-} "
   file=$PADDOCK_ROOT/conf/jvm.options
@@ -135,6 +136,7 @@ data_directory() {
 read_report() {
   local part=
   if IFS= read -r -t 1 -u 7 part; then
+    # shellcheck disable=SC2034 # The caller reads it.
     REPORT=${REPORT_BEGIN:-}$part
     REPORT_BEGIN=
   else

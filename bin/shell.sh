@@ -23,7 +23,7 @@ build() {
   mkdir -p "$target"
   touch "$target/.built.begin"
   # A shell that runs keeps the deleted files.
-  rm -rf "$target"/{lib,paddock-shell-*.jar}
+  rm -rf "${target:?}"/{lib,paddock-shell-*.jar}
   (cd "$home" && mvn -q -B -Dunchecked -pl shell -am package) </dev/null >&2
   # Maven would take these for compiled, and not check their sources in the next ordinary build.
   rm -rf "$target/classes"
@@ -48,4 +48,5 @@ if [ ! -f "$archive" ] || [ "$JAR" -nt "$archive" ]; then
   fi
 fi
 if [ -f "$archive" ]; then options+=("-XX:SharedArchiveFile=$archive"); fi
+# shellcheck disable=SC2086 # Each variable holds several options.
 exec "$JAVA" "${options[@]}" ${CLIENT_JVMFLAGS:-} ${PADDOCK_SHELL_JAVA_OPTS:-} -cp "$class_path" io.paddock.shell.Shell "$@"

@@ -11,6 +11,7 @@ echo "== three workers add to a counter that two at once would spoil"
 echo 0 >"$work/counter"
 export counter=$work/counter
 for worker in 1 2 3; do
+  # shellcheck disable=SC2016 # The inner shell expands the variables.
   "$shell" lock "$root/counter" -- sh -c 'value=$(cat "$counter"); sleep 0.2; echo $((value + 1)) >"$counter"' &
   echo $! >"$work/$worker"
 done
@@ -21,6 +22,7 @@ echo "counter: $(cat "$work/counter")"
 echo "== two candidates, one leads; the other takes over when it is done"
 export log=$work/leaders
 for candidate in a b; do
+  # shellcheck disable=SC2016 # The inner shell expands the variables.
   name=$candidate "$shell" elect "$root/leader" -- sh -c 'echo "$name leads"; echo begin >>"$log"; sleep 0.2; echo end >>"$log"' &
   echo $! >"$work/$candidate"
 done
