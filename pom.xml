@@ -33,6 +33,7 @@
     <curator.version>5.9.0</curator.version>
     <error-prone.version>2.42.0</error-prone.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <jctools.version>4.0.7</jctools.version>
     <jline.version>3.30.13</jline.version>
     <js-yaml.version>4.1.0</js-yaml.version>
@@ -49,6 +50,12 @@
     <!-- Overridden by a module that needs more; -D on the command line wins. -->
     <surefire.forks>3</surefire.forks>
     <surefire.jvm.args>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</surefire.jvm.args>
+    <coverage.agent />
+
+    <!-- The tests of bin/check, as an expression of JUnit's tags. A module may override it. The long check runs the others. -->
+    <short.tests>!long</short.tests>
+    <selected.tests>any() | none()</selected.tests>
+    <packages.skip>false</packages.skip>
   </properties>
 
   <dependencyManagement>
@@ -223,7 +230,8 @@
             <forkCount>${surefire.forks}</forkCount>
             <!-- The longest tests, of upgrades and TLS, must not begin last and alone. -->
             <runOrder>reversealphabetical</runOrder>
-            <argLine>${surefire.jvm.args}</argLine>
+            <groups>${selected.tests}</groups>
+            <argLine>${surefire.jvm.args} @{coverage.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoTests>false</failIfNoTests>
           </configuration>
@@ -344,6 +352,76 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- For bin/check, together with "unchecked". -->
+      <id>short</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <selected.tests>${short.tests}</selected.tests>
+        <packages.skip>true</packages.skip>
+        <surefire.forks>2</surefire.forks>
+      </properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <properties>
+        <selected.tests>!(${short.tests})</selected.tests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The property names the file for the data of all modules. bin/check makes one report of it. -->
+      <id>coverage</id>
+      <activation>
+        <property>
+          <name>coverage</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>coverage.agent</propertyName>
+                  <destFile>${coverage}</destFile>
+                  <includes>
+                    <include>io.paddock.*</include>
+                  </includes>
+                  <excludes>
+                    <exclude>io.paddock.ratis.*</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>coverage-reporter</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.jacoco:org.jacoco.cli:${jacoco.version}:jar:nodeps</artifact>
+                  <stripVersion>true</stripVersion>
+                  <outputDirectory>${project.build.directory}/jacoco</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

@@ -44,6 +44,7 @@
               <goal>java</goal>
             </goals>
             <configuration>
+              <skip>${packages.skip}</skip>
               <mainClass>io.paddock.store.UnpackLibraries</mainClass>
               <classpathScope>runtime</classpathScope>
               <arguments>
@@ -68,6 +69,7 @@
               <goal>single</goal>
             </goals>
             <configuration>
+              <skipAssembly>${packages.skip}</skipAssembly>
               <finalName>paddock-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
@@ -90,6 +92,7 @@
               <goal>jdeb</goal>
             </goals>
             <configuration>
+              <skip>${packages.skip}</skip>
               <deb>${project.build.directory}/paddock_${project.version}_all.deb</deb>
               <controlDir>${project.basedir}/src/deb/control</controlDir>
               <skipPOMs>false</skipPOMs>

@@ -10,6 +10,11 @@
   <name>Paddock shell</name>
   <description>The interactive and scripting shell, on the official ZooKeeper client.</description>
 
+  <properties>
+    <!-- In this module, the tests with the tag "server" use ZooKeeper. -->
+    <short.tests>!long &amp; !server</short.tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>

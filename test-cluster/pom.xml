@@ -23,6 +23,8 @@
 
   <properties>
     <jmh.version>1.37</jmh.version>
+    <!-- Tests with real servers are slow, so bin/check runs only those with this tag. -->
+    <short.tests>short</short.tests>
   </properties>
 
   <dependencyManagement>

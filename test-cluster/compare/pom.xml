@@ -70,7 +70,7 @@
 
   <profiles>
     <profile>
-      <!-- Used by bin/check: an artificial dependency, so that the system tests, which take longest, start before this module. -->
+      <!-- Used by the long check: an artificial dependency, so that the system tests, which take longest, start before this module. -->
       <id>system-tests-first</id>
       <activation>
         <property>

@@ -78,7 +78,7 @@
 
   <profiles>
     <profile>
-      <!-- Used by bin/check: an artificial dependency, so that the system tests, which take longest, start before this module. -->
+      <!-- Used by the long check: an artificial dependency, so that the system tests, which take longest, start before this module. -->
       <id>system-tests-first</id>
       <activation>
         <property>

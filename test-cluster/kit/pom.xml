@@ -10,6 +10,11 @@
   <name>Paddock test kit</name>
   <description>Real ensembles, a raw client, free ports, deadlines, histories and checkers, for every module's tests. No product code.</description>
 
+  <properties>
+    <!-- The kit has only unit tests. -->
+    <short.tests>!long</short.tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>

@@ -91,7 +91,7 @@
             <!-- About the terminal, whatever the server. -->
             <exclude>io/paddock/shell/InteractiveTest*</exclude>
           </excludes>
-          <groups>server</groups>
+          <groups>server &amp; (${selected.tests})</groups>
           <workingDirectory>${project.basedir}/../../shell</workingDirectory>
         </configuration>
         <executions>

@@ -126,7 +126,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>alone</groups>
+              <groups>alone &amp; (${selected.tests})</groups>
               <forkCount>1</forkCount>
             </configuration>
           </execution>

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class CompletionScriptTest {
     }
 
     @Test
+    @Tag("long")
     void bashCompletesAtARealTerminal() throws Exception {
         List<String> bash = List.of("bash", "--norc", "--noprofile", "-i");
         try (TerminalSession session = TerminalSession.run(Map.of(), bash)) {

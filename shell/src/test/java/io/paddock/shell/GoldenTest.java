@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * printed must be {@code NAME.text} and {@code NAME.json}. What changes from run to run is masked.
  */
 @OnAServer
+@Tag("short")
 class GoldenTest {
     private static final Path FOLDER = Path.of("src/test/resources/golden");
 

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Znodes of more than a megabyte. The shell runs in processes of its own: the client reads a limit once in its life. */
+@Tag("long")
 class LargeDataTest {
     private static final ZooKeeperProcess SERVER = new ZooKeeperProcess("-Djute.maxbuffer=6000000");
 

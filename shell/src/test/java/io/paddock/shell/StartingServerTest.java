@@ -11,9 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server that waits for the others: it answers four-letter words, but no client yet. */
+@Tag("long")
 class StartingServerTest {
     private static final int TLS_HANDSHAKE = 0x16;
 

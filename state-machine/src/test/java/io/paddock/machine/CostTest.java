@@ -37,9 +37,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits for the cost of requests, and how entries postpone the rest. */
+@Tag("long")
 final class CostTest {
 
     private static final String LONG = "x".repeat(100_000);

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random operations on the machine and on {@link ModelTree}, answers and trees compared; and on a second replica, which is killed and
  * replays from where its disk was.
  */
+@Tag("long")
 class RandomOperationsTest {
 
     private static final long SEED = Long.getLong("paddock.seed", 1);

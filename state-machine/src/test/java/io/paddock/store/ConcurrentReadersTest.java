@@ -20,11 +20,13 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Readers under the shared publish lock see exactly what is published at their moment, cold or not, while the writer runs. */
+@Tag("long")
 final class ConcurrentReadersTest {
 
     private static final long SEED = Long.getLong("paddock.seed", 1);

@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Looks for violations of Raft's guarantees in simulated ensembles whose network, disks and clocks fail.
  * CONTRIBUTING.md describes longer runs and how to repeat a run.
  */
+@Tag("long")
 class AdversaryTest {
 
     private static final int SECONDS = Integer.getInteger("paddock.adversary.seconds", 60);

@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Saves random trees, and restores them on servers with different, tiny caches. */
+@Tag("long")
 final class RandomBackupsTest {
 
     private static final long SEED = Long.getLong("paddock.seed", 1);

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -387,6 +388,7 @@ class HttpApiTest {
     }
 
     @Test
+    @Tag("long")
     void theExamplesInTheManualWork() throws Exception {
         String page = Files.readString(Path.of("..", "docs", "http.md"));
         // A stream does not end by itself.

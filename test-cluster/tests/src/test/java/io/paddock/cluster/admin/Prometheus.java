@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A real Prometheus that reads the metrics of some servers every second. {@code bin/check} unpacks it. */
+/** A real Prometheus that reads the metrics of some servers every second. {@code bin/check --long} unpacks it. */
 final class Prometheus implements AutoCloseable {
     private static final Path UNPACKED = Path.of("target", "prometheus", "usr", "bin", "prometheus");
     private static final Duration ANSWER_MAX = Duration.ofMinutes(1);

@@ -7,6 +7,7 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.workload.Workload;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -19,6 +20,7 @@ final class KilledServersTest {
     static final EnsembleExtension SERVERS = new EnsembleExtension(FaultTrial.settings());
 
     @Test
+    @Tag("short")
     void killingTheLeaderNeitherLosesNorRepeatsAWriteAndWritesResume() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         try (Workload workload = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS)) {

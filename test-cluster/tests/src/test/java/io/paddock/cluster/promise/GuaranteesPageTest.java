@@ -13,12 +13,14 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every promise in docs/guarantees.md and every vulnerability in docs/reliability.md names a test, and that
  * every named test exists.
  */
+@Tag("short")
 final class GuaranteesPageTest {
     private static final Path ROOT = Path.of("..", "..");
     private static final Path PAGE = ROOT.resolve("docs").resolve("guarantees.md");

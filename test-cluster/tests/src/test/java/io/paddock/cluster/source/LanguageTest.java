@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>The patterns are typical signs, not proofs: a match is often fixed by naming who does what.
  */
+@Tag("short")
 final class LanguageTest {
     private static final Path ROOT = Path.of("..", "..");
     /** Modified copies of Ratis classes, with their original comments. */

@@ -18,9 +18,11 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks in all modules, including tests, that a file has at most 600 lines and a method at most 60. */
+@Tag("short")
 final class SourceLimitsTest {
     private static final Path ROOT = Path.of("..", "..");
     private static final int FILE_LINES_MAX = 600;
