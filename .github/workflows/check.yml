@@ -1,0 +1,60 @@
+name: Check
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+    inputs:
+      options:
+        description: Options for .ci/run
+        type: string
+        default: ""
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # The tests use Debian's packages. The fault tests create network namespaces and loop devices.
+    container:
+      image: debian:12
+      options: --init --privileged
+    env:
+      LANG: C.UTF-8
+    steps:
+      - name: Install Git and a JDK
+        run: |
+          apt-get -q update
+          apt-get -q -y --no-install-recommends install ca-certificates curl git openjdk-17-jdk-headless
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v4
+        with:
+          # The upgrade tests build earlier releases.
+          fetch-depth: 0
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-
+      - name: Run every check and test
+        shell: bash
+        env:
+          OPTIONS: ${{ inputs.options }}
+        run: |
+          read -r -a options <<<"$OPTIONS"
+          .ci/run "${options[@]}"
+      - name: Keep the test reports and the logs of the servers
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failure
+          path: |
+            **/target/surefire-reports
+            /tmp/paddock-ensemble*/**/*.log
