@@ -3,6 +3,7 @@ package io.paddock.server.ensemble;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.reconfig.ConfigNode;
 import io.paddock.server.ensemble.reconfig.EnsembleMirror;
 import io.paddock.server.ensemble.reconfig.ListedMembers;
@@ -11,16 +12,25 @@ import io.paddock.server.ensemble.replica.FormatAgreement;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.state.PublishedState;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 
 /**
- * The leader's work for the whole ensemble in each tick: it keeps the members and the format up to date.
+ * Periodic work for the whole ensemble: the leader keeps the members and the format up to date, and all servers exchange marks.
  *
  * <p>Owned by the timer's thread.
  */
 public final class EnsembleDuties {
 
+    /** How often {@link #exchangeMarks} must run. */
+    public static final int MARKS_MS = 5_000;
+
+    /** Earlier releases cannot read marks. With this format, none of them can return. */
+    private static final int MARKS_FORMAT = 4;
+
     private final boolean isStandalone;
+    private final PeerChannel peers;
+    private final PublishedState published;
     private final Replication replication;
     private final Leadership leadership;
     private final RaftNode raft;
@@ -29,6 +39,7 @@ public final class EnsembleDuties {
     private final EnsembleMirror mirror;
     private final ListedMembers listed;
     private final FormatAgreement formats;
+    private long markedZxid;
 
     /**
      * @param worker has one thread, for changes of members
@@ -42,6 +53,8 @@ public final class EnsembleDuties {
             ExecutorService worker) {
         int self = membership.id();
         this.isStandalone = settings.isStandalone();
+        this.peers = membership.peers();
+        this.published = published;
         this.replication = replication;
         this.leadership = replication.leadership();
         this.raft = replication.raft();
@@ -67,6 +80,18 @@ public final class EnsembleDuties {
     /** Upgrades the format of log entries. */
     public FormatAgreement formats() {
         return formats;
+    }
+
+    /** Lets the other servers recognise older copies of this server's data, and the reverse. On every server. */
+    public void exchangeMarks() {
+        if (isStandalone || published.machine().format() < MARKS_FORMAT) {
+            return;
+        }
+        if (published.zxid() != markedZxid) {
+            markedZxid = published.zxid();
+            CompletionStage<Void> unused = peers.raiseMarks();
+        }
+        CompletionStage<Void> unused = peers.collectMarks();
     }
 
     /** Does what is due. Does nothing on other servers. */

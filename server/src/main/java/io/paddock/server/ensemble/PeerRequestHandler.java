@@ -149,6 +149,7 @@ public final class PeerRequestHandler implements PeerHandler {
                 Optional.of(report()),
                 parts.map(open -> open.published().digestSamples()).orElse(List.of()),
                 parts.map(open -> open.figures().get()).orElse(Map.of()),
+                identity.marks(),
                 OptionalLong.of(System.currentTimeMillis()));
     }
 

@@ -64,6 +64,11 @@ final class Confirmations implements PeerGuard {
         isOpen = true;
     }
 
+    /** Returns the servers that have confirmed this start. */
+    Set<Integer> confirmed() {
+        return Set.copyOf(confirmed);
+    }
+
     /** Returns whether {@code server} has confirmed this start. */
     boolean has(int server) {
         return confirmed.contains(server);
@@ -169,7 +174,8 @@ final class Confirmations implements PeerGuard {
         }
     }
 
-    private interface Change {
+    /** A change of a file. */
+    interface Change {
         void run() throws IOException;
     }
 }

@@ -36,10 +36,13 @@ public final class IdentityMarker {
     private volatile long incarnation;
     private boolean hadHistory;
 
-    /** The last incarnation that was announced to each server. For all others it is {@link #announcedToAll}. */
+    /** The last incarnation or {@link Marks mark} that was announced to each server. For all others it is {@link #announcedToAll}. */
     private final Map<Integer, Long> announced = new TreeMap<>();
 
     private long announcedToAll;
+
+    /** The marks of this start that are on disk. */
+    private volatile Map<Integer, Long> marks = Map.of();
 
     /** The evidence that this server has lost data; empty if there is none, or the server has caught up. */
     private volatile String loss;
@@ -157,10 +160,24 @@ public final class IdentityMarker {
     /** Records on disk that {@code others} are about to learn of this start. Only after {@link #isBehind} was false. */
     synchronized void announceTo(Set<Integer> others) throws IOException {
         boolean isNew = others.stream().anyMatch(other -> isBehind(other, incarnation));
-        others.forEach(other -> announced.put(other, incarnation));
+        others.forEach(other -> announced.merge(other, incarnation, Math::max));
         if (isNew) {
             write();
         }
+    }
+
+    /** Raises the marks for servers to which this start was announced. */
+    synchronized void raiseMarks(Set<Integer> others) throws IOException {
+        Map<Integer, Long> raised = new TreeMap<>();
+        others.forEach(other -> raised.put(other, announced.getOrDefault(other, announcedToAll) + 1));
+        announced.putAll(raised);
+        write();
+        marks = Map.copyOf(raised);
+    }
+
+    /** Returns the mark that each other server may record. Does not block. */
+    public Map<Integer, Long> marks() {
+        return marks;
     }
 
     /** Returns the identity of this server's history, or 0. The next write stores changes of it. Does not block. */

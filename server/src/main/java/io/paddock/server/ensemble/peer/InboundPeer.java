@@ -89,8 +89,8 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     /** Runs outside the event loop, because the other server must be recorded on disk before it gets a reply. */
     private void remember(ChannelHandlerContext context, PeerMessage.Hello hello) {
         try {
-            long lastSeen = host.seen().last(hello.server());
-            Optional<PeerAddress> rival = host.rivals().find(hello, lastSeen);
+            long lastSeen = host.seen().evidence(hello.server());
+            Optional<PeerAddress> rival = host.rivals().find(hello, host.seen().last(hello.server()));
             if (rival.isPresent()) {
                 refuse(context, RefusedException.sameId(hello.server(), rival.get()));
                 return;

@@ -50,6 +50,7 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
     private final FatalHandler fatal;
     private final PeerTransport transport;
     private final SerialExecutor memory;
+    private final Marks marks;
     private final LeaderLink link;
     private final Confirmations confirmations;
     private final Introductions introductions;
@@ -90,6 +91,7 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
                 transport::blocking,
                 fatal);
         confirmations.membersAre(addresses.keySet(), settings.voters());
+        this.marks = new Marks(identity, seen, confirmations, this::status, memory, fatal);
         this.link = new LeaderLink(transport.loop(), this::dialLeader, handler);
         this.introductions = new Introductions(transport.loop(), confirmations::ask);
         this.leaderWait = new LeaderWait(
@@ -155,6 +157,16 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
             }
             return new Testimony(welcome.lastSeen(), welcome.standing(), report);
         });
+    }
+
+    /** Raises the {@link Marks} of this server. Only once no earlier release can return, because those cannot read them. */
+    public CompletionStage<Void> raiseMarks() {
+        return marks.raise();
+    }
+
+    /** Records the {@link Marks} of the other servers. */
+    public CompletionStage<Void> collectMarks() {
+        return marks.collect(addresses.keySet());
     }
 
     /** Returns the history of this server. */

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param report its data and its part in Raft; earlier releases report none while they start
  * @param digests of its state after recent entries
  * @param figures for operators, by name. Values are {@code Long} or {@code String}
+ * @param marks the {@link Marks mark} that each other server may record, by its id
  * @param clockMs its clock, in ms since 1970
  */
 public record PeerStatus(
@@ -21,10 +22,12 @@ public record PeerStatus(
         Optional<PeerReport> report,
         List<Sample> digests,
         Map<String, Object> figures,
+        Map<Integer, Long> marks,
         OptionalLong clockMs) {
 
     public PeerStatus {
         digests = List.copyOf(digests);
         figures = Map.copyOf(figures);
+        marks = Map.copyOf(marks);
     }
 }

@@ -34,6 +34,7 @@ public final class PeerStatusCodec {
 
     private static final Pattern FIGURE = line("figure (\\S+) (.*)$");
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
+    private static final Pattern MARK = line("mark (\\d{1,9}) (\\d{1,18})$");
     private static final Pattern CLOCK = line("clock (\\d{1,18})$");
     /** How running servers of 0.1.0 and 0.2.0 begin their status. Neither needs this line from later releases. */
     private static final Pattern EARLIER =
@@ -55,6 +56,7 @@ public final class PeerStatusCodec {
         }
         new TreeMap<>(status.figures()).forEach((name, value) -> lines.add("figure " + name + " " + value));
         status.report().ifPresent(report -> lines.add(encode(report)));
+        new TreeMap<>(status.marks()).forEach((server, mark) -> lines.add("mark " + server + " " + mark));
         status.clockMs().ifPresent(clockMs -> lines.add("clock " + clockMs));
         return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
     }
@@ -84,9 +86,11 @@ public final class PeerStatusCodec {
                 .toList();
         Map<String, Object> figures = new HashMap<>();
         all(FIGURE, text).forEach(line -> figures.put(line.group(1), figure(line.group(2))));
+        Map<Integer, Long> marks = new HashMap<>();
+        all(MARK, text).forEach(line -> marks.put(Integer.valueOf(line.group(1)), number(line, 2)));
         OptionalLong clockMs =
                 all(CLOCK, text).mapToLong(line -> number(line, 1)).findFirst();
-        return new PeerStatus(release, report, digests, figures, clockMs);
+        return new PeerStatus(release, report, digests, figures, marks, clockMs);
     }
 
     private static Stream<MatchResult> all(Pattern line, String text) {

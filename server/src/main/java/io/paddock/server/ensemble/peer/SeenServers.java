@@ -25,45 +25,42 @@ final class SeenServers {
     private final Path file;
 
     @GuardedBy("this")
-    private final Map<Integer, Long> incarnations;
+    private final Map<Integer, Long> incarnations = new TreeMap<>();
 
     /**
      * Removed servers, with the newest incarnation that connected since, or 0. It counts again when the server is added
      * again.
      */
     @GuardedBy("this")
-    private final Map<Integer, Long> removed;
+    private final Map<Integer, Long> removed = new TreeMap<>();
+
+    /** The newest {@link Marks mark} of each server. */
+    @GuardedBy("this")
+    private final Map<Integer, Long> marks = new TreeMap<>();
 
     @GuardedBy("this")
-    private Set<Integer> members;
+    private Set<Integer> members = new TreeSet<>();
 
-    private SeenServers(Path file, Map<Integer, Long> incarnations, Map<Integer, Long> removed, Set<Integer> members) {
+    private SeenServers(Path file) {
         this.file = file;
-        this.incarnations = incarnations;
-        this.removed = removed;
-        this.members = members;
     }
 
     static SeenServers open(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
-        Map<Integer, Long> incarnations = new TreeMap<>();
-        Map<Integer, Long> removed = new TreeMap<>();
-        Set<Integer> members = new TreeSet<>();
+        SeenServers seen = new SeenServers(file);
         if (Files.exists(file)) {
             var lines = Files.readAllLines(file);
             if (lines.isEmpty() || !lines.get(0).equals(FIRST_LINE)) {
                 throw new IOException(file + " is not what it should be; its first line must be: " + FIRST_LINE);
             }
             for (String line : lines.subList(1, lines.size())) {
-                read(file, line, incarnations, removed, members);
+                seen.read(line);
             }
         }
-        return new SeenServers(file, incarnations, removed, members);
+        return seen;
     }
 
-    private static void read(
-            Path file, String line, Map<Integer, Long> incarnations, Map<Integer, Long> removed, Set<Integer> members)
-            throws IOException {
+    private synchronized void read(String line) throws IOException {
         String[] words = line.split(" ", -1);
         try {
             if (words.length == 3 && words[0].equals("server")) {
@@ -72,6 +69,10 @@ final class SeenServers {
             }
             if (words.length == 3 && words[0].equals("removed")) {
                 removed.put(Integer.valueOf(words[1]), Long.valueOf(words[2]));
+                return;
+            }
+            if (words.length == 3 && words[0].equals("mark")) {
+                marks.put(Integer.valueOf(words[1]), Long.valueOf(words[2]));
                 return;
             }
             if (words.length == 2 && words[0].equals("member")) {
@@ -87,6 +88,19 @@ final class SeenServers {
     /** Returns the last incarnation of {@code server} that took part, or 0. */
     synchronized long last(int server) {
         return incarnations.getOrDefault(server, 0L);
+    }
+
+    /** Returns the last incarnation or mark of {@code server}, or 0. A disk with less has lost data. */
+    synchronized long evidence(int server) {
+        return Math.max(last(server), marks.getOrDefault(server, 0L));
+    }
+
+    /** Records a mark on disk, unless the server was removed. */
+    synchronized void recordMark(int server, long mark) throws IOException {
+        if (mark > evidence(server) && !removed.containsKey(server)) {
+            marks.put(server, mark);
+            write();
+        }
     }
 
     /**
@@ -116,6 +130,7 @@ final class SeenServers {
         Set<Integer> gone = new TreeSet<>(members);
         gone.removeAll(now);
         incarnations.keySet().removeAll(gone);
+        marks.keySet().removeAll(gone);
         gone.forEach(server -> removed.put(server, 0L));
         for (Integer server : now) {
             Long since = removed.remove(server);
@@ -140,6 +155,7 @@ final class SeenServers {
                 .append(' ')
                 .append(incarnation)
                 .append('\n'));
+        marks.forEach((server, mark) -> text.append("mark " + server + " " + mark + "\n"));
         members.forEach(member -> text.append("member ").append(member).append('\n'));
         DurableFiles.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -3,7 +3,7 @@ package io.paddock.server.ensemble.peer;
 /**
  * The answer of another server about this one and about itself.
  *
- * @param lastSeen the last incarnation of this server that it has recorded, or 0
+ * @param lastSeen the last incarnation or mark of this server that it has recorded, or 0
  * @param standing the status of this server in its ensemble
  * @param report its own condition
  */

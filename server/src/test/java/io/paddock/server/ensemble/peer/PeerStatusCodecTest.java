@@ -21,6 +21,7 @@ final class PeerStatusCodecTest {
             Optional.of(new PeerReport(Phase.LEADING, false, true, true, 7, Set.of(3, 1, 2), 0xabc)),
             List.of(new Sample(10, 7, -2), new Sample(12, 7, 5)),
             Map.of("role", "leader", "lagOf2", 0L),
+            Map.of(2, 1798113500007L),
             OptionalLong.of(1798113600000L));
 
     private static final String GOLDEN = """
@@ -30,6 +31,7 @@ final class PeerStatusCodecTest {
             figure lagOf2 0
             figure role leader
             phase=LEADING lost=false log=true term=7 voters=1,2,3 damaged=true history=abc
+            mark 2 1798113500007
             clock 1798113600000
             """;
 

@@ -191,6 +191,7 @@ final class TestPeer implements PeerHandler, AutoCloseable {
                 report.or(() -> Optional.of(PeerReport.starting(identity, false))),
                 List.of(),
                 Map.of("health", "fine"),
+                identity.marks(),
                 OptionalLong.empty());
     }
 

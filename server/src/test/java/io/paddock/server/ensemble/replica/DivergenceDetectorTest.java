@@ -49,7 +49,8 @@ class DivergenceDetectorTest {
     }
 
     private static PeerStatus holding(Sample... samples) {
-        return new PeerStatus(Optional.empty(), Optional.empty(), List.of(samples), Map.of(), OptionalLong.empty());
+        return new PeerStatus(
+                Optional.empty(), Optional.empty(), List.of(samples), Map.of(), Map.of(), OptionalLong.empty());
     }
 
     @Test

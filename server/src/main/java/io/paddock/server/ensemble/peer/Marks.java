@@ -1,0 +1,70 @@
+package io.paddock.server.ensemble.peer;
+
+import io.paddock.raft.FatalHandler;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.IntFunction;
+
+/**
+ * Reveals copies of a data folder that were taken while the server ran, such as snapshots of a volume. A running server raises
+ * a number on its disk for each other server, and that server records it. A copy has a lower one. See
+ * docs/decisions/0001-wiped-servers.md. Thread-safe.
+ */
+final class Marks {
+
+    private final IdentityMarker identity;
+    private final SeenServers seen;
+    private final Confirmations confirmations;
+    private final IntFunction<CompletionStage<PeerStatus>> statusOf;
+    private final Executor blocking;
+    private final FatalHandler fatal;
+
+    Marks(
+            IdentityMarker identity,
+            SeenServers seen,
+            Confirmations confirmations,
+            IntFunction<CompletionStage<PeerStatus>> statusOf,
+            Executor blocking,
+            FatalHandler fatal) {
+        this.identity = identity;
+        this.seen = seen;
+        this.confirmations = confirmations;
+        this.statusOf = statusOf;
+        this.blocking = blocking;
+        this.fatal = fatal;
+    }
+
+    /** Raises the marks of this server. Leaves out servers that have not confirmed this start: they may know of a later one. */
+    CompletionStage<Void> raise() {
+        return CompletableFuture.runAsync(() -> write(() -> identity.raiseMarks(confirmations.confirmed())), blocking);
+    }
+
+    /** Records the marks of those {@code others} that answer. */
+    CompletionStage<Void> collect(Set<Integer> others) {
+        return CompletableFuture.allOf(others.stream()
+                .map(server -> statusOf.apply(server)
+                        .thenAcceptAsync(status -> record(server, status), blocking)
+                        .exceptionally(unreachable -> null)
+                        .toCompletableFuture())
+                .toArray(CompletableFuture[]::new));
+    }
+
+    private void record(int server, PeerStatus status) {
+        Long mark = status.marks().get(identity.server());
+        long history = status.report().map(PeerReport::history).orElse(0L);
+        if (mark != null && confirmations.ownHistory().isSharedBy(server, history)) {
+            write(() -> seen.recordMark(server, mark));
+        }
+    }
+
+    private void write(Confirmations.Change change) {
+        try {
+            change.run();
+        } catch (IOException failed) {
+            fatal.halt("could not remember which servers took part", failed);
+        }
+    }
+}
