@@ -28,7 +28,7 @@ final class Changes {
         }
         // A browser that reconnects repeats the URL, and adds the id of the last event.
         Cursor begin = last.or(() -> since).orElseGet(() -> feed.oldest().or(exchange.now()));
-        if (exchange.now().isBefore(begin)) {
+        if (isUnknown(exchange, begin)) {
             catchUp(exchange, begin);
         }
         Cursor now = exchange.now();
@@ -49,10 +49,16 @@ final class Changes {
                 "text/event-stream", stream -> stream.whenEnded(feed.follow(subscription, new Link(stream))));
     }
 
-    /** Applies all that is committed. A place that is still ahead then comes from another history. */
+    /** Returns whether the place is ahead of this server, or the reader names a history that this server does not have. */
+    private static boolean isUnknown(Exchange exchange, Cursor begin) throws Failure {
+        Optional<String> history = exchange.text(Parameter.HISTORY);
+        return exchange.now().isBefore(begin) || (history.isPresent() && !history.equals(exchange.history()));
+    }
+
+    /** Applies all that is committed. A place that is still unknown then comes from another history. */
     private static void catchUp(Exchange exchange, Cursor begin) throws Failure {
         exchange.call(new Call.Sync(Bytes.EMPTY));
-        if (exchange.now().isBefore(begin)) {
+        if (isUnknown(exchange, begin)) {
             throw new Failure(
                     GONE,
                     CHANGES_GONE,

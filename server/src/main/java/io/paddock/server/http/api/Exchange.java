@@ -280,6 +280,11 @@ final class Exchange implements AutoCloseable {
         return Cursor.after(server.gate().path().zxid());
     }
 
+    /** Returns the identity of the history to which the zxids belong, unless the ensemble has none yet. */
+    Optional<String> history() {
+        return Optional.of(server.gate().path().history()).filter(id -> id != 0).map(Json::hex);
+    }
+
     /** Fails if an ephemeral would belong to a session that ends soon after the request. */
     void checkLease(Creation creation) throws Failure {
         if (creation.mode().isEphemeral()) {

@@ -50,6 +50,11 @@ enum Parameter {
             "since",
             Type.TEXT,
             "Returns the changes after this zxid, such as 0x100000005. The default is the current one."),
+    HISTORY(
+            Place.QUERY,
+            "history",
+            Type.TEXT,
+            "The history in the reply that gave you the zxid. The status is 410 if the ensemble has another one."),
     LAST_EVENT_ID(
             Place.HEADER,
             "Last-Event-ID",

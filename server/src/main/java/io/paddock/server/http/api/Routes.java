@@ -210,7 +210,7 @@ final class Routes {
                         Names.CHANGES + "/{path}",
                         "followChanges",
                         "Streams all changes of a znode and its descendants, in order.",
-                        List.of(Parameter.PATH, Parameter.SINCE, Parameter.LAST_EVENT_ID),
+                        List.of(Parameter.PATH, Parameter.SINCE, Parameter.HISTORY, Parameter.LAST_EVENT_ID),
                         Operation.Body.NONE,
                         "Server-Sent Events without an end."),
                 Changes::follow));

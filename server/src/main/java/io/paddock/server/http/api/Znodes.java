@@ -47,6 +47,7 @@ final class Znodes {
         Map<String, Object> fields = Json.fields(path, stat);
         // Changes that this reply may not contain are later than this.
         fields.put("zxid", Json.hex(reply.zxid()));
+        exchange.history().ifPresent(history -> fields.put("history", history));
         if (hasData) {
             Json.putData(fields, data, encoding);
         }

@@ -79,6 +79,11 @@ public final class RequestPath {
         return parts.state().zxid();
     }
 
+    /** Returns the identity of the history, or 0 if the ensemble has none yet. */
+    public long history() {
+        return parts.state().machine().history();
+    }
+
     /** Returns the format of the ensemble, as of the last entry applied here. */
     public int format() {
         return parts.state().machine().format();

@@ -157,6 +157,25 @@ class ChangesTest {
         assertThat(compact(server.send("GET /changes/?since=0x0", ""))).contains("\"error\":\"ChangesGone\"");
     }
 
+    @Test
+    void aPositionOfAnotherHistoryIsGoneAlthoughThisOneHasReachedIt(@TempDir Path otherFolder) throws Exception {
+        String foreign;
+        try (ApiServer other = new ApiServer(otherFolder)) {
+            foreign = field(other, "history");
+        }
+        String since = "/?since=" + field(server, "zxid") + "&history=";
+
+        try (EventStream own = follow("me:secret", since + field(server, "history"), "");
+                EventStream lost = follow("me:secret", since + foreign, "")) {
+            assertThat(own.status()).isEqualTo(200);
+            assertThat(lost.status()).isEqualTo(410);
+        }
+    }
+
+    private static String field(ApiServer from, String name) throws Exception {
+        return compact(from.send("GET /znodes/?encoding=none", "")).replaceAll(".*\"" + name + "\":\"(\\w+)\".*", "$1");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "7, 400, BadArguments",
