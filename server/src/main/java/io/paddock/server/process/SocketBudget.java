@@ -12,6 +12,7 @@ public final class SocketBudget {
     static final int HTTP_RESERVED = 16;
 
     private final int max;
+    private final IdleConnections idleHttp = new IdleConnections();
 
     @GuardedBy("this")
     private int clients;
@@ -41,6 +42,11 @@ public final class SocketBudget {
         boolean hasRoom = http < HTTP_RESERVED || (used() < max && http < max - max / 4);
         http += hasRoom ? 1 : 0;
         return hasRoom;
+    }
+
+    /** Returns the idle connections of all HTTP ports. */
+    public IdleConnections idleHttp() {
+        return idleHttp;
     }
 
     /** Returns what {@link #takeForHttp} took. */

@@ -18,6 +18,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.raft.PeerTls;
 import io.paddock.server.process.EventLoops;
+import io.paddock.server.process.IdleConnections;
 import io.paddock.server.process.PassingThreads;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,12 +40,15 @@ final class PeerTransport {
     private static final int UNSENT_BYTES_MAX = 256 << 20;
     private static final long CLOSE_MS = 2_000;
     private static final int HANDSHAKES_AT_ONCE = 8;
+    /** The limit for connections that have not introduced themselves. Anybody can open those. */
+    static final int UNKNOWN_MAX = 64;
 
     private final PeerSettings settings;
     private final EventLoop loop;
     /** Closes later connections at once too. */
     private final ChannelGroup connections;
 
+    private final IdleConnections unknown = new IdleConnections();
     private final ExecutorService disk;
     private final ExecutorService handshakes;
     private volatile boolean closing;
@@ -95,6 +99,9 @@ final class PeerTransport {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) throws IOException {
+                        if (unknown.size() >= UNKNOWN_MAX) {
+                            unknown.closeOldest(any -> true);
+                        }
                         connections.add(channel);
                         if (settings.tls().isPresent()) {
                             channel.pipeline()
@@ -103,6 +110,7 @@ final class PeerTransport {
                         addIdleDetection(channel, settings.silenceMs());
                         channel.pipeline().addLast(ProofHandler.accepting(settings.proof(), handshakes));
                         channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
+                        channel.pipeline().addLast(unknown.tracker(sent -> false));
                         channel.pipeline().addLast(handler.get());
                     }
                 })

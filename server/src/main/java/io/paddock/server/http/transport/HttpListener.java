@@ -12,6 +12,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.paddock.server.client.ClientPort;
@@ -66,7 +67,7 @@ public final class HttpListener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel accepted) {
-                        if (connections.size() >= service.limits().connectionsMax() || !sockets.takeForHttp()) {
+                        if (!makesRoom(connections, service.limits().connectionsMax(), sockets)) {
                             ChannelFuture unused = accepted.close();
                             return;
                         }
@@ -74,6 +75,12 @@ public final class HttpListener implements AutoCloseable {
                         connections.add(accepted);
                         port.handlers(accepted.alloc()).forEach(accepted.pipeline()::addLast);
                         prepare(accepted.pipeline(), idleMs, service, new BodyMemory(bodyBytes), unsentBytes);
+                        String conversation = accepted.pipeline().lastContext().name();
+                        accepted.pipeline()
+                                .addBefore(
+                                        conversation,
+                                        null,
+                                        sockets.idleHttp().tracker(LastHttpContent.class::isInstance));
                     }
                 })
                 .bind(port.address())
@@ -83,6 +90,21 @@ public final class HttpListener implements AutoCloseable {
                     "cannot listen on " + port.address() + ": " + bound.cause().getMessage(), bound.cause());
         }
         return new HttpListener(bound.channel(), connections);
+    }
+
+    /** Takes a descriptor for a new connection. An idle one yields, so that probes and metrics always get through. */
+    private static boolean makesRoom(ChannelGroup ofPort, int connectionsMax, SocketBudget sockets) {
+        if (ofPort.size() >= connectionsMax) {
+            sockets.idleHttp().closeOldest(ofPort::contains);
+        }
+        if (ofPort.size() >= connectionsMax) {
+            return false;
+        }
+        if (sockets.takeForHttp()) {
+            return true;
+        }
+        sockets.idleHttp().closeOldest(any -> true);
+        return sockets.takeForHttp();
     }
 
     static void prepare(

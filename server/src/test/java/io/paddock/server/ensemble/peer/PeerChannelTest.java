@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.raft.Wait;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,5 +208,26 @@ class PeerChannelTest {
 
     private static byte[] bytes(String text) {
         return text.getBytes(UTF_8);
+    }
+
+    @Test
+    void silentConnectionsTakeFewDescriptorsAndLockNoServerOut() throws IOException {
+        List<Socket> silent = new ArrayList<>();
+        try (TestPeer one = TestPeer.start(1, all, directory);
+                TestPeer two = TestPeer.start(2, all, directory)) {
+            for (int i = 0; i < PeerTransport.UNKNOWN_MAX; i++) {
+                silent.add(new Socket(all.get(1).host(), all.get(1).port()));
+            }
+
+            assertThat(two.channel().status(1).toCompletableFuture().join()).isEqualTo(one.status());
+
+            // The first one is closed already, not after the time-out for silence.
+            silent.get(0).setSoTimeout(1_000);
+            assertThat(silent.get(0).getInputStream().read()).isEqualTo(-1);
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
     }
 }

@@ -149,18 +149,17 @@ class HttpListenerTest {
     }
 
     @Test
-    void aConnectionBeyondTheLimitIsClosed() throws IOException {
+    void theLongestIdleConnectionYieldsToANewOneAtAFullPort() throws IOException {
         List<Socket> others = new ArrayList<>();
         try {
             for (int i = 0; i < CONNECTIONS_MAX; i++) {
                 others.add(connect(listener));
             }
-            try (Socket last = connect(listener)) {
-                assertThat(last.getInputStream().read()).isEqualTo(-1);
-            }
-            Socket first = others.get(0);
-            first.getOutputStream().write("GET /a HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            assertThat(first.getInputStream().read()).isEqualTo('H');
+            others.add(connect(listener));
+
+            assertIsAnswered(others.get(CONNECTIONS_MAX));
+            assertThat(others.get(0).getInputStream().read()).isEqualTo(-1);
+            assertIsAnswered(others.get(1));
         } finally {
             for (Socket other : others) {
                 other.close();
@@ -198,5 +197,28 @@ class HttpListenerTest {
         Socket socket = new Socket(to.address().getAddress(), to.address().getPort());
         socket.setSoTimeout(PATIENCE_MS);
         return socket;
+    }
+
+    @Test
+    void anIdleConnectionOfOnePortYieldsItsDescriptorToAnotherPort() throws IOException {
+        sockets = new SocketBudget(1);
+        while (sockets.takeForHttp()) {
+            // Streams use all but one.
+        }
+        sockets.releaseOfHttp();
+
+        try (HttpListener admin = open(0);
+                HttpListener metrics = open(0);
+                Socket idle = connect(admin)) {
+            assertIsAnswered(idle);
+            try (Socket probe = connect(metrics)) {
+                assertIsAnswered(probe);
+            }
+        }
+    }
+
+    private static void assertIsAnswered(Socket socket) throws IOException {
+        socket.getOutputStream().write("GET /a HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        assertThat(socket.getInputStream().read()).isEqualTo('H');
     }
 }
