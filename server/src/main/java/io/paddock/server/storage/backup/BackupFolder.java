@@ -31,7 +31,7 @@ final class BackupFolder {
     BackupFolder(Path folder, int server) {
         this.folder = folder;
         this.prefix = "server-" + server + "-";
-        this.name = Pattern.compile(prefix + "(\\d{8}T\\d{6}Z)-0x[0-9a-f]+(?:-unlisted)?\\.snapshot");
+        this.name = Pattern.compile(prefix + "(\\d{8}T\\d{6}Z)-0x([0-9a-f]{1,16})(?:-unlisted)?\\.snapshot");
     }
 
     Path path() {
@@ -93,14 +93,20 @@ final class BackupFolder {
 
     /**
      * Deletes the oldest backups of the series of {@code saved}, so that {@code kept} remain. Those that are dated after {@code saved}, the newest, come from a wrong clock and go
-     * first.
+     * first. Backups with a higher zxid stay: this server has lost what they contain.
      */
     void deleteOldest(int kept, Path saved) throws IOException {
         List<Path> all = new ArrayList<>(files(""));
         all.removeIf(file -> Series.of(file.toString()) != Series.of(saved.toString()));
+        all.removeIf(file -> Long.compareUnsigned(zxid(file), zxid(saved)) > 0);
         Collections.rotate(all, all.size() - 1 - all.indexOf(saved));
         for (Path file : all.subList(0, Math.max(0, all.size() - kept))) {
             Files.deleteIfExists(file);
         }
+    }
+
+    private long zxid(Path backup) {
+        return Long.parseUnsignedLong(
+                name.matcher(backup.getFileName().toString()).replaceFirst("$2"), 16);
     }
 }

@@ -109,6 +109,18 @@ final class BackupsTest {
     }
 
     @Test
+    void aServerThatStartedEmptyKeepsTheBackupsOfItsLostData() throws IOException {
+        Path lost = Files.createDirectories(data.resolve("backups"))
+                .resolve("server-1-20261201T080000Z-0x500000001.snapshot");
+        Files.createFile(lost);
+
+        start(1).runIfDue();
+
+        assertThat(files()).hasSize(2);
+        assertThat(lost).exists();
+    }
+
+    @Test
     void onlyTheOwnerCanReadABackup() throws IOException {
         start(2).runIfDue();
 
