@@ -2,6 +2,7 @@ package io.paddock.server;
 
 import io.paddock.budget.MemoryBudget;
 import io.paddock.outcome.ErrorCode;
+import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.admin.OperatorServices;
@@ -138,7 +139,13 @@ public final class PaddockServer implements AutoCloseable {
         clientListener =
                 ClientListener.open(ports, threads.loops(), config.clientPort().listenBacklog(), gate);
         Quarantine quarantine = new Quarantine(data, replication, connections, fatal);
-        replication.start();
+        repair = new StoreRepair(store, membership, replication.raft(), published, peerRequests);
+        try {
+            replication.start();
+        } catch (DamagedLogException damaged) {
+            fatal.halt("the log is damaged", store.giveUp(damaged, membership.identity()));
+            return;
+        }
         Figures figures = operators.serve(status, statistics);
         Overview overview = services.overview(status, figures);
         changes.ifPresent(feed ->
@@ -146,7 +153,6 @@ public final class PaddockServer implements AutoCloseable {
         membership.peers().membersRemembered(replication.raft().members());
         peerRequests.open(replication, published, ensemble, figures::last, overview.inquiries()::answer);
         runTimer(ensemble, quarantine);
-        repair = new StoreRepair(store, membership, replication.raft(), published, peerRequests);
         repair.start(fatal);
     }
 

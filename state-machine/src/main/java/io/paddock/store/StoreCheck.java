@@ -2,6 +2,7 @@ package io.paddock.store;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -16,6 +17,8 @@ public record StoreCheck(Depth depth, Pace pace) {
 
     /** Checks everything at full speed. */
     public static final StoreCheck COMPLETE = new StoreCheck(Depth.RECORDS, () -> true);
+
+    private static final Pattern MISSING_MANIFEST = Pattern.compile("MANIFEST-\\d+: No such file");
 
     /** The extent of a check. */
     public enum Depth {
@@ -51,12 +54,19 @@ public record StoreCheck(Depth depth, Pace pace) {
      */
     public static Optional<String> damageIn(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof RocksDBException rocks
-                    && rocks.getStatus() != null
-                    && rocks.getStatus().getCode() == Status.Code.Corruption) {
+            if (cause instanceof RocksDBException rocks && rocks.getStatus() != null && isDamage(rocks.getStatus())) {
                 return Optional.of(String.valueOf(rocks.getMessage()).strip().replaceAll("\\s+", " "));
             }
         }
         return Optional.empty();
+    }
+
+    /** RocksDB reports a missing manifest, or a damaged name of it in the file CURRENT, as an error of the system. */
+    private static boolean isDamage(Status status) {
+        return status.getCode() == Status.Code.Corruption
+                || (status.getCode() == Status.Code.IOError
+                        && MISSING_MANIFEST
+                                .matcher(String.valueOf(status.getState()))
+                                .find());
     }
 }

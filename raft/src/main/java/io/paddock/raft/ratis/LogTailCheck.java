@@ -1,5 +1,6 @@
 package io.paddock.raft.ratis;
 
+import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.ratis.LogFiles.Segment;
 import java.io.IOException;
@@ -108,9 +109,8 @@ final class LogTailCheck {
     }
 
     private IOException damaged(Segment segment, SegmentReader reader) {
-        return new IOException("the log is damaged: " + segment.file() + " is not readable after entry "
-                + reader.lastIndex() + ", but more of it was on disk. Replace the disk, remove this server's data and"
-                + " start it again: it fetches the state of the other servers.");
+        return new DamagedLogException("the log is damaged: " + segment.file() + " is not readable after entry "
+                + reader.lastIndex() + ", but more of it was on disk");
     }
 
     private void cut(Segment segment, SegmentReader reader) throws IOException {

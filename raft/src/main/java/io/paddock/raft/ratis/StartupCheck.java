@@ -1,6 +1,7 @@
 package io.paddock.raft.ratis;
 
 import io.paddock.raft.Checkpoint;
+import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.ReplicatedState;
@@ -48,12 +49,12 @@ public final class StartupCheck {
         LogPosition newest = newest();
         boolean snapshotIsEnough = newest.includes(applied);
         if (log.isEmpty() && !snapshotIsEnough) {
-            throw new IOException("the log is missing: the state is at " + state.applied()
-                    + " but there is no entry in " + settings.logDirectory() + ". " + remedy());
+            throw new DamagedLogException("the log is missing: the state is at " + state.applied()
+                    + " but there is no entry in " + settings.logDirectory());
         }
         if (!log.isEmpty() && log.last() < applied && !snapshotIsEnough) {
-            throw new IOException("the log has lost its end: the state is at " + state.applied() + " but the log in "
-                    + settings.logDirectory() + " ends at entry " + log.last() + ". " + remedy());
+            throw new DamagedLogException("the log has lost its end: the state is at " + state.applied()
+                    + " but the log in " + settings.logDirectory() + " ends at entry " + log.last());
         }
         if (!log.isEmpty() && log.last() < newest.index()) {
             // The first release installs a snapshot before it purges the log. The next entry could not follow this log.
@@ -79,7 +80,7 @@ public final class StartupCheck {
         } catch (InvalidProtocolBufferException e) {
             LOG.error("{} is not readable", file, e);
         }
-        throw new IOException("the members are damaged: " + file + " does not hold them. " + remedy());
+        throw new DamagedLogException("the members are damaged: " + file + " does not hold them");
     }
 
     /** A checkpoint ahead of the state was received and its installation cut short, or the state was lost. */
@@ -102,19 +103,12 @@ public final class StartupCheck {
     /** The snapshot that the log was purged for is gone. The state itself is as good if it is as far. */
     private LogPosition replaceMissing(LogTailCheck.Extent log) throws IOException {
         if (!state.applied().includes(log.first() - 1)) {
-            throw new IOException(
-                    "the snapshot is missing: the log begins at entry " + log.first() + ", the newest snapshot is at "
-                            + newest() + " and the state at " + state.applied() + ". " + remedy());
+            throw new DamagedLogException("the snapshot is missing: the log begins at entry " + log.first()
+                    + ", the newest snapshot is at " + newest() + " and the state at " + state.applied());
         }
         LOG.warn(
                 "the snapshot before entry {} is missing; making one of the state at {}", log.first(), state.applied());
         var target = snapshots.unfinished();
         return snapshots.finish(target, state.checkpoint(target)).position();
-    }
-
-    private String remedy() {
-        return settings.isAlone()
-                ? "Restore the data from a backup."
-                : "Remove this server's data except myid and start it again: it fetches the state of the other servers.";
     }
 }

@@ -31,7 +31,7 @@ public record DataDirectory(Path root, Path logRoot) {
 
     /** The remedy for a server whose data differs from that of the majority. */
     public static final String REPLACE_DATA =
-            "Remove this server's data except myid and start it again: it fetches the state of the other servers";
+            "Keep a copy of this server's data, which may have writes that the others lack. Remove this server's data except myid and start it again: it fetches the state of the other servers";
 
     /** Where ZooKeeper 3.9.5 has its data. */
     public static final String ZOOKEEPER = "version-2";

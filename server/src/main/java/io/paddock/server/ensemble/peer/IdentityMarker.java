@@ -3,9 +3,11 @@ package io.paddock.server.ensemble.peer;
 import io.paddock.raft.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -75,16 +77,26 @@ public final class IdentityMarker {
 
     /** Returns the id of the server whose data is in this directory, if there is any. */
     public static OptionalInt serverAt(Path dataDirectory) throws IOException {
-        Path file = dataDirectory.resolve(FILE);
-        return Files.exists(file)
-                ? OptionalInt.of(Integer.parseInt(read(file).getProperty("server")))
-                : OptionalInt.empty();
+        return read(dataDirectory.resolve(FILE)).stream()
+                .mapToInt(stored -> Integer.parseInt(stored.getProperty("server")))
+                .findFirst();
     }
 
-    private static Properties read(Path file) throws IOException {
-        Properties properties = new Properties();
-        properties.load(new StringReader(Files.readString(file)));
-        return properties;
+    /** Returns nothing if the file is missing or damaged. */
+    private static Optional<Properties> read(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        Properties stored = new Properties();
+        try {
+            stored.load(new StringReader(Files.readString(file)));
+            Integer.parseInt(stored.getProperty("server"));
+            IdentityMarker unused = new IdentityMarker(file, "", 0, stored, 0);
+        } catch (IllegalArgumentException | CharacterCodingException damaged) {
+            return Optional.empty();
+        }
+        return Optional.of(stored)
+                .filter(whole -> whole.keySet().containsAll(List.of("format", "cluster", "incarnation")));
     }
 
     /**
@@ -96,10 +108,15 @@ public final class IdentityMarker {
      */
     public static IdentityMarker open(Path dataDirectory, String cluster, int server, long nowMs) throws IOException {
         Path file = dataDirectory.resolve(FILE);
-        if (!Files.exists(file)) {
-            return new IdentityMarker(file, cluster, server, new Properties(), nowMs);
+        Optional<Properties> stored = read(file);
+        if (stored.isEmpty()) {
+            IdentityMarker fresh = new IdentityMarker(file, cluster, server, new Properties(), nowMs);
+            if (Files.exists(file)) {
+                fresh.suspectLoss("its file " + FILE + " is damaged");
+            }
+            return fresh;
         }
-        Properties properties = read(file);
+        Properties properties = stored.get();
         check(file, properties, "format", FORMAT);
         check(file, properties, "cluster", cluster);
         check(file, properties, "server", String.valueOf(server));

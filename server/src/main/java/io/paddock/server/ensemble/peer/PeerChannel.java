@@ -131,6 +131,13 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
      * @throws WipedServerException if it has lost data and there is no other voter
      */
     public StartMode admit(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
+        if (seen.isDamaged()) {
+            // This server may have forgotten that another one is an old copy, so it must not vote with that one.
+            if (!addresses.isEmpty()) {
+                identity.noteLoss("its file seen-servers is damaged");
+            }
+            seen.rewrite();
+        }
         Admission.Decision decision = new Admission(identity, settings, this::testimony).admit(hasHistory, allowsWiped);
         CompletionStage<Void> unused = introduced().thenRun(() -> confirmations.open(decision, allowsWiped));
         transport.onLoop(() -> introductions.toAll(addresses.keySet()));

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -41,6 +42,9 @@ final class SeenServers {
     @GuardedBy("this")
     private Set<Integer> members = new TreeSet<>();
 
+    @GuardedBy("this")
+    private boolean isDamaged;
+
     private SeenServers(Path file) {
         this.file = file;
     }
@@ -49,40 +53,54 @@ final class SeenServers {
         Path file = directory.resolve(FILE);
         SeenServers seen = new SeenServers(file);
         if (Files.exists(file)) {
-            var lines = Files.readAllLines(file);
-            if (lines.isEmpty() || !lines.get(0).equals(FIRST_LINE)) {
-                throw new IOException(file + " is not what it should be; its first line must be: " + FIRST_LINE);
-            }
-            for (String line : lines.subList(1, lines.size())) {
-                seen.read(line);
-            }
+            seen.read(Files.readAllLines(file, StandardCharsets.ISO_8859_1));
         }
         return seen;
     }
 
-    private synchronized void read(String line) throws IOException {
+    private synchronized void read(List<String> lines) {
+        isDamaged = lines.isEmpty() || !lines.get(0).equals(FIRST_LINE);
+        for (String line : lines.subList(Math.min(1, lines.size()), lines.size())) {
+            isDamaged |= !read(line);
+        }
+    }
+
+    /** Returns whether the line is valid. */
+    @GuardedBy("this")
+    private boolean read(String line) {
         String[] words = line.split(" ", -1);
         try {
             if (words.length == 3 && words[0].equals("server")) {
                 incarnations.put(Integer.valueOf(words[1]), Long.valueOf(words[2]));
-                return;
+                return true;
             }
             if (words.length == 3 && words[0].equals("removed")) {
                 removed.put(Integer.valueOf(words[1]), Long.valueOf(words[2]));
-                return;
+                return true;
             }
             if (words.length == 3 && words[0].equals("mark")) {
                 marks.put(Integer.valueOf(words[1]), Long.valueOf(words[2]));
-                return;
+                return true;
             }
             if (words.length == 2 && words[0].equals("member")) {
                 members.add(Integer.valueOf(words[1]));
-                return;
+                return true;
             }
-        } catch (NumberFormatException e) {
-            throw new IOException(file + " has a line that is not understood: " + line, e);
+        } catch (NumberFormatException malformed) {
+            return false;
         }
-        throw new IOException(file + " has a line that is not understood: " + line);
+        return false;
+    }
+
+    /** Returns whether the file was damaged, so that records may be missing. */
+    synchronized boolean isDamaged() {
+        return isDamaged;
+    }
+
+    /** Replaces a damaged file by the records that could be read. */
+    synchronized void rewrite() throws IOException {
+        write();
+        isDamaged = false;
     }
 
     /** Returns the last incarnation of {@code server} that took part, or 0. */

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.repair;
 
+import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.StartMode;
@@ -30,6 +31,7 @@ public final class StoreCondition implements Membership.OwnData {
 
     static final String LOSS = "its store is damaged";
 
+    private static final String LOG_LOSS = "its log is damaged";
     private static final Logger LOG = LoggerFactory.getLogger(StoreCondition.class);
 
     /** The tables of a usual store are checked before it serves. The scan finds damage in the rest. */
@@ -133,6 +135,21 @@ public final class StoreCondition implements Membership.OwnData {
         return opener.open(data);
     }
 
+    /**
+     * Gives up the data of a server whose log is damaged.
+     *
+     * @return the request to start again, after which the server fetches the state of the others
+     * @throws IOException if no other server has its data
+     */
+    public RestartException giveUp(DamagedLogException damaged, IdentityMarker identity) throws IOException {
+        if (isAlone()) {
+            throw new IOException(damaged.getMessage() + ". " + restoreAdvice(), damaged);
+        }
+        found(damaged.getMessage());
+        identity.noteLoss(LOG_LOSS);
+        return new RestartException(LOG_LOSS);
+    }
+
     /** Returns the damage that is known. */
     Optional<String> damage() {
         return damage;
@@ -149,14 +166,18 @@ public final class StoreCondition implements Membership.OwnData {
 
     /** Returns the reason why a server stops whose damage no other voter can repair. */
     IOException needsBackup() throws IOException {
+        return new IOException("the store is damaged, and no other server has its data: " + damage.orElseThrow() + ". "
+                + restoreAdvice());
+    }
+
+    private String restoreAdvice() throws IOException {
         Path folder = config.backups().folder();
         String backup = NewestBackup.in(
                         folder, IdentityMarker.serverAt(data.root()).orElse(1))
-                .map(newest -> "the newest backup, " + newest)
-                .orElse("a backup of your own; there is none in " + folder);
-        return new IOException("the store is damaged, and no other server has its data: " + damage.orElseThrow()
-                + ". Start this server with an empty dataDir and dataLogDir, and run 'bin/shell.sh snapshot restore' with "
-                + backup);
+                .map(newest -> "the newest backup, " + newest + ", to a safe place")
+                .orElse("a backup of your own to this machine; there is none in " + folder);
+        return "Copy " + backup
+                + ". Then move dataDir and dataLogDir away, start this server, and run 'bin/shell.sh snapshot restore' with that file";
     }
 
     /** Returns a handler that starts the repair if damage is the cause of a failure, and otherwise calls {@code fatal}. */

@@ -12,8 +12,11 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,43 @@ final class DamagedStoreTest {
             }
             FaultTrial.assertEqualDigests(ensemble);
         });
+    }
+
+    @Test
+    void aServerRepairsEachOfItsOtherFilesFromTheEnsemble() throws Exception {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
+            ServerProcess server =
+                    ensemble.server(ensemble.awaitLeader(FaultTrial.PATIENCE).id() % 3 + 1);
+            Map<String, String> damages = new LinkedHashMap<>();
+            damages.put("identity", "");
+            damages.put("seen-servers", "paddock seen servers 1\nserver 1 17x\n");
+            damages.put("CURRENT", "MANIFEST-999999\n");
+            damages.put("raft-meta.conf", "damaged");
+            for (Map.Entry<String, String> damage : damages.entrySet()) {
+                createAt(server, "/" + damage.getKey(), data(0));
+                server.stop();
+                int logged = logOf(server).length();
+                Files.writeString(ownFile(server, damage.getKey()), damage.getValue());
+
+                server.start();
+
+                awaitLog(server, logged, HEALED);
+                server.awaitServing(soon());
+                assertThat(read(server, "/" + damage.getKey())).isEqualTo(data(0));
+            }
+            FaultTrial.assertEqualDigests(ensemble);
+        });
+    }
+
+    /** Leaves out checkpoints, and the files of an earlier repair. */
+    private static Path ownFile(ServerProcess server, String name) throws IOException {
+        try (Stream<Path> files = Files.walk(server.dataFolder())) {
+            return files.filter(file -> file.endsWith(name))
+                    .filter(file ->
+                            !server.dataFolder().relativize(file).toString().matches("(checkpoints|damaged)/.*"))
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 
     private static byte[] data(int seed) {
