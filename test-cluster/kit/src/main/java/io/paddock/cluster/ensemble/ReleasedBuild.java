@@ -27,6 +27,9 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
     /** The first release with users' data: log format 1, peer protocol 1, store format 2. */
     public static final String FIRST = "dacba5e";
 
+    /** Release 0.2.0: formats 2 and 3. */
+    public static final String SECOND = "7648624e";
+
     private static final String ERROR_PRONE = "<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>";
 
     /** A build without arguments for its JVMs. */
@@ -100,18 +103,7 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
         Path work = Files.createTempDirectory(home.getParent(), commit + "-");
         try {
             Path archive = work.resolve("sources.tar");
-            run(
-                    checkout,
-                    "git",
-                    "archive",
-                    "--output=" + archive,
-                    commit,
-                    "pom.xml",
-                    ".mvn",
-                    "state-machine",
-                    "server",
-                    "shell/pom.xml",
-                    "test-cluster/pom.xml");
+            run(checkout, "git", "archive", "--output=" + archive, commit);
             run(work, "tar", "-xf", archive.toString());
             Files.delete(archive);
             Path pom = work.resolve("pom.xml");

@@ -19,13 +19,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replaces the servers of the first release one by one by those of this build's archive while clients write, and checks
+ * Replaces the servers of each earlier release one by one by those of this build's archive while clients write, and checks
  * that a server can be downgraded.
  */
 @Tag("alone")
@@ -35,27 +34,52 @@ final class RollingUpgradeTest {
     /** The clients write all the time, but leave most of the processors to the servers that start. */
     private static final Duration PAUSE = Duration.ofMillis(1500);
 
-    private static Optional<ReleasedBuild> first = Optional.empty();
-
     @TempDir
     private Path folder;
 
-    @BeforeAll
-    static void buildTheFirstRelease() throws Exception {
-        first = Optional.of(ReleasedBuild.of(ReleasedBuild.FIRST));
-    }
+    private Optional<ReleasedBuild> earlier = Optional.empty();
+
+    /**
+     * An earlier release.
+     *
+     * @param format the newest one that it knows
+     * @param ownRefusal what its server logs when the upgrade is finalised
+     * @param othersRefusal what the other servers log about it
+     */
+    private record Earlier(String commit, int format, String ownRefusal, String othersRefusal) {}
 
     @Test
     void serversOfTheFirstReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
+        upgradeFrom(new Earlier(
+                ReleasedBuild.FIRST,
+                1,
+                "version 4, this software knows 1",
+                "knows only format 1 and this ensemble writes format 4"));
+    }
+
+    @Test
+    void serversOfTheSecondReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
+        upgradeFrom(new Earlier(ReleasedBuild.SECOND, 3, "the ensemble writes format 4", "ensemble writes format 4"));
+    }
+
+    private void upgradeFrom(Earlier release) throws Exception {
+        earlier = Optional.of(ReleasedBuild.of(release.commit()));
         Optional<ReleasedBuild> next = Optional.of(ReleasedBuild.installedIn(ReleasedBuild.unpack(folder)));
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(FaultTrial.settings())) {
             try {
                 for (ServerProcess server : ensemble.servers()) {
-                    server.install(first);
+                    server.install(earlier);
                     server.start();
                 }
                 ensemble.awaitServing();
-                replaceWhileClientsWrite(ensemble, next);
+                if (release.format() > 1) {
+                    soon().await(
+                                    "the new ensemble writes its newest format",
+                                    () -> ensemble.servers().stream()
+                                            .allMatch(
+                                                    server -> format(server).equals(String.valueOf(release.format()))));
+                }
+                replaceWhileClientsWrite(ensemble, release, next);
             } catch (Exception | AssertionError e) {
                 ensemble.keepFiles();
                 throw e;
@@ -63,7 +87,7 @@ final class RollingUpgradeTest {
         }
     }
 
-    private static void replaceWhileClientsWrite(LocalEnsemble ensemble, Optional<ReleasedBuild> next)
+    private void replaceWhileClientsWrite(LocalEnsemble ensemble, Earlier release, Optional<ReleasedBuild> next)
             throws Exception {
         try (Workload workload =
                 Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS, PAUSE)) {
@@ -71,12 +95,12 @@ final class RollingUpgradeTest {
             for (ServerProcess server : ensemble.servers()) {
                 replace(server, next, workload);
             }
-            replace(ensemble.server(1), first, workload);
+            replace(ensemble.server(1), earlier, workload);
             replace(ensemble.server(1), next, workload);
 
-            assertThat(ensemble.servers()).allMatch(server -> format(server).equals("1"));
-            finalizeUpgrade(ensemble);
-            rollBackTooLate(ensemble, next);
+            assertThat(ensemble.servers()).allMatch(server -> format(server).equals(String.valueOf(release.format())));
+            finalizeUpgrade(ensemble, release);
+            rollBackTooLate(ensemble, release, next);
             deleteTree(ensemble);
             workload.awaitRounds(ROUNDS, soon());
 
@@ -88,13 +112,15 @@ final class RollingUpgradeTest {
      * Finalizes the upgrade: from now on the ensemble writes entries that the first release cannot read, such as the
      * deletion of a subtree.
      */
-    private static void finalizeUpgrade(LocalEnsemble ensemble) throws Exception {
+    private static void finalizeUpgrade(LocalEnsemble ensemble, Earlier release) throws Exception {
         try (OfficialClient operator = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {
             ZooKeeper zookeeper = operator.zookeeper();
             zookeeper.create("/tree", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             zookeeper.create("/tree/leaf", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            assertThatThrownBy(() -> zookeeper.delete("/zookeeper/paddock/tree/tree", -1))
-                    .isInstanceOf(KeeperException.UnimplementedException.class);
+            if (release.format() == 1) {
+                assertThatThrownBy(() -> zookeeper.delete("/zookeeper/paddock/tree/tree", -1))
+                        .isInstanceOf(KeeperException.UnimplementedException.class);
+            }
 
             zookeeper.setData("/zookeeper/paddock/format", "4".getBytes(StandardCharsets.US_ASCII), -1);
             soon().await(
@@ -104,20 +130,19 @@ final class RollingUpgradeTest {
         }
     }
 
-    /** A server of the first release exits, and both sides log the versions. Its data stays usable. */
-    private static void rollBackTooLate(LocalEnsemble ensemble, Optional<ReleasedBuild> next) throws Exception {
+    /** A server of the earlier release exits, and both sides log the versions. Its data stays usable. */
+    private void rollBackTooLate(LocalEnsemble ensemble, Earlier release, Optional<ReleasedBuild> next)
+            throws Exception {
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
         follower.stop();
-        follower.install(first);
+        follower.install(earlier);
         follower.start();
 
         assertThat(follower.awaitExit(soon())).isNotZero();
-        assertThat(follower.log()).content().contains("version 4, this software knows 1");
+        assertThat(follower.log()).content().contains(release.ownRefusal());
         assertThat(ensemble.servers())
-                .anySatisfy(server -> assertThat(server.log())
-                        .content()
-                        .contains("knows only format 1 and this ensemble writes format 4"));
+                .anySatisfy(server -> assertThat(server.log()).content().contains(release.othersRefusal()));
 
         follower.install(next);
         follower.start();
