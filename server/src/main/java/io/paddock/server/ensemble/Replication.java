@@ -266,6 +266,9 @@ public final class Replication {
 
     /** If this server leads, transfers the leadership, so that clients find a leader when they reconnect. */
     public void transferLeadership() {
+        if (!raft.isRunning()) {
+            return;
+        }
         try {
             if (raft.handOver().toCompletableFuture().get(TRANSFER_PATIENCE_S, TimeUnit.SECONDS)) {
                 LOG.info("transferred the leadership to another server");

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -128,7 +129,10 @@ final class SnapshotRestore {
     private String upload(OtherSession server) throws KeeperException, InterruptedException {
         removeUpload(server);
         create(server, UPLOAD, new byte[0]);
-        String number = String.valueOf(server.zooKeeper().exists(UPLOAD, false).getCzxid());
+        String number = Optional.ofNullable(server.zooKeeper().exists(UPLOAD, false))
+                .map(created -> String.valueOf(created.getCzxid()))
+                .orElseThrow(() ->
+                        ShellFailure.refused("Another restore has replaced this upload. Try again when it has ended"));
         try (InputStream in = Files.newInputStream(file.path())) {
             long size = Math.max(1, Files.size(file.path()));
             long sent = 0;

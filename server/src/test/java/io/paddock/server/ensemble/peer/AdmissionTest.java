@@ -1,7 +1,6 @@
 package io.paddock.server.ensemble.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.raft.DurableFiles;
@@ -387,11 +386,16 @@ class AdmissionTest {
     }
 
     @Test
-    void aFileOfSeenServersThatIsDamagedIsAnError() throws Exception {
-        Files.writeString(directory.resolve("seen-servers"), "paddock seen servers 1\nserver three 4\n");
+    void aDamagedFileOfSeenServersKeepsItsValidRecords() throws Exception {
+        Files.writeString(directory.resolve("seen-servers"), "paddock seen servers 1\nserver three 4\nserver 2 5\n");
 
-        assertThatThrownBy(() -> SeenServers.open(directory)).hasMessageContaining("server three 4");
-        assertThatCode(() -> SeenServers.open(directory.resolve("nowhere"))).doesNotThrowAnyException();
+        SeenServers damaged = SeenServers.open(directory);
+        assertThat(damaged.isDamaged()).isTrue();
+        damaged.rewrite();
+
+        assertThat(SeenServers.open(directory).isDamaged()).isFalse();
+        assertThat(SeenServers.open(directory).last(2)).isEqualTo(5);
+        assertThat(SeenServers.open(directory.resolve("nowhere")).isDamaged()).isFalse();
     }
 
     /** Server 3 takes part once, with a log, and stops. */
