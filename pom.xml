@@ -9,6 +9,7 @@
   <description>A coordination service that speaks ZooKeeper's client protocol and keeps its promises on Raft.</description>
 
   <modules>
+    <module>formats</module>
     <module>state-machine</module>
     <module>raft/ratis-build</module>
     <module>raft/ratis</module>

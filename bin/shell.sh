@@ -14,7 +14,7 @@ is_built() {
   [ -f "$home/pom.xml" ] || return 0
   reference=$JAR
   if [ "$target/.built" -nt "$JAR" ]; then reference=$target/.built; fi
-  [ -z "$(find -L "$home/pom.xml" "$home/shell/pom.xml" "$home/shell/src/main" -newer "$reference" -print -quit)" ]
+  [ -z "$(find "$home/pom.xml" "$home"/{formats,shell}/{pom.xml,src/main} -newer "$reference" -print -quit)" ]
 }
 
 build() {
@@ -24,15 +24,24 @@ build() {
   touch "$target/.built.begin"
   # A shell that runs keeps the deleted files.
   rm -rf "${target:?}"/{lib,paddock-shell-*.jar}
-  (cd "$home" && mvn -q -B -Dunchecked -pl shell -am package) </dev/null >&2
+  (cd "$home" && mvn -q -B -Dunchecked -pl shell -am package) </dev/null >&2 9>&-
   # Maven would take these for compiled, and not check their sources in the next ordinary build.
-  rm -rf "$target/classes"
+  rm -rf "$home"/{formats,shell}/target/classes
   mv "$target/.built.begin" "$target/.built"
-  find_jar "$target" paddock-shell || { echo "The build left no jar in $target." >&2; exit 1; }
 }
 
 find_java
-is_built || build
+if ! is_built; then
+  (
+    # One build at a time, because the server's build also compiles the module formats.
+    if [ -w "$home" ] && command -v flock >/dev/null; then
+      exec 9>"$home/.build.lock"
+      flock 9
+    fi
+    is_built || build
+  )
+  find_jar "$target" paddock-shell || fail "The build left no jar in $target."
+fi
 # An archive of loaded classes takes jars by name alone, no folders and no wildcards.
 class_path=$JAR
 for file in "$target"/lib/*.jar; do class_path+=:$file; done

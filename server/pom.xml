@@ -13,6 +13,11 @@
   <dependencies>
     <dependency>
       <groupId>io.paddock</groupId>
+      <artifactId>paddock-formats</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.paddock</groupId>
       <artifactId>paddock-state-machine</artifactId>
       <version>${project.version}</version>
     </dependency>

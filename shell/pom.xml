@@ -17,6 +17,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.paddock</groupId>
+      <artifactId>paddock-formats</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
       <exclusions>

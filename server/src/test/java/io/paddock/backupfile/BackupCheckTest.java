@@ -110,11 +110,12 @@ final class BackupCheckTest {
         new StatPersisted().serialize(archive, "stat");
         archive.writeInt(1, "acl");
         entry.serialize(archive, "entry");
-        List<ACL> read = new ArrayList<>();
+        List<SavedAclEntry> read = new ArrayList<>();
 
         new BackupReader(new ByteArrayInputStream(ForgedBackup.file("", part.toByteArray())), ReadingRules.ANY_SIZE)
                 .read(znode -> read.addAll(znode.acl()));
 
-        assertThat(read).containsExactly(entry);
+        assertThat(read)
+                .containsExactly(new SavedAclEntry(31, "sasl", entry.getId().getId()));
     }
 }

@@ -1,14 +1,11 @@
 package io.paddock.backupfile;
 
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apache.jute.BinaryOutputArchive;
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.StatPersisted;
 
 /** Writes well-formed backups of any tree, also of one that no server has. Begins with the tree of a new ensemble. */
 public final class ForgedBackup {
@@ -16,7 +13,7 @@ public final class ForgedBackup {
     /** The owner of an ephemeral. */
     public static final long SESSION = 0x0100_0000_0000_0001L;
 
-    private static final List<ACL> OPEN = List.of(new ACL(31, new Id("world", "anyone")));
+    private static final List<SavedAclEntry> OPEN = List.of(new SavedAclEntry(31, "world", "anyone"));
 
     private final SortedMap<String, SavedZnode> znodes = new TreeMap<>();
     private long zxid = 0x1_0000_0007L;
@@ -33,14 +30,14 @@ public final class ForgedBackup {
         return with(path, dataLength, owner, OPEN);
     }
 
-    private ForgedBackup with(String path, int dataLength, long owner, List<ACL> acl) {
-        StatPersisted stat = new StatPersisted(1, 2, 3, 4, 5, 6, 7, owner, 1);
+    private ForgedBackup with(String path, int dataLength, long owner, List<SavedAclEntry> acl) {
+        SavedStat stat = new SavedStat(1, 2, 3, 4, 5, 6, 7, owner, 1);
         znodes.put(key(path), new SavedZnode(path, new byte[dataLength], stat, acl));
         return this;
     }
 
     public ForgedBackup withAcl(String path, String saslName) {
-        return with(path, 0, 0, List.of(new ACL(31, new Id("sasl", saslName))));
+        return with(path, 0, 0, List.of(new SavedAclEntry(31, "sasl", saslName)));
     }
 
     public ForgedBackup without(String path) {
@@ -60,9 +57,8 @@ public final class ForgedBackup {
 
     public byte[] bytes() throws IOException {
         ByteArrayOutputStream part = new ByteArrayOutputStream();
-        BinaryOutputArchive archive = BinaryOutputArchive.getArchive(part);
         for (SavedZnode znode : znodes.values()) {
-            BackupWriter.encode(znode, archive);
+            BackupWriter.encode(znode, new DataOutputStream(part));
         }
         return file("zxid=" + zxid + "\nznodes=" + znodes.size() + "\n", part.toByteArray());
     }

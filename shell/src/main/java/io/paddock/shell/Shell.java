@@ -1,7 +1,7 @@
 package io.paddock.shell;
 
 import io.paddock.shell.command.CommandRunner;
-import io.paddock.shell.file.TextFile;
+import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
@@ -10,6 +10,7 @@ import io.paddock.shell.output.OutputFormat;
 import io.paddock.shell.output.Sink;
 import io.paddock.shell.output.TerminalText;
 import io.paddock.shell.session.ShellSession;
+import io.paddock.textfile.TextFile;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -102,7 +103,7 @@ public final class Shell {
         }
         Optional<String> file = options.script().filter(name -> !name.equals("-"));
         if (file.isPresent()) {
-            return script(options, TextFile.read(Path.of(file.get())).lines().toList(), standardInput());
+            return script(options, InputFiles.read(Path.of(file.get())).lines().toList(), standardInput());
         }
         if (options.script().isEmpty()) {
             Optional<Terminal> terminal = InteractiveLoop.terminal();

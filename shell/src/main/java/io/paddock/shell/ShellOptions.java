@@ -1,13 +1,14 @@
 package io.paddock.shell;
 
 import io.paddock.shell.file.FalseBlanks;
-import io.paddock.shell.file.PropertyLines;
-import io.paddock.shell.file.TextFile;
+import io.paddock.shell.file.InputFiles;
+import io.paddock.shell.file.PropertiesFile;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.OutputFormat;
 import io.paddock.shell.session.Credential;
 import io.paddock.shell.session.SecretSource;
 import io.paddock.shell.session.SessionSettings;
+import io.paddock.textfile.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -116,8 +117,8 @@ final class ShellOptions {
     private Map<String, String> clientProperties() {
         Map<String, String> properties = new HashMap<>();
         value("--client-configuration").ifPresent(file -> {
-            String text = TextFile.decodeProperties(TextFile.readBytes(Path.of(file)));
-            PropertyLines.parse(file, text)
+            String text = TextFile.decodeProperties(InputFiles.readBytes(Path.of(file)));
+            PropertiesFile.parse(file, text)
                     .forEach(line ->
                             properties.put(line.key().strip(), line.value().strip()));
         });

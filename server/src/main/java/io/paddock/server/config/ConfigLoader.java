@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ public final class ConfigLoader {
                 return Optional.empty();
             }
             try {
-                return Optional.of(TextFile.read(path));
+                return Optional.of(TextFile.readLeniently(path));
             } catch (IOException e) {
                 throw new ConfigException(path + ": cannot be read: " + e, e);
             }

@@ -120,7 +120,7 @@ final class EnsembleReader {
                 .read(path)
                 .orElseThrow(() -> SettingSource.wrong(setting, "expected the name of a file that exists"));
         String file = path.toString();
-        SettingSource dynamic = new SettingSource(file, PropertyLines.read(file, text), Map.of(), surroundings.files());
+        SettingSource dynamic = new SettingSource(file, SettingLines.read(file, text), Map.of(), surroundings.files());
         List<EnsembleMember> members = members(dynamic);
         dynamic.find("version");
         for (Setting stray : dynamic.unknown()) {

@@ -61,7 +61,7 @@ final class SettingSource {
      */
     SettingSource(
             String file,
-            List<PropertyLines.Line> lines,
+            List<SettingLines.Line> lines,
             Map<String, String> systemProperties,
             Surroundings.TextFiles files) {
         this.file = file;
@@ -77,13 +77,13 @@ final class SettingSource {
                 settings.put(key, new Setting(key, Texts.strip(value), "-D" + name));
             }
         });
-        for (PropertyLines.Line line : lines) {
+        for (SettingLines.Line line : lines) {
             putLine(line);
         }
         settings.values().forEach(setting -> bySpelling.put(Spelling.bare(setting.key()), setting));
     }
 
-    private void putLine(PropertyLines.Line line) {
+    private void putLine(SettingLines.Line line) {
         String key = bareName(line.key());
         Setting setting = new Setting(key, line.value(), file + ":" + line.number());
         Setting earlier = settings.put(key, setting);

@@ -45,7 +45,7 @@ public final class ZooCfgParser {
     }
 
     static ZooCfgParser of(String file, String text, Surroundings surroundings) throws ConfigException {
-        List<PropertyLines.Line> lines = PropertyLines.read(file, text);
+        List<SettingLines.Line> lines = SettingLines.read(file, text);
         SettingSource source = new SettingSource(file, lines, surroundings.systemProperties(), surroundings.files());
         return new ZooCfgParser(file, source, surroundings);
     }

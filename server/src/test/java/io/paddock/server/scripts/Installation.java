@@ -1,5 +1,7 @@
 package io.paddock.server.scripts;
 
+import io.paddock.cluster.ensemble.ClassLocation;
+import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -109,6 +111,12 @@ final class Installation implements AutoCloseable {
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream entries = new JarOutputStream(file)) {
             addAll(entries, classes, classes);
+            Path formats = ClassLocation.of(TextFile.class);
+            if (Files.isDirectory(formats)) {
+                addAll(entries, formats, formats);
+            } else {
+                Files.copy(formats, jar.resolveSibling("lib").resolve(formats.getFileName()));
+            }
             for (String part : List.of("config", "files", "report", "DataDirectoryMain.class")) {
                 addAll(entries, built, built.resolve("io/paddock/server").resolve(part));
             }

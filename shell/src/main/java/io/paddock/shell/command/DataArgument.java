@@ -1,6 +1,6 @@
 package io.paddock.shell.command;
 
-import io.paddock.shell.file.TextFile;
+import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;
@@ -75,7 +75,7 @@ final class DataArgument {
 
     /** Returns the text from {@code @FILE} or {@code -}, or the argument itself. */
     static String text(Invocation call, String typed) {
-        return TextFile.decode(typed.equals("-") ? "standard input" : typed, source(call, typed));
+        return InputFiles.decode(typed.equals("-") ? "standard input" : typed, source(call, typed));
     }
 
     private static byte[] decode(Invocation call, String encoded, String what, Decoder decoder) {

@@ -1,6 +1,6 @@
 package io.paddock.shell.command;
 
-import io.paddock.shell.file.TextFile;
+import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
@@ -85,7 +85,7 @@ final class EditCommand implements ShellCommand {
 
     /** Removes a byte-order mark that the editor has added. Keeps one that was there before. */
     private static String read(Path file, String old) {
-        String text = TextFile.read(file);
+        String text = InputFiles.read(file);
         return old.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK + text : text;
     }
 

@@ -1,7 +1,7 @@
 package io.paddock.shell.command;
 
-import io.paddock.shell.file.PropertyLines;
-import io.paddock.shell.file.TextFile;
+import io.paddock.shell.file.InputFiles;
+import io.paddock.shell.file.PropertiesFile;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +82,7 @@ final class ReconfigCommand implements ShellCommand {
     /** Returns the lines of a configuration file that define servers, as a list for the server. */
     private static String read(Invocation call, String file) {
         TreeMap<String, String> servers = new TreeMap<>();
-        for (PropertyLines.Property line : PropertyLines.parse(file, TextFile.read(Path.of(file)))) {
+        for (PropertiesFile.Property line : PropertiesFile.parse(file, InputFiles.read(Path.of(file)))) {
             if (line.key().startsWith("server.")) {
                 servers.put(line.key(), line.value().strip());
             } else if (!line.key().equals("version")) {

@@ -10,7 +10,10 @@ import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.TreeMap;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
 /** Reads a subtree from a snapshot instead of a server. */
@@ -42,7 +45,10 @@ final class SavedSubtree {
 
     private static Znode znode(SavedZnode saved) {
         Stat stat = new Stat();
-        stat.setEphemeralOwner(saved.stat().getEphemeralOwner());
-        return new Znode(saved.path(), Content.ofNullable(saved.data()), saved.acl(), stat);
+        stat.setEphemeralOwner(saved.stat().owner());
+        List<ACL> acl = saved.acl().stream()
+                .map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())))
+                .toList();
+        return new Znode(saved.path(), Content.ofNullable(saved.data()), acl, stat);
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.shell.command;
 
+import io.paddock.backupfile.BackupDescription;
 import io.paddock.backupfile.BackupWriter;
 import io.paddock.shell.file.TargetFile;
 import io.paddock.shell.outcome.ExitStatus;
@@ -8,7 +9,6 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.snapshot.SnapshotFile;
-import io.paddock.shell.snapshot.SnapshotInfo;
 import io.paddock.shell.snapshot.Subtrees;
 import io.paddock.shell.snapshot.ZooKeeperFiles;
 import java.io.IOException;
@@ -85,7 +85,7 @@ final class SnapshotCommand implements ShellCommand {
         if (requestBytesMax <= 0) {
             throw call.usage("--max-buffer must be positive");
         }
-        SnapshotInfo info = file.verify(requestBytesMax);
+        BackupDescription info = file.verify(requestBytesMax);
         print(
                 call,
                 info,
@@ -100,7 +100,7 @@ final class SnapshotCommand implements ShellCommand {
         }
         try (OtherSession server = call.session().openWithoutRoot()) {
             Map<String, String> description = OperatorRequest.describe(server, READING);
-            SnapshotInfo info = SnapshotInfo.of(description);
+            BackupDescription info = BackupDescription.of(description);
             String saved = "Saved " + info.znodes() + " znodes as of zxid 0x" + Long.toHexString(info.zxid());
             if (isPiped) {
                 copy(call, server, description, call.output().byteStream());
@@ -116,7 +116,7 @@ final class SnapshotCommand implements ShellCommand {
 
     private static void copy(Invocation call, OtherSession server, Map<String, String> description, OutputStream out)
             throws IOException, KeeperException, InterruptedException {
-        SnapshotInfo info = SnapshotInfo.of(description);
+        BackupDescription info = BackupDescription.of(description);
         BackupWriter writer = new BackupWriter(out, info.text());
         long expected = Math.max(1, info.bytes() + info.znodes() * ZNODE_BYTES);
         long read = 0;
@@ -145,7 +145,7 @@ final class SnapshotCommand implements ShellCommand {
         }
     }
 
-    private static void print(Invocation call, SnapshotInfo info, String text) {
+    private static void print(Invocation call, BackupDescription info, String text) {
         if (call.output().isJson()) {
             call.output().json(json(info));
         } else {
@@ -153,7 +153,7 @@ final class SnapshotCommand implements ShellCommand {
         }
     }
 
-    private static Json json(SnapshotInfo info) {
+    private static Json json(BackupDescription info) {
         return Json.object("zxid", Json.string("0x" + Long.toHexString(info.zxid())))
                 .and("time", Json.string(Instant.ofEpochMilli(info.timeMs()).toString()))
                 .and("release", Json.string(info.release()))
@@ -164,7 +164,7 @@ final class SnapshotCommand implements ShellCommand {
     private static void inspect(Invocation call, SnapshotFile file) throws IOException {
         Subtrees subtrees = new Subtrees();
         long[] ephemerals = {0};
-        SnapshotInfo info = file.read(znode -> {
+        BackupDescription info = file.read(znode -> {
             subtrees.add(znode);
             ephemerals[0] += znode.isEphemeral() ? 1 : 0;
         });

@@ -1,5 +1,6 @@
 package io.paddock.shell.command;
 
+import io.paddock.backupfile.BackupDescription;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
@@ -7,7 +8,6 @@ import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.snapshot.SnapshotFile;
-import io.paddock.shell.snapshot.SnapshotInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -59,13 +59,13 @@ final class SnapshotRestore {
 
     void run() throws KeeperException, InterruptedException {
         // The servers apply their own limit.
-        SnapshotInfo info = file.verify(REQUEST_BYTES_LARGEST);
+        BackupDescription info = file.verify(REQUEST_BYTES_LARGEST);
         String upload;
         try (OtherSession server = call.session().openWithoutRoot()) {
             checkServer(server);
             checkSpace(info);
             Map<String, String> current = OperatorRequest.describe(server, REQUEST);
-            if (!call.has("--yes") && !isConfirmed(info, SnapshotInfo.of(current))) {
+            if (!call.has("--yes") && !isConfirmed(info, BackupDescription.of(current))) {
                 throw ShellFailure.refused("Nothing is done");
             }
             upload = upload(server);
@@ -97,7 +97,7 @@ final class SnapshotRestore {
     }
 
     /** A server without disk space stops, and a restore would stop all servers at once. */
-    private void checkSpace(SnapshotInfo info) throws InterruptedException {
+    private void checkSpace(BackupDescription info) throws InterruptedException {
         long needed = TREES * (info.bytes() + info.znodes() * ZNODE_BYTES);
         for (ServerStatus server : EnsembleServers.ask(call)) {
             String free = server.freeBytes();
@@ -109,14 +109,14 @@ final class SnapshotRestore {
         }
     }
 
-    private boolean isConfirmed(SnapshotInfo info, SnapshotInfo current) {
+    private boolean isConfirmed(BackupDescription info, BackupDescription current) {
         call.output().remark("Snapshot:  " + text(info));
         call.output().remark("Replaces:  " + text(current));
         call.output().remark("on " + call.session().servers() + ". All sessions end, and clients connect again.");
         return call.host().isConfirmed("Replace the whole tree?");
     }
 
-    private static String text(SnapshotInfo info) {
+    private static String text(BackupDescription info) {
         return String.format(
                 Locale.ROOT,
                 "%d znodes as of %s, zxid 0x%x",
@@ -287,7 +287,7 @@ final class SnapshotRestore {
                 + (reason.isEmpty() ? "; see their logs" : ": " + reason));
     }
 
-    private void print(SnapshotInfo info) {
+    private void print(BackupDescription info) {
         if (call.output().isJson()) {
             call.output()
                     .json(Json.object("zxid", Json.string("0x" + Long.toHexString(info.zxid())))

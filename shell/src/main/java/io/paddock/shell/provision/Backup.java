@@ -1,7 +1,7 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.file.PrivateFiles;
-import io.paddock.shell.file.TextFile;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
@@ -114,7 +114,7 @@ public final class Backup {
     }
 
     private static SourceNode read(Path file) {
-        String[] lines = TextFile.read(file).split("\\R", 2);
+        String[] lines = InputFiles.read(file).split("\\R", 2);
         SourceNode header = JsonSource.parse(file.toString(), lines[0]);
         boolean isKnown = header.children().containsKey("format")
                 && field(header, "format").text().equals("1");

@@ -1,6 +1,6 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.file.TextFile;
+import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Content;
@@ -29,7 +29,7 @@ final class DirectorySource {
         SourceNode root = directory(directory);
         Path directives = directory.resolve(DIRECTIVES);
         if (Files.exists(directives)) {
-            SourceNode extra = JsonSource.parse(directives.toString(), TextFile.read(directives));
+            SourceNode extra = JsonSource.parse(directives.toString(), InputFiles.read(directives));
             extra.children().forEach((key, node) -> merge(root, key, node));
         }
         return root;
@@ -104,7 +104,7 @@ final class DirectorySource {
             throw SourceNode.failure(
                     file.toString(), isBrokenLink ? "a link to nowhere" : "neither file nor directory");
         }
-        return SourceNode.bytes(Content.ofNullable(TextFile.readBytes(file)), file.toString());
+        return SourceNode.bytes(Content.ofNullable(InputFiles.readBytes(file)), file.toString());
     }
 
     private static void merge(SourceNode root, String key, SourceNode extra) {

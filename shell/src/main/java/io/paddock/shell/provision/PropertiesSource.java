@@ -1,7 +1,7 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.file.PropertyLines;
-import io.paddock.shell.file.PropertyLines.Property;
+import io.paddock.shell.file.PropertiesFile;
+import io.paddock.shell.file.PropertiesFile.Property;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -20,7 +20,7 @@ final class PropertiesSource {
     static SourceNode parse(String file, String text) {
         SourceNode root = SourceNode.parent(file);
         Map<String, Property> seen = new HashMap<>();
-        for (Property property : PropertyLines.parse(file, text)) {
+        for (Property property : PropertiesFile.parse(file, text)) {
             Property first = seen.putIfAbsent(property.key(), property);
             if (first != null) {
                 throw SourceNode.failure(

@@ -1,6 +1,6 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.file.TextFile;
+import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class SourceReader {
 
     private DesiredTree read(DesiredTree below, String source, List<Path> openedBy) {
         if (source.equals("-")) {
-            String text = TextFile.decode("standard input", standardInput.get());
+            String text = InputFiles.decode("standard input", standardInput.get());
             SourceNode root = YamlSource.parse("standard input", refusingEmpty("standard input", text));
             return DesiredTree.over(below, root, reading(Path.of("."), true));
         }
@@ -79,13 +79,13 @@ public final class SourceReader {
         String name = file.toString();
         String lower = name.toLowerCase(Locale.ROOT);
         if (lower.endsWith(".json")) {
-            return JsonSource.parse(name, TextFile.read(file));
+            return JsonSource.parse(name, InputFiles.read(file));
         }
         if (lower.endsWith(".properties")) {
-            return PropertiesSource.parse(name, refusingEmpty(name, TextFile.read(file)));
+            return PropertiesSource.parse(name, refusingEmpty(name, InputFiles.read(file)));
         }
         if (lower.endsWith(".yaml") || lower.endsWith(".yml")) {
-            return YamlSource.parse(name, refusingEmpty(name, TextFile.read(file)));
+            return YamlSource.parse(name, refusingEmpty(name, InputFiles.read(file)));
         }
         if (lower.endsWith(".snapshot")) {
             throw ShellFailure.usage(

@@ -1,6 +1,6 @@
 package io.paddock.shell.session;
 
-import io.paddock.shell.file.TextFile;
+import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.outcome.ShellFailure;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,6 +30,6 @@ public final class SecretSource {
             return Optional.ofNullable(environment.get(name))
                     .orElseThrow(() -> ShellFailure.usage("The environment variable " + name + " is not set"));
         }
-        return TextFile.read(Path.of(source.substring(FILE.length()))).stripTrailing();
+        return InputFiles.read(Path.of(source.substring(FILE.length()))).stripTrailing();
     }
 }

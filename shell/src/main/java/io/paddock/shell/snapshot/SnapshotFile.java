@@ -1,6 +1,7 @@
 package io.paddock.shell.snapshot;
 
 import io.paddock.backupfile.BackupCheck;
+import io.paddock.backupfile.BackupDescription;
 import io.paddock.backupfile.BackupReader;
 import io.paddock.backupfile.BackupWriter;
 import io.paddock.backupfile.InvalidBackupException;
@@ -39,7 +40,7 @@ public record SnapshotFile(Path path, String name) {
      * @throws ShellFailure if the file cannot be opened, is damaged, or is not a snapshot
      * @throws IOException if {@code taker} or the disk fails
      */
-    public SnapshotInfo read(BackupReader.Taker taker) throws IOException {
+    public BackupDescription read(BackupReader.Taker taker) throws IOException {
         return read(ReadingRules.ANY_SIZE, backup -> backup.requireCount(backup.read(taker)));
     }
 
@@ -49,7 +50,7 @@ public record SnapshotFile(Path path, String name) {
      * @param requestBytesMax their value of {@code jute.maxbuffer}
      * @throws ShellFailure if they would refuse it, or it cannot be read
      */
-    public SnapshotInfo verify(int requestBytesMax) {
+    public BackupDescription verify(int requestBytesMax) {
         Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
         try {
             return read(
@@ -69,15 +70,10 @@ public record SnapshotFile(Path path, String name) {
         }
     }
 
-    private SnapshotInfo read(ReadingRules rules, Reading reading) throws IOException {
+    private BackupDescription read(ReadingRules rules, Reading reading) throws IOException {
         try (InputStream raw = open();
                 BackupReader backup = new BackupReader(raw, rules)) {
-            SnapshotInfo info = new SnapshotInfo(
-                    backup.number("zxid"),
-                    backup.number("time"),
-                    backup.number("znodes"),
-                    backup.number("bytes"),
-                    backup.text("release"));
+            BackupDescription info = backup.description();
             reading.run(backup);
             return info;
         } catch (InvalidBackupException e) {

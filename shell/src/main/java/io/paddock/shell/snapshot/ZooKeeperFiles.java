@@ -1,10 +1,13 @@
 package io.paddock.shell.snapshot;
 
+import io.paddock.backupfile.BackupDescription;
 import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.SavedAclEntry;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.shell.file.PrivateFiles;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.BufferedOutputStream;
+import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,9 +18,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedOutputStream;
-import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.data.ACL;
 
 /** Writes a snapshot as the files of a ZooKeeper server, which starts from them. Leaves out ephemerals, because their sessions are over. */
 public final class ZooKeeperFiles {
@@ -43,10 +44,10 @@ public final class ZooKeeperFiles {
     public static Path write(SnapshotFile source, Path dataDir) throws IOException {
         Path folder = dataDir.resolve("version-2");
         refuseData(folder);
-        Map<List<ACL>, Long> acls = new LinkedHashMap<>();
-        acls.put(ZooDefs.Ids.OPEN_ACL_UNSAFE, OPEN_ACL);
+        Map<List<SavedAclEntry>, Long> acls = new LinkedHashMap<>();
+        acls.put(List.of(new SavedAclEntry(ZooDefs.Perms.ALL, "world", "anyone")), OPEN_ACL);
         // Verifies the whole file before anything is written.
-        SnapshotInfo info = source.read(znode -> acls.computeIfAbsent(znode.acl(), any -> (long) acls.size()));
+        BackupDescription info = source.read(znode -> acls.computeIfAbsent(znode.acl(), any -> (long) acls.size()));
         PrivateFiles.createFolders(folder);
         writeLog(folder.resolve("log." + Long.toHexString(info.zxid() + 1)));
         Path snapshot = folder.resolve("snapshot." + Long.toHexString(info.zxid()));
@@ -67,50 +68,47 @@ public final class ZooKeeperFiles {
     /** Without transactions: only the header. */
     private static void writeLog(Path file) throws IOException {
         try (DataOutputStream out = new DataOutputStream(PrivateFiles.create(file))) {
-            writeHeader(BinaryOutputArchive.getArchive(out), LOG_MAGIC);
+            writeHeader(out, LOG_MAGIC);
         }
     }
 
-    private static void writeHeader(BinaryOutputArchive archive, int magic) throws IOException {
-        archive.writeInt(magic, "magic");
-        archive.writeInt(VERSION, "version");
-        archive.writeLong(magic == SNAPSHOT_MAGIC ? -1 : 0, "dbid");
+    private static void writeHeader(DataOutput archive, int magic) throws IOException {
+        archive.writeInt(magic);
+        archive.writeInt(VERSION);
+        archive.writeLong(magic == SNAPSHOT_MAGIC ? -1 : 0);
     }
 
-    private static void writeSnapshot(SnapshotFile source, Map<List<ACL>, Long> acls, Path file) throws IOException {
+    private static void writeSnapshot(SnapshotFile source, Map<List<SavedAclEntry>, Long> acls, Path file)
+            throws IOException {
         try (CheckedOutputStream out =
                 new CheckedOutputStream(new BufferedOutputStream(PrivateFiles.create(file)), new Adler32())) {
-            BinaryOutputArchive archive = BinaryOutputArchive.getArchive(out);
+            DataOutput archive = new DataOutputStream(out);
             writeHeader(archive, SNAPSHOT_MAGIC);
-            archive.writeInt(0, "sessions");
-            archive.writeInt(acls.size() - 1, "map");
-            for (Map.Entry<List<ACL>, Long> acl : acls.entrySet()) {
+            archive.writeInt(0);
+            archive.writeInt(acls.size() - 1);
+            for (Map.Entry<List<SavedAclEntry>, Long> acl : acls.entrySet()) {
                 if (acl.getValue() != OPEN_ACL) {
-                    writeAcl(archive, acl.getValue(), acl.getKey());
+                    archive.writeLong(acl.getValue());
+                    BackupWriter.encodeAcl(acl.getKey(), archive);
                 }
             }
             source.read(znode -> writeZnode(archive, znode, acls));
-            archive.writeString(END, "path");
-            archive.writeLong(out.getChecksum().getValue(), "val");
-            archive.writeString(END, "path");
+            BackupWriter.encodeText(END, archive);
+            archive.writeLong(out.getChecksum().getValue());
+            BackupWriter.encodeText(END, archive);
         }
     }
 
-    private static void writeAcl(BinaryOutputArchive archive, long number, List<ACL> entries) throws IOException {
-        archive.writeLong(number, "long");
-        BackupWriter.encode(entries, archive);
-    }
-
-    private static void writeZnode(BinaryOutputArchive archive, SavedZnode znode, Map<List<ACL>, Long> acls)
+    private static void writeZnode(DataOutput archive, SavedZnode znode, Map<List<SavedAclEntry>, Long> acls)
             throws IOException {
         if (znode.isEphemeral()) {
             return;
         }
         // ZooKeeper's root has an empty path.
-        archive.writeString(znode.path().equals("/") ? "" : znode.path(), "path");
+        BackupWriter.encodeText(znode.path().equals("/") ? "" : znode.path(), archive);
         // The other ensemble has its own configuration.
-        archive.writeBuffer(znode.path().equals(CONFIG) ? new byte[0] : znode.data(), "data");
-        archive.writeLong(acls.get(znode.acl()), "acl");
-        znode.stat().serialize(archive, "statpersisted");
+        BackupWriter.encodeData(znode.path().equals(CONFIG) ? new byte[0] : znode.data(), archive);
+        archive.writeLong(acls.get(znode.acl()));
+        znode.stat().write(archive);
     }
 }

@@ -3,10 +3,14 @@ package io.paddock.shell.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.backupfile.BackupDescription;
 import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.SavedAclEntry;
+import io.paddock.backupfile.SavedStat;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,7 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotFileTest {
-    private static final SnapshotInfo INFO = new SnapshotInfo(0x1_0000_0007L, 1_700_000_000_000L, 3, 12, "1.2");
+    private static final BackupDescription INFO =
+            new BackupDescription(0x1_0000_0007L, 1_700_000_000_000L, 3, 12, "1.2");
 
     @TempDir
     private Path folder;
@@ -74,8 +79,19 @@ class SnapshotFileTest {
         assertThat(znodes).extracting(SavedZnode::path).containsExactly("/", "/a", "/a/b");
         assertThat(znodes).extracting(SavedZnode::length).containsExactly(0, 2, 0);
         assertThat(znodes).extracting(SavedZnode::isEphemeral).containsExactly(false, false, true);
-        assertThat(znodes.get(1).stat()).isEqualTo(new StatPersisted(1, 2, 3, 4, 5, 6, 7, 0, 9));
-        assertThat(znodes.get(1).acl()).isEqualTo(ZooDefs.Ids.OPEN_ACL_UNSAFE);
+        assertThat(znodes.get(1).stat()).isEqualTo(new SavedStat(1, 2, 3, 4, 5, 6, 7, 0, 9));
+        assertThat(znodes.get(1).acl()).containsExactly(new SavedAclEntry(31, "world", "anyone"));
+    }
+
+    @Test
+    void znodesAreEncodedAsZooKeeperEncodesTheirFields() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+        for (SavedZnode znode : read(file).subList(0, 2)) {
+            BackupWriter.encode(znode, new DataOutputStream(bytes));
+        }
+
+        assertThat(bytes.toByteArray()).isEqualTo(encoded("/", null, 0, "/a", new byte[] {1, 2}, 0));
     }
 
     @Test
@@ -121,7 +137,7 @@ class SnapshotFileTest {
     private SnapshotFile withSystemZnodes(String path, int dataLength, long owner) throws IOException {
         Path tree = folder.resolve("tree.snapshot");
         try (OutputStream out = Files.newOutputStream(tree)) {
-            BackupWriter writer = new BackupWriter(out, new SnapshotInfo(9, 1, 4, 0, "1.2").text());
+            BackupWriter writer = new BackupWriter(out, new BackupDescription(9, 1, 4, 0, "1.2").text());
             writer.add(encoded("/", null, 0, "/zookeeper", null, 0, "/zookeeper/quota", null, 0));
             writer.add(encoded(path, new byte[dataLength], owner));
             writer.finish();

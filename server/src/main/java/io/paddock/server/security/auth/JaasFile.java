@@ -1,6 +1,6 @@
 package io.paddock.server.security.auth;
 
-import io.paddock.server.config.TextFile;
+import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
             return of(Configuration.getConfiguration(), section, List.of());
         }
         String saved = Files.readString(file, StandardCharsets.ISO_8859_1);
-        String text = JaasText.usual(TextFile.read(file));
+        String text = JaasText.usual(TextFile.readLeniently(file));
         List<String> sections =
                 SECTION.matcher(text).results().map(found -> found.group(1)).toList();
         boolean isUsual = saved.equals(new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));

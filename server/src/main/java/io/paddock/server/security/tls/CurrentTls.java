@@ -1,8 +1,8 @@
 package io.paddock.server.security.tls;
 
 import io.paddock.server.config.KeyStoreSettings;
-import io.paddock.server.config.TextFile;
 import io.paddock.server.config.TlsSettings;
+import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +102,7 @@ public final class CurrentTls implements Supplier<TlsMaterial> {
     private static KeyStoreSettings withPassword(KeyStoreSettings store) throws IOException {
         return store.passwordFile().toString().isEmpty()
                 ? store
-                : store.withPassword(TextFile.read(store.passwordFile()).strip());
+                : store.withPassword(
+                        TextFile.readLeniently(store.passwordFile()).strip());
     }
 }

@@ -1,6 +1,6 @@
 package io.paddock.server.security.tls;
 
-import io.paddock.server.config.TextFile;
+import io.paddock.textfile.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ final class PemFile {
         List<PrivateKey> keys = new ArrayList<>();
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         // In a file that was created from an environment variable, a line end may consist of a backslash and a letter.
-        String text = TextFile.read(file).replace("\\r", "").replace("\\n", "\n");
+        String text = TextFile.readLeniently(file).replace("\\r", "").replace("\\n", "\n");
         if (ENCRYPTED_TRADITIONAL.matcher(text).find()) {
             throw new IOException(
                     "its key is encrypted in an old form; write it anew with: openssl pkcs8 -topk8 -in OLD -out NEW");

@@ -72,8 +72,7 @@ final class RestoredTree {
     }
 
     private void add(SavedZnode znode, Bytes data) {
-        ZnodeStat stat = new TreeNode(znode.data(), znode.acl(), znode.stat()).statWith(data);
-        state.add(znode.path(), stat, Archives.acl(znode.acl()), data);
+        state.add(znode.path(), TreeRecords.statOf(znode, data), TreeRecords.aclOf(znode), data);
     }
 
     private void beginGroupOf(String path) throws InvalidBackupException {

@@ -1,5 +1,6 @@
 package io.paddock.server.storage.backup;
 
+import io.paddock.backupfile.BackupDescription;
 import io.paddock.store.FrozenTree;
 import io.paddock.store.Position;
 import io.paddock.tree.Bytes;
@@ -37,10 +38,8 @@ public record TreePart(Bytes records, String last) {
      * @param release the version of this program
      */
     public static String description(Position position, String release) {
-        return "zxid=" + position.zxid()
-                + "\ntime=" + position.timeMs()
-                + "\nznodes=" + position.znodes()
-                + "\nbytes=" + position.dataBytes()
-                + "\nrelease=" + release + "\n";
+        return new BackupDescription(
+                        position.zxid(), position.timeMs(), position.znodes(), position.dataBytes(), release)
+                .text();
     }
 }

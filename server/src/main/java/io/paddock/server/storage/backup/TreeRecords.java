@@ -1,27 +1,25 @@
 package io.paddock.server.storage.backup;
 
+import io.paddock.acl.Acl;
+import io.paddock.acl.AclEntry;
 import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.SavedAclEntry;
+import io.paddock.backupfile.SavedStat;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import org.apache.jute.BinaryOutputArchive;
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.StatPersisted;
 
-/**
- * Encodes znodes for snapshots that operators save, with ZooKeeper's own encoding of each field: path, data, stat, ACL. The stat is the one
- * that ZooKeeper stores, in which {@code cversion} counts the children ever created.
- */
+/** Encodes znodes for backups, and converts the saved ones back. */
 public final class TreeRecords {
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final BinaryOutputArchive archive = BinaryOutputArchive.getArchive(bytes);
+    private final DataOutputStream out = new DataOutputStream(bytes);
 
     /** Returns the length in bytes so far. */
     public int length() {
@@ -35,19 +33,19 @@ public final class TreeRecords {
 
     /** Adds a znode. */
     public void add(String path, Znode znode, Bytes data) {
-        List<ACL> acl = znode.acl().entries().stream()
-                .map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())))
+        List<SavedAclEntry> acl = znode.acl().entries().stream()
+                .map(entry -> new SavedAclEntry(entry.permissions(), entry.scheme(), entry.id()))
                 .toList();
         try {
             BackupWriter.encode(
-                    new SavedZnode(path, data.isNull() ? null : data.array(), persisted(znode.stat()), acl), archive);
+                    new SavedZnode(path, data.isNull() ? null : data.array(), saved(znode.stat()), acl), out);
         } catch (IOException impossible) {
             throw new UncheckedIOException("an array cannot be written", impossible);
         }
     }
 
-    private static StatPersisted persisted(ZnodeStat stat) {
-        return new StatPersisted(
+    private static SavedStat saved(ZnodeStat stat) {
+        return new SavedStat(
                 stat.czxid(),
                 stat.mzxid(),
                 stat.ctimeMs(),
@@ -57,5 +55,30 @@ public final class TreeRecords {
                 stat.aversion(),
                 stat.owner(),
                 stat.pzxid());
+    }
+
+    /** Returns the stat of a saved znode that has these data and no children yet. */
+    static ZnodeStat statOf(SavedZnode znode, Bytes data) {
+        SavedStat stat = znode.stat();
+        return new ZnodeStat(
+                stat.czxid(),
+                stat.mzxid(),
+                stat.pzxid(),
+                stat.ctimeMs(),
+                stat.mtimeMs(),
+                stat.version(),
+                stat.childCreates(),
+                stat.aversion(),
+                stat.owner(),
+                data.length(),
+                0);
+    }
+
+    /** Returns the ACL of a saved znode, and the shared object for the most frequent one. */
+    static Acl aclOf(SavedZnode znode) {
+        List<AclEntry> entries = znode.acl().stream()
+                .map(entry -> new AclEntry(entry.permissions(), entry.scheme(), entry.id()))
+                .toList();
+        return entries.equals(Acl.OPEN.entries()) ? Acl.OPEN : new Acl(entries);
     }
 }

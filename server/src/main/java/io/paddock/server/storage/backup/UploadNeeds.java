@@ -63,7 +63,7 @@ public final class UploadNeeds {
 
     private void count(SavedZnode znode) {
         String path = znode.path();
-        Acl acl = Archives.acl(znode.acl());
+        Acl acl = TreeRecords.aclOf(znode);
         pathAndAclBytes += path.length() + acl.heapBytes();
         hasConfig |= path.equals(ZnodePath.CONFIG);
         if (pathAndAclBytes + znode.length() > HELD_BYTES_OF_FORMAT_3) {
@@ -73,7 +73,7 @@ public final class UploadNeeds {
             return;
         }
         storedBytes += ZNODE_BYTES + path.length() + acl.heapBytes() + znode.length();
-        tableBytes += CoordinationMachine.tableBytes(path, znode.stat().getEphemeralOwner());
+        tableBytes += CoordinationMachine.tableBytes(path, znode.stat().owner());
         countName(path);
         if (acl.entries().stream().anyMatch(entry -> entry.id().codePoints().anyMatch(c -> c > Character.MAX_VALUE))) {
             obstacle = "an ACL with a character beyond U+FFFF";

@@ -13,9 +13,8 @@ public enum ServerKind {
     /** The Paddock server of this build: its jars, or the class folders of a build without jars. */
     PADDOCK(
             "io.paddock.server.Main",
-            Pattern.compile(
-                    "(paddock-server-|paddock-raft-|paddock-ratis-|paddock-state-machine-|rocksdbjni-|caffeine-|jctools-core-"
-                            + "|js-yaml-|log4j-|netty-(?!tcnative)|slf4j-api-|zookeeper-jute-).*\\.jar")),
+            Pattern.compile("(paddock-(server|formats|raft|ratis|state-machine)-|rocksdbjni-|caffeine-|jctools-core-"
+                    + "|js-yaml-|log4j-|netty-(?!tcnative)|slf4j-api-|zookeeper-jute-).*\\.jar")),
 
     /** Apache ZooKeeper from Maven Central, the reference for correct behaviour. */
     ZOOKEEPER(
@@ -24,8 +23,12 @@ public enum ServerKind {
                     "(zookeeper-|metrics-core-|snappy-java-|slf4j-api-|log4j-|netty-|commons-io-|jetty-|javax.servlet-"
                             + "|jackson-).*\\.jar"));
 
-    private static final List<String> PADDOCKS_PACKAGES =
-            List.of("io/paddock/server", "io/paddock/raft", "io/paddock/ratis/server", "io/paddock/machine");
+    private static final List<String> PADDOCKS_PACKAGES = List.of(
+            "io/paddock/server",
+            "io/paddock/raft",
+            "io/paddock/ratis/server",
+            "io/paddock/machine",
+            "io/paddock/backupfile");
 
     private final String mainClass;
     private final Pattern jarNames;

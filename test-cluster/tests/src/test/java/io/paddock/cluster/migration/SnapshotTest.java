@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.backupfile.BackupWriter;
+import io.paddock.backupfile.SavedAclEntry;
+import io.paddock.backupfile.SavedStat;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.cluster.checker.ReplicaChecker;
 import io.paddock.cluster.ensemble.EnsembleSettings;
@@ -14,6 +16,7 @@ import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -27,13 +30,11 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.apache.zookeeper.data.StatPersisted;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -144,8 +145,9 @@ final class SnapshotTest {
         ByteArrayOutputStream part = new ByteArrayOutputStream();
         for (String path : List.of("/", "/zeros", "/zookeeper", "/zookeeper/quota")) {
             byte[] data = new byte[path.equals("/zeros") ? HUGE_BYTES : 0];
-            SavedZnode znode = new SavedZnode(path, data, new StatPersisted(), ZooDefs.Ids.OPEN_ACL_UNSAFE);
-            BackupWriter.encode(znode, BinaryOutputArchive.getArchive(part));
+            SavedStat stat = new SavedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+            SavedZnode znode = new SavedZnode(path, data, stat, List.of(new SavedAclEntry(31, "world", "anyone")));
+            BackupWriter.encode(znode, new DataOutputStream(part));
         }
         Path huge = folder.resolve("huge.snapshot");
         BackupWriter writer = new BackupWriter(Files.newOutputStream(huge), "zxid=1\ntime=1\nznodes=4\nbytes=1\n");

@@ -1,5 +1,7 @@
 package io.paddock.cluster.shell;
 
+import io.paddock.backupfile.BackupReader;
+import io.paddock.cluster.ensemble.ClassLocation;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +32,10 @@ public final class ShellProgram {
                 .filter(entry -> SHELL.matcher(entry).matches())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("expected the shell's jar on the class path"));
-        return jar + File.pathSeparator + Files.readString(DEPENDENCIES).strip();
+        // Without Maven, the list of dependencies may be older than the classes of formats.
+        String formats = ClassLocation.of(BackupReader.class).toString();
+        return String.join(
+                File.pathSeparator, jar, formats, Files.readString(DEPENDENCIES).strip());
     }
 
     /** Returns everything that the command prints. */

@@ -3,7 +3,6 @@ package io.paddock.backupfile;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Predicate;
-import org.apache.zookeeper.data.StatPersisted;
 
 /**
  * Checks that the znodes of a backup have legal paths and zxids, and are in the order of a server's store: by the path of
@@ -32,8 +31,8 @@ public final class ZnodeSequence implements BackupReader.Taker {
             throw InvalidBackupException.impossible(path, "is not in order");
         }
         lastKey = key;
-        StatPersisted stat = znode.stat();
-        for (long used : new long[] {stat.getCzxid(), stat.getMzxid(), stat.getPzxid()}) {
+        SavedStat stat = znode.stat();
+        for (long used : new long[] {stat.czxid(), stat.mzxid(), stat.pzxid()}) {
             if (used < 0 || used > zxid) {
                 throw InvalidBackupException.impossible(path, "is newer than the snapshot");
             }

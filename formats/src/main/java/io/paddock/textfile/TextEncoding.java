@@ -1,4 +1,4 @@
-package io.paddock.shell.file;
+package io.paddock.textfile;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;

@@ -44,7 +44,7 @@ public final class BackupCheck {
                 sequence.take(znode);
                 parents.take(znode);
                 boolean isSystem = missing.remove(znode.path()) || znode.path().equals(CONFIG);
-                if (isSystem && znode.stat().getEphemeralOwner() != 0) {
+                if (isSystem && znode.stat().owner() != 0) {
                     throw InvalidBackupException.impossible(znode.path(), "is not persistent");
                 }
                 taker.take(znode);

@@ -103,8 +103,17 @@ public final class BackupReader implements AutoCloseable {
         return InvalidBackupException.damaged("its description is invalid");
     }
 
-    /** Returns a value of the description, or an empty text. */
-    public String text(String key) {
+    /**
+     * Returns the whole description.
+     *
+     * @throws InvalidBackupException if a number is missing, negative or malformed
+     */
+    public BackupDescription description() throws InvalidBackupException {
+        return new BackupDescription(
+                number("zxid"), number("time"), number("znodes"), number("bytes"), text("release"));
+    }
+
+    private String text(String key) {
         return description.getOrDefault(key, "");
     }
 

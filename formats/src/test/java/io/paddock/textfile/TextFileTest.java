@@ -1,17 +1,19 @@
-package io.paddock.shell.file;
+package io.paddock.textfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.shell.outcome.ShellFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,17 +30,17 @@ class TextFileTest {
 
     @ParameterizedTest
     @MethodSource("encodings")
-    void textIsReadInEveryEncodingWithoutItsByteOrderMark(byte[] bytes) throws IOException {
-        assertThat(TextFile.decode("f", bytes)).isEqualTo(TEXT);
+    void textIsReadInEveryEncodingWithoutItsByteOrderMark(byte[] bytes) throws IOException, InvalidTextException {
+        assertThat(TextFile.decodeStrictly(bytes)).isEqualTo(TEXT);
         assertThat(TextFile.decodeProperties(bytes)).isEqualTo(TEXT);
         assertThat(TextFile.reader(new ByteArrayInputStream(bytes)).lines()).containsExactly(TEXT.strip());
     }
 
     @Test
-    void shortAndEmptyTextsAreRead() throws IOException {
+    void shortAndEmptyTextsAreRead() throws IOException, InvalidTextException {
         for (String text : new String[] {"", "a", "ab", "\n", "ü"}) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            assertThat(TextFile.decode("f", bytes)).isEqualTo(text);
+            assertThat(TextFile.decodeStrictly(bytes)).isEqualTo(text);
             assertThat(TextFile.reader(new ByteArrayInputStream(bytes)).lines())
                     .containsExactlyElementsOf(text.lines().toList());
         }
@@ -56,9 +58,16 @@ class TextFileTest {
 
     @Test
     void anUnknownEncodingIsRefusedWithItsPositionButNotItsText() {
-        assertThatThrownBy(() -> TextFile.decode("f", "a: b\nowner: Jürgen".getBytes(StandardCharsets.ISO_8859_1)))
-                .isInstanceOf(ShellFailure.class)
-                .hasMessage("f:2:9: this character is not in the encoding UTF-8; save the file as UTF-8");
+        assertThatThrownBy(() -> TextFile.decodeStrictly("a: b\nowner: Jürgen".getBytes(StandardCharsets.ISO_8859_1)))
+                .isInstanceOf(InvalidTextException.class)
+                .hasMessage("2:9: this character is not in the encoding UTF-8; save the file as UTF-8");
+    }
+
+    @Test
+    void aServersFileMayBeInWindows1252AndHaveUnusualLineEnds(@TempDir Path folder) throws IOException {
+        Path file = Files.write(folder.resolve("zoo.cfg"), "a=€\rb=ü\r\n".getBytes(Charset.forName("windows-1252")));
+
+        assertThat(TextFile.readLeniently(file)).isEqualTo("a=€\nb=ü\r\n");
     }
 
     @Test

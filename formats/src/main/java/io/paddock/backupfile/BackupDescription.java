@@ -1,9 +1,9 @@
-package io.paddock.shell.snapshot;
+package io.paddock.backupfile;
 
 import java.util.Map;
 
 /**
- * The description of a snapshot.
+ * The description of a backup.
  *
  * @param zxid the last transaction in it
  * @param timeMs the time of that transaction, in ms since 1970
@@ -11,15 +11,15 @@ import java.util.Map;
  * @param bytes the total length of data and paths
  * @param release the version of the server
  */
-public record SnapshotInfo(long zxid, long timeMs, long znodes, long bytes, String release) {
+public record BackupDescription(long zxid, long timeMs, long znodes, long bytes, String release) {
 
     /**
      * Reads the description from its keys and values.
      *
      * @throws IllegalArgumentException if a number is missing or invalid
      */
-    public static SnapshotInfo of(Map<String, String> values) {
-        return new SnapshotInfo(
+    public static BackupDescription of(Map<String, String> values) {
+        return new BackupDescription(
                 number(values, "zxid"),
                 number(values, "time"),
                 number(values, "znodes"),

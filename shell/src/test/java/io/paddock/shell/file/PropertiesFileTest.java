@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-class PropertyLinesTest {
+class PropertiesFileTest {
     private static final long SEED = Long.getLong("paddock.seed", 1);
 
     @Test
@@ -34,7 +34,7 @@ class PropertyLinesTest {
         expected.load(new StringReader(text));
 
         Map<String, String> found = new HashMap<>();
-        PropertyLines.parse("f", text).forEach(line -> found.put(line.key(), line.value()));
+        PropertiesFile.parse("f", text).forEach(line -> found.put(line.key(), line.value()));
 
         // Of a backslash that nothing follows Java makes a property without a name.
         expected.remove("");
@@ -55,14 +55,14 @@ class PropertyLinesTest {
 
     @Test
     void aLineIsNamedWithItsNumber() {
-        assertThat(PropertyLines.parse("f", "# x\r\n\r\na = 1\\\r\n  2\rb\n"))
-                .extracting(PropertyLines.Property::where, PropertyLines.Property::value)
+        assertThat(PropertiesFile.parse("f", "# x\r\n\r\na = 1\\\r\n  2\rb\n"))
+                .extracting(PropertiesFile.Property::where, PropertiesFile.Property::value)
                 .containsExactly(tuple("f:3", "12"), tuple("f:5", ""));
     }
 
     @Test
     void aWindowsPathThatLooksLikeAnEscapeIsExplained() {
-        assertThatThrownBy(() -> PropertyLines.parse("f", "a=1\nstore=C:\\users\\x"))
+        assertThatThrownBy(() -> PropertiesFile.parse("f", "a=1\nstore=C:\\users\\x"))
                 .isInstanceOf(ShellFailure.class)
                 .hasMessage("f:2: \\u needs four hexadecimal digits, not 'sers'; a backslash itself is written \\\\");
     }
@@ -71,14 +71,14 @@ class PropertyLinesTest {
     void aNonBreakingSpaceAroundAKeyOrValueIsNamed() {
         for (String text :
                 new String[] {"x=1\n\u00a0host=a", "x=1\nhost\u00a0= a", "x=1\nhost=\u00a0a", "x=1\nhost=a\u00a0"}) {
-            assertThatThrownBy(() -> PropertyLines.parse("f", text))
+            assertThatThrownBy(() -> PropertiesFile.parse("f", text))
                     .as(text)
                     .isInstanceOf(ShellFailure.class)
                     .hasMessageStartingWith("f:2: ")
                     .hasMessageContaining("U+00A0 (no-break space)");
         }
-        assertThat(PropertyLines.parse("f", "price=10\u00a0000\nmargin=\\u00a0x"))
-                .extracting(PropertyLines.Property::value)
+        assertThat(PropertiesFile.parse("f", "price=10\u00a0000\nmargin=\\u00a0x"))
+                .extracting(PropertiesFile.Property::value)
                 .containsExactly("10\u00a0000", "\u00a0x");
     }
 }

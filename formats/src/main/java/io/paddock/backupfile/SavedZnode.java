@@ -1,17 +1,14 @@
 package io.paddock.backupfile;
 
 import java.util.List;
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.StatPersisted;
 
 /**
  * A znode in a backup.
  *
  * @param data its data, or null
- * @param stat as ZooKeeper stores it: {@code cversion} counts the children ever created
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record SavedZnode(String path, byte[] data, StatPersisted stat, List<ACL> acl) {
+public record SavedZnode(String path, byte[] data, SavedStat stat, List<SavedAclEntry> acl) {
     /** The top byte of the owner of a TTL znode. */
     private static final long TTL = 0xff;
 
@@ -23,7 +20,7 @@ public record SavedZnode(String path, byte[] data, StatPersisted stat, List<ACL>
 
     /** Returns whether a session owns it. The owner field also marks containers and TTL znodes. */
     public boolean isEphemeral() {
-        long owner = stat.getEphemeralOwner();
+        long owner = stat.owner();
         return owner != 0 && owner != Long.MIN_VALUE && owner >>> TOP_BYTE != TTL;
     }
 

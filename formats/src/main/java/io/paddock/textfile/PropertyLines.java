@@ -1,9 +1,8 @@
-package io.paddock.shell.file;
+package io.paddock.textfile;
 
-import io.paddock.shell.outcome.ShellFailure;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * Reads the lines of a Java properties file like {@link java.util.Properties}, but in order and with their line
@@ -13,35 +12,59 @@ public final class PropertyLines {
     private static final int CODE_DIGITS = 4;
     private static final int HEXADECIMAL = 16;
 
-    private final String file;
     private final String text;
+    private final IntPredicate isIndentation;
     private int at;
     private int line = 1;
 
-    private PropertyLines(String file, String text) {
-        this.file = file;
+    private PropertyLines(String text, IntPredicate isIndentation) {
         this.text = text;
+        this.isIndentation = isIndentation;
     }
 
     /**
      * A key with its value.
      *
-     * @param where the file and the line
+     * @param number the line where it begins, from 1
+     * @param text its lines, joined and without their indentation
      */
-    public record Property(String key, String value, String where) {}
+    public record Line(int number, String text) {
+        /** Returns the key as it is written. */
+        public String escapedKey() {
+            return text.substring(0, endOfKey(text));
+        }
+
+        /** Returns the value as it is written. */
+        public String escapedValue() {
+            return text.substring(startOfValue(text, endOfKey(text)));
+        }
+
+        /** Returns the key. Fails if an escape is malformed. */
+        public String key() throws InvalidTextException {
+            return unescaped(escapedKey(), number);
+        }
+
+        /** Returns the value. Fails if an escape is malformed. */
+        public String value() throws InvalidTextException {
+            return unescaped(escapedValue(), number);
+        }
+    }
 
     /**
-     * Parses a text.
+     * Returns the lines that are neither blank nor comments.
      *
-     * @param file the name of the file, for messages
+     * @param isIndentation the characters to skip at the beginning of a line, in addition to spaces, tabs and form feeds
      */
-    public static List<Property> parse(String file, String text) {
-        PropertyLines lines = new PropertyLines(file, text);
-        List<Property> properties = new ArrayList<>();
-        while (lines.skipToNextProperty()) {
-            lines.property().ifPresent(properties::add);
+    public static List<Line> of(String text, IntPredicate isIndentation) {
+        PropertyLines reader = new PropertyLines(text, isIndentation);
+        List<Line> lines = new ArrayList<>();
+        while (reader.skipToNextProperty()) {
+            Line next = new Line(reader.line, reader.joinedLine());
+            if (!next.text().isEmpty()) {
+                lines.add(next);
+            }
         }
-        return properties;
+        return lines;
     }
 
     /** Skips blank lines and comments. Returns false at the end of the text. */
@@ -54,28 +77,13 @@ public final class PropertyLines {
                 }
             } else if (isLineEnd(c)) {
                 skipLineEnd();
-            } else if (isBlank(c)) {
+            } else if (isBlank(c) || isIndentation.test(c)) {
                 at++;
             } else {
                 return true;
             }
         }
         return false;
-    }
-
-    private Optional<Property> property() {
-        String where = file + ":" + line;
-        String joined = joinedLine();
-        if (joined.isEmpty()) {
-            return Optional.empty();
-        }
-        int keyEnd = endOfKey(joined);
-        int valueStart = startOfValue(joined, keyEnd);
-        String key = joined.substring(0, keyEnd);
-        String value = joined.substring(valueStart);
-        refuseFalseBlank(where, "the key", key);
-        refuseFalseBlank(where, "the value", value);
-        return Optional.of(new Property(unescaped(key, where), unescaped(value, where), where));
     }
 
     /**
@@ -131,14 +139,7 @@ public final class PropertyLines {
         return start;
     }
 
-    private static void refuseFalseBlank(String where, String what, String part) {
-        FalseBlanks.atEdgeOf(part).ifPresent(c -> {
-            throw ShellFailure.usage(where + ": " + what + " begins or ends with " + FalseBlanks.advice(c)
-                    + String.format(", or write \\u%04x if it belongs there", c));
-        });
-    }
-
-    private static String unescaped(String part, String where) {
+    private static String unescaped(String part, int line) throws InvalidTextException {
         StringBuilder out = new StringBuilder(part.length());
         for (int from = 0; from < part.length(); from++) {
             char c = part.charAt(from);
@@ -153,7 +154,7 @@ public final class PropertyLines {
                 case 'r' -> out.append('\r');
                 case 'f' -> out.append('\f');
                 case 'u' -> {
-                    out.append(character(part, from + 1, where));
+                    out.append(character(part, from + 1, line));
                     from += CODE_DIGITS;
                 }
                 default -> out.append(escaped);
@@ -162,13 +163,13 @@ public final class PropertyLines {
         return out.toString();
     }
 
-    private static char character(String part, int from, String where) {
+    private static char character(String part, int from, int line) throws InvalidTextException {
         int end = Math.min(part.length(), from + CODE_DIGITS);
         String digits = part.substring(from, end);
         boolean isCode = digits.length() == CODE_DIGITS
                 && digits.chars().allMatch(c -> c < 0x80 && Character.digit(c, HEXADECIMAL) >= 0);
         if (!isCode) {
-            throw ShellFailure.usage(where + ": \\u needs four hexadecimal digits, not '" + digits
+            throw new InvalidTextException(line + ": \\u needs four hexadecimal digits, not '" + digits
                     + "'; a backslash itself is written \\\\");
         }
         return (char) Integer.parseInt(digits, HEXADECIMAL);

@@ -1,6 +1,7 @@
 package io.paddock.backupfile;
 
 import java.io.BufferedOutputStream;
+import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,8 +11,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
-import org.apache.jute.OutputArchive;
-import org.apache.zookeeper.data.ACL;
 
 /**
  * Writes a backup to a stream. Without {@link #finish}, the result is one that readers refuse. Not thread-safe.
@@ -50,26 +49,34 @@ public final class BackupWriter {
     }
 
     /** Encodes a znode for a part. */
-    public static void encode(SavedZnode znode, OutputArchive archive) throws IOException {
-        encode(znode.path(), archive);
-        archive.writeBuffer(znode.data(), "data");
-        znode.stat().serialize(archive, "stat");
-        encode(znode.acl(), archive);
+    public static void encode(SavedZnode znode, DataOutput out) throws IOException {
+        encodeText(znode.path(), out);
+        encodeData(znode.data(), out);
+        znode.stat().write(out);
+        encodeAcl(znode.acl(), out);
     }
 
     /** Encodes an ACL as ZooKeeper reads it. */
-    public static void encode(List<ACL> acl, OutputArchive archive) throws IOException {
-        archive.writeInt(acl.size(), "acl");
-        for (ACL entry : acl) {
-            archive.writeInt(entry.getPerms(), "perms");
-            encode(entry.getId().getScheme(), archive);
-            encode(entry.getId().getId(), archive);
+    public static void encodeAcl(List<SavedAclEntry> acl, DataOutput out) throws IOException {
+        out.writeInt(acl.size());
+        for (SavedAclEntry entry : acl) {
+            out.writeInt(entry.permissions());
+            encodeText(entry.scheme(), out);
+            encodeText(entry.id(), out);
         }
     }
 
-    /** ZooKeeper's {@code writeString} encodes each half of a surrogate pair alone, which its own reader cannot decode. */
-    private static void encode(String text, OutputArchive archive) throws IOException {
-        archive.writeBuffer(text.getBytes(StandardCharsets.UTF_8), "text");
+    /** Encodes a text as ZooKeeper reads it. */
+    public static void encodeText(String text, DataOutput out) throws IOException {
+        encodeData(text.getBytes(StandardCharsets.UTF_8), out);
+    }
+
+    /** Encodes data, which may be null, as ZooKeeper reads it. */
+    public static void encodeData(byte[] data, DataOutput out) throws IOException {
+        out.writeInt(data == null ? ZnodeDecoder.NULL : data.length);
+        if (data != null) {
+            out.write(data);
+        }
     }
 
     /** Adds encoded znodes. */

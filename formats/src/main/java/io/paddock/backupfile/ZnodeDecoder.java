@@ -6,21 +6,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.jute.BinaryInputArchive;
-import org.apache.jute.InputArchive;
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.StatPersisted;
 
 /** Decodes the znodes of a part from a stream. Checks each length before it reads that much. Not thread-safe. */
 final class ZnodeDecoder {
 
-    private static final int NULL = -1;
-    private static final int STAT_BYTES = 60;
+    /** The length of null data. */
+    static final int NULL = -1;
+
     private static final int SURROGATE_BYTES = 3;
 
     private final DataInputStream in;
-    private final InputArchive archive;
     private final ReadingRules rules;
     private long leftInPart;
     /** The bytes that the limits still allow for the current field. */
@@ -30,7 +25,6 @@ final class ZnodeDecoder {
 
     ZnodeDecoder(DataInputStream in, ReadingRules rules) {
         this.in = in;
-        this.archive = new BinaryInputArchive(in);
         this.rules = rules;
     }
 
@@ -55,21 +49,19 @@ final class ZnodeDecoder {
         place = path;
         int length = readInt();
         byte[] data = length == NULL ? null : readBytes(length);
-        take(STAT_BYTES);
-        StatPersisted stat = new StatPersisted();
-        stat.deserialize(archive, "stat");
-        return new SavedZnode(path, data, stat, readAcl());
+        take(SavedStat.BYTES);
+        return new SavedZnode(path, data, SavedStat.read(in), readAcl());
     }
 
-    private List<ACL> readAcl() throws IOException {
+    private List<SavedAclEntry> readAcl() throws IOException {
         allowedBytes = rules.aclBytesMax();
         int count = readInt();
         if (count > rules.aclEntriesMax()) {
             throw tooLarge();
         }
-        List<ACL> acl = new ArrayList<>();
+        List<SavedAclEntry> acl = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            acl.add(new ACL(readInt(), new Id(readText(), readText())));
+            acl.add(new SavedAclEntry(readInt(), readText(), readText()));
         }
         return acl;
     }

@@ -1,0 +1,41 @@
+package io.paddock.shell.file;
+
+import io.paddock.shell.outcome.FileFailures;
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.textfile.InvalidTextException;
+import io.paddock.textfile.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads the files that a user names, and reports their problems as failures of usage. */
+public final class InputFiles {
+    private InputFiles() {}
+
+    /** Returns the text of a file. */
+    public static String read(Path file) {
+        return decode(file.toString(), readBytes(file));
+    }
+
+    /** Returns the bytes of a file. */
+    public static byte[] readBytes(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw ShellFailure.usage("Cannot read " + file + ": " + FileFailures.reason(e));
+        }
+    }
+
+    /**
+     * Decodes the bytes of a source, without its byte-order mark.
+     *
+     * @param name the name of the source, for messages
+     */
+    public static String decode(String name, byte[] bytes) {
+        try {
+            return TextFile.decodeStrictly(bytes);
+        } catch (InvalidTextException e) {
+            throw ShellFailure.usage(name + ":" + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.paddock.shell.file;
+
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.textfile.InvalidTextException;
+import io.paddock.textfile.PropertyLines;
+import java.util.List;
+
+/** Reads a Java properties file. Refuses keys and values that begin or end with a character that only looks like a blank. */
+public final class PropertiesFile {
+    private PropertiesFile() {}
+
+    /**
+     * A key with its value.
+     *
+     * @param where the file and the line
+     */
+    public record Property(String key, String value, String where) {}
+
+    /**
+     * Returns the properties in their order. A key may occur twice.
+     *
+     * @param file the name of the file, for messages
+     */
+    public static List<Property> parse(String file, String text) {
+        return PropertyLines.of(text, c -> false).stream()
+                .map(line -> property(file, line))
+                .toList();
+    }
+
+    private static Property property(String file, PropertyLines.Line line) {
+        String where = file + ":" + line.number();
+        refuseFalseBlank(where, "the key", line.escapedKey());
+        refuseFalseBlank(where, "the value", line.escapedValue());
+        try {
+            return new Property(line.key(), line.value(), where);
+        } catch (InvalidTextException e) {
+            throw ShellFailure.usage(file + ":" + e.getMessage());
+        }
+    }
+
+    private static void refuseFalseBlank(String where, String what, String part) {
+        FalseBlanks.atEdgeOf(part).ifPresent(c -> {
+            throw ShellFailure.usage(where + ": " + what + " begins or ends with " + FalseBlanks.advice(c)
+                    + String.format(", or write \\u%04x if it belongs there", c));
+        });
+    }
+}
