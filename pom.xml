@@ -34,6 +34,7 @@
     <curator.version>5.9.0</curator.version>
     <error-prone.version>2.42.0</error-prone.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jackson.version>2.22.1</jackson.version>
     <jacoco.version>0.8.14</jacoco.version>
     <jctools.version>4.0.7</jctools.version>
     <jline.version>3.30.13</jline.version>
@@ -151,6 +152,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>

@@ -9,4 +9,11 @@
   <artifactId>paddock-formats</artifactId>
   <name>Paddock formats</name>
   <description>The file formats that the server and the shell share.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+  </dependencies>
 </project>

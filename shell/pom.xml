@@ -57,7 +57,6 @@
       <!-- JSON sources: the streaming reader alone, which tells line and column of an error. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
-      <version>2.22.1</version>
     </dependency>
     <dependency>
       <!-- For the compiler alone: the annotations on ZooKeeper's classes, which its own pom leaves out. -->

@@ -67,6 +67,7 @@
                   <include>io.paddock:*</include>
                   <include>io.netty:*</include>
                   <include>org.jctools:*</include>
+                  <include>com.fasterxml.jackson.core:jackson-core</include>
                   <include>com.github.ben-manes.caffeine:*</include>
                   <include>org.jspecify:*</include>
                 </includes>
@@ -75,6 +76,10 @@
                 <relocation>
                   <pattern>io.netty</pattern>
                   <shadedPattern>io.paddock.testing.netty</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.jackson.core</pattern>
+                  <shadedPattern>io.paddock.testing.jackson</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.jctools</pattern>

@@ -28,6 +28,7 @@ final class StartUpRehearsal {
     /** Runs commands without side effects. */
     public static void main(String[] words) {
         run("help");
+        run("--output", "json", "version");
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String servers = "127.0.0.1:" + silent.getLocalPort();
             run("-s", servers, "--timeout", "200", "--connect-timeout", "100", "get", "-s", "/a");

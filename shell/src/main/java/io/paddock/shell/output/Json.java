@@ -1,7 +1,13 @@
 package io.paddock.shell.output;
 
+import io.paddock.json.JsonLayout;
+import io.paddock.json.JsonWriter;
 import java.util.Collection;
-import java.util.stream.Collectors;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A JSON value, formatted on one line.
@@ -10,36 +16,28 @@ import java.util.stream.Collectors;
  */
 public final class Json {
     /** The JSON null. */
-    public static final Json NULL = new Json("null");
+    public static final Json NULL = new Json(null);
 
-    private final String text;
+    /** A text, a number, a boolean, a list, a map or null. */
+    private final Object value;
 
-    private Json(String text) {
-        this.text = text;
+    private Json(Object value) {
+        this.value = value;
     }
 
     /** A JSON string. */
     public static Json string(String value) {
-        StringBuilder out = new StringBuilder(value.length() + 2).append('"');
-        for (int at = 0; at < value.length(); at++) {
-            char c = value.charAt(at);
-            if (at + 1 < value.length() && Character.isSurrogatePair(c, value.charAt(at + 1))) {
-                out.append(c).append(value.charAt(++at));
-            } else {
-                appendEscaped(out, c);
-            }
-        }
-        return new Json(out.append('"').toString());
+        return new Json(value);
     }
 
     /** A JSON number. */
     public static Json number(long value) {
-        return new Json(Long.toString(value));
+        return new Json(value);
     }
 
     /** A JSON boolean. */
     public static Json bool(boolean value) {
-        return new Json(Boolean.toString(value));
+        return new Json(value);
     }
 
     /** A zxid, a session id or another 64-bit word, as a hexadecimal string. */
@@ -54,42 +52,60 @@ public final class Json {
 
     /** A JSON array. */
     public static Json array(Collection<Json> values) {
-        return new Json(values.stream().map(value -> value.text).collect(Collectors.joining(",", "[", "]")));
+        return new Json(values.stream().map(element -> element.value).toList());
     }
 
     /** A JSON object with one field; more are added by {@link #and}. */
     public static Json object(String name, Json value) {
-        return new Json("{" + string(name).text + ":" + value.text + "}");
+        return new Json(Collections.singletonMap(name, value.value));
+    }
+
+    /** A JSON object with these fields, in their order. */
+    public static Json object(Map<String, Json> fields) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        fields.forEach((name, field) -> values.put(name, field.value));
+        return new Json(values);
     }
 
     /** This object with one more field at its end. Only for a value made by {@link #object}. */
-    public Json and(String name, Json value) {
-        if (!text.startsWith("{")) {
-            throw new IllegalStateException("expected a JSON object but this is " + text);
+    public Json and(String name, Json field) {
+        if (!(value instanceof Map<?, ?> fields)) {
+            throw new IllegalStateException("expected a JSON object but this is " + this);
         }
-        return new Json(text.substring(0, text.length() - 1) + "," + string(name).text + ":" + value.text + "}");
+        Map<Object, Object> more = new LinkedHashMap<>(fields);
+        more.put(name, field.value);
+        return new Json(more);
+    }
+
+    /** Returns the value with one field or element on each line. */
+    public String indented() {
+        return Printing.text(value, JsonLayout.INDENTED);
     }
 
     /** The value as it is printed. */
     @Override
     public String toString() {
-        return text;
+        return Printing.text(value, JsonLayout.COMPACT);
     }
 
-    private static void appendEscaped(StringBuilder out, char c) {
-        switch (c) {
-            case '"' -> out.append("\\\"");
-            case '\\' -> out.append("\\\\");
-            case '\n' -> out.append("\\n");
-            case '\r' -> out.append("\\r");
-            case '\t' -> out.append("\\t");
-            default -> {
-                if (c < 0x20 || c == 0x7f || Character.isSurrogate(c) || c == '\u2028' || c == '\u2029') {
-                    out.append(String.format("\\u%04x", (int) c));
-                } else {
-                    out.append(c);
-                }
-            }
+    /** A class of its own, so that commands that print no JSON do not load Jackson. */
+    private static final class Printing {
+        private static final JsonWriter WRITER = new JsonWriter(
+                c -> (c < ' ' && "\n\r\t".indexOf(c) < 0) || c == 0x7f || c == '\u2028' || c == '\u2029',
+                Printing::escape);
+
+        /** UTF-8 cannot encode them. Jackson sees one character at a time, and cannot distinguish them from pairs. */
+        private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
+
+        static String text(Object value, JsonLayout layout) {
+            return LONE_SURROGATE
+                    .matcher(WRITER.text(value, layout))
+                    .replaceAll(
+                            half -> Matcher.quoteReplacement(escape(half.group().charAt(0))));
+        }
+
+        private static String escape(char c) {
+            return String.format("\\u%04x", (int) c);
         }
     }
 }

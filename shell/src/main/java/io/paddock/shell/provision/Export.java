@@ -50,7 +50,7 @@ public final class Export {
         Node tree = tree(root, znodes);
         return switch (format) {
             case YAML -> YamlText.of(tree);
-            case JSON -> JsonText.of(tree);
+            case JSON -> JsonExport.of(tree);
             case PROPERTIES -> PropertiesText.of(tree);
         };
     }

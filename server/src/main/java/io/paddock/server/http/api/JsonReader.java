@@ -1,170 +1,97 @@
 package io.paddock.server.http.api;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Reads a JSON text as maps, lists, texts, whole numbers, booleans and null. Refuses fractions, because no request has
- * any. Not thread-safe.
- */
+/** Reads a JSON text as maps, lists, texts, whole numbers, booleans and null. Refuses fractions, because no request has any. */
 final class JsonReader {
 
     /** No request has more levels. A limit keeps the stack short. */
     private static final int DEPTH_MAX = 8;
 
-    private static final int HEX = 16;
-    private static final int HEX_DIGITS = 4;
+    private static final JsonFactory FACTORY = new JsonFactoryBuilder()
+            // Otherwise, the names that any client sends would stay in a shared table.
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .enable(JsonReadFeature.ALLOW_LEADING_ZEROS_FOR_NUMBERS)
+            // The limit of the body applies instead.
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
-    private final String text;
-    private int at;
-
-    private JsonReader(String text) {
-        this.text = text;
-    }
+    private JsonReader() {}
 
     /** Returns the object in a text. */
     static Map<?, ?> object(String text) throws Failure {
-        JsonReader reader = new JsonReader(text);
-        Object value = reader.value(0);
-        if (reader.next() != 0 || !(value instanceof Map<?, ?> fields)) {
-            throw reader.malformed();
+        try (JsonParser parser = FACTORY.createParser(text.toCharArray())) {
+            return document(parser);
+        } catch (IOException e) {
+            throw new UncheckedIOException("opening or closing an array cannot fail", e);
         }
-        return fields;
     }
 
-    private Failure malformed() {
-        return Failure.badRequest("the body is not a JSON object of the expected form; see position " + at);
-    }
-
-    /** Skips spaces, and returns the next character without taking it, 0 at the end. */
-    private char next() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            at++;
+    private static Map<?, ?> document(JsonParser parser) throws Failure {
+        try {
+            if (parser.nextToken() == JsonToken.START_OBJECT) {
+                Map<?, ?> fields = fields(parser, 0);
+                if (parser.nextToken() == null) {
+                    return fields;
+                }
+            }
+        } catch (IOException notJson) {
+            // Jackson's message quotes the body and names its own settings.
+            throw malformed(parser);
         }
-        return at < text.length() ? text.charAt(at) : 0;
+        throw malformed(parser);
     }
 
-    private boolean take(char expected) {
-        boolean isNext = next() == expected;
-        if (isNext) {
-            at++;
-        }
-        return isNext;
+    private static Failure malformed(JsonParser parser) {
+        return Failure.badRequest("the body is not a JSON object of the expected form; see position "
+                + parser.currentLocation().getCharOffset());
     }
 
-    private Object value(int depth) throws Failure {
+    private static Object value(JsonParser parser, int depth) throws IOException, Failure {
         if (depth > DEPTH_MAX) {
-            throw malformed();
+            throw malformed(parser);
         }
-        return switch (next()) {
-            case '{' -> fields(depth);
-            case '[' -> elements(depth);
-            case '"' -> string();
-            case 't' -> word("true", true);
-            case 'f' -> word("false", false);
-            case 'n' -> word("null", null);
-            default -> number();
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> fields(parser, depth);
+            case START_ARRAY -> elements(parser, depth);
+            case VALUE_STRING -> parser.getText();
+            case VALUE_NUMBER_INT -> parser.getLongValue();
+            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+            case VALUE_NULL -> null;
+            default -> throw malformed(parser);
         };
     }
 
-    private Object word(String word, Object value) throws Failure {
-        if (!text.startsWith(word, at)) {
-            throw malformed();
-        }
-        at += word.length();
-        return value;
-    }
-
-    private Long number() throws Failure {
-        int begin = at;
-        while (at < text.length() && "-0123456789".indexOf(text.charAt(at)) >= 0) {
-            at++;
-        }
-        try {
-            return Long.valueOf(text.substring(begin, at));
-        } catch (NumberFormatException notWhole) {
-            throw malformed();
-        }
-    }
-
-    private Map<String, Object> fields(int depth) throws Failure {
+    private static Map<String, Object> fields(JsonParser parser, int depth) throws IOException, Failure {
         Map<String, Object> fields = new HashMap<>();
-        at++;
-        if (take('}')) {
-            return fields;
-        }
-        do {
-            if (next() != '"') {
-                throw malformed();
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            if (fields.containsKey(name)) {
+                throw malformed(parser);
             }
-            String name = string();
-            if (!take(':') || fields.containsKey(name)) {
-                throw malformed();
-            }
-            fields.put(name, value(depth + 1));
-        } while (take(','));
-        if (!take('}')) {
-            throw malformed();
+            parser.nextToken();
+            fields.put(name, value(parser, depth + 1));
         }
         return fields;
     }
 
-    private List<Object> elements(int depth) throws Failure {
+    private static List<Object> elements(JsonParser parser, int depth) throws IOException, Failure {
         List<Object> elements = new ArrayList<>();
-        at++;
-        if (take(']')) {
-            return elements;
-        }
-        do {
-            elements.add(value(depth + 1));
-        } while (take(','));
-        if (!take(']')) {
-            throw malformed();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            elements.add(value(parser, depth + 1));
         }
         return elements;
-    }
-
-    private String string() throws Failure {
-        StringBuilder string = new StringBuilder();
-        at++;
-        while (at < text.length() && text.charAt(at) != '"') {
-            char letter = text.charAt(at++);
-            if (letter < ' ') {
-                throw malformed();
-            }
-            string.append(letter == '\\' ? escaped() : letter);
-        }
-        if (at == text.length()) {
-            throw malformed();
-        }
-        at++;
-        return string.toString();
-    }
-
-    private char escaped() throws Failure {
-        char letter = at < text.length() ? text.charAt(at++) : 0;
-        return switch (letter) {
-            case '"', '\\', '/' -> letter;
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case 'n' -> '\n';
-            case 'r' -> '\r';
-            case 't' -> '\t';
-            case 'u' -> unicode();
-            default -> throw malformed();
-        };
-    }
-
-    private char unicode() throws Failure {
-        int end = at + HEX_DIGITS;
-        if (end > text.length()
-                || !text.substring(at, end).chars().allMatch(digit -> Character.digit(digit, HEX) >= 0)) {
-            throw malformed();
-        }
-        char letter = (char) Integer.parseInt(text.substring(at, end), HEX);
-        at = end;
-        return letter;
     }
 }

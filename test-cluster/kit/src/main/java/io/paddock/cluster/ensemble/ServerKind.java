@@ -14,7 +14,7 @@ public enum ServerKind {
     PADDOCK(
             "io.paddock.server.Main",
             Pattern.compile("(paddock-(server|formats|raft|ratis|state-machine)-|rocksdbjni-|caffeine-|jctools-core-"
-                    + "|js-yaml-|log4j-|netty-(?!tcnative)|slf4j-api-|zookeeper-jute-).*\\.jar")),
+                    + "|jackson-core-|js-yaml-|log4j-|netty-(?!tcnative)|slf4j-api-|zookeeper-jute-).*\\.jar")),
 
     /** Apache ZooKeeper from Maven Central, the reference for correct behaviour. */
     ZOOKEEPER(

@@ -56,9 +56,12 @@ public final class FactsReport {
         for (String label : facts.labels()) {
             Map<String, Object> sides = new LinkedHashMap<>();
             for (String side : facts.sides()) {
+                List<Number> rounds = facts.rounds(label, side).stream()
+                        .map(JsonReport::number)
+                        .toList();
                 facts.median(label, side)
                         .ifPresent(median ->
-                                sides.put(side, Map.of("median", median, "rounds", facts.rounds(label, side))));
+                                sides.put(side, Map.of("median", JsonReport.number(median), "rounds", rounds)));
             }
             figures.put(label, sides);
         }
@@ -66,6 +69,6 @@ public final class FactsReport {
         document.put("machine", machine);
         document.put("options", options);
         document.put("facts", figures);
-        return Json.text(document) + "\n";
+        return JsonReport.text(document);
     }
 }

@@ -3,6 +3,10 @@ package io.paddock.cluster.bench.report;
 import io.paddock.cluster.bench.measure.Figures;
 import io.paddock.cluster.bench.measure.Metric;
 import io.paddock.cluster.bench.measure.Results;
+import io.paddock.json.JsonLayout;
+import io.paddock.json.JsonWriter;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,13 +51,27 @@ public final class JsonReport {
         document.put("machine", machine);
         document.put("options", options);
         document.put("rows", rows);
-        return Json.text(document) + "\n";
+        return text(document);
+    }
+
+    /** Returns the text of a file with this document. */
+    static String text(Map<String, Object> document) {
+        JsonWriter writer = new JsonWriter(c -> c < ' ', c -> String.format("\\u%04x", (int) c));
+        return writer.text(document, JsonLayout.INDENTED) + "\n";
+    }
+
+    /** Returns a figure with three decimals. */
+    static Number number(double figure) {
+        if (!Double.isFinite(figure)) {
+            return figure;
+        }
+        return BigDecimal.valueOf(figure).setScale(3, RoundingMode.HALF_UP);
     }
 
     private static Map<String, Object> object(Figures figures) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (Metric metric : figures.metrics()) {
-            object.put(metric.key(), figures.value(metric).getAsDouble());
+            object.put(metric.key(), number(figures.value(metric).getAsDouble()));
         }
         return object;
     }

@@ -1,0 +1,45 @@
+package io.paddock.shell.provision;
+
+import io.paddock.shell.output.Json;
+import io.paddock.shell.tree.Content;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Writes a tree as JSON with one value per line. */
+final class JsonExport {
+    private JsonExport() {}
+
+    static String of(Export.Node root) {
+        return object(root, Map.of("$exact", Json.bool(true))).indented() + "\n";
+    }
+
+    private static Json object(Export.Node node, Map<String, Json> first) {
+        Map<String, Json> fields = new LinkedHashMap<>(first);
+        if (!node.isOpen()) {
+            fields.put("$acl", Json.string(node.acl()));
+        }
+        Content content = node.znode().content();
+        if (content.text().isPresent()) {
+            fields.put("$data", text(content));
+        } else if (!content.isNull()) {
+            fields.put("$base64", Json.string(content.base64()));
+        }
+        for (Export.Node child : node.children()) {
+            fields.put(Export.key(child.name()), value(child));
+        }
+        return Json.object(fields);
+    }
+
+    private static Json value(Export.Node node) {
+        Content content = node.znode().content();
+        boolean isText = content.isNull() || content.text().isPresent();
+        if (node.children().isEmpty() && node.isOpen() && isText) {
+            return content.isNull() ? Json.NULL : text(content);
+        }
+        return object(node, Map.of());
+    }
+
+    private static Json text(Content content) {
+        return Json.string(Export.escapeVariables(content.text().orElseThrow()));
+    }
+}
