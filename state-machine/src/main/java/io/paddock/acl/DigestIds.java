@@ -13,15 +13,6 @@ public final class DigestIds {
 
     private DigestIds() {}
 
-    /** Returns whether this JVM has the hash algorithm with that Java name. */
-    public static boolean isAlgorithm(String algorithm) {
-        try {
-            return !MessageDigest.getInstance(algorithm).getAlgorithm().isEmpty();
-        } catch (NoSuchAlgorithmException unknown) {
-            return false;
-        }
-    }
-
     /**
      * Returns the id of a user.
      *

@@ -221,11 +221,6 @@ public final class WatchTable<W> {
         return remove(path, kind.bit(), watcher);
     }
 
-    /** Removes all watches of a client on a path. Returns whether there was one. */
-    public synchronized boolean removeAny(String path, W watcher) {
-        return remove(path, DATA_TABLE | CHILD_TABLE, watcher);
-    }
-
     private boolean remove(String path, int kinds, W watcher) {
         PathWatches<W> found = find(path);
         int before = found.kindsOf(watcher);

@@ -116,8 +116,8 @@ class WatchTableTest {
         assertThat(table.remove("/a", WatchKind.PERSISTENT, "bob")).isFalse();
         assertThat(table.remove("/a", WatchKind.DATA, "bob")).isTrue();
         assertThat(table.containsAny("/a", "bob")).isTrue();
-        assertThat(table.removeAny("/a", "bob")).isTrue();
-        assertThat(table.removeAny("/a", "bob")).isFalse();
+        assertThat(table.remove("/a", WatchKind.CHILDREN, "bob")).isTrue();
+        assertThat(table.containsAny("/a", "bob")).isFalse();
     }
 
     @Test
@@ -211,8 +211,9 @@ class WatchTableTest {
             switch (random.nextInt(12)) {
                 case 0 -> assertThat(table.remove(path, kind, watcher)).isEqualTo(kinds.remove(kind));
                 case 1 -> {
-                    assertThat(table.removeAny(path, watcher)).isEqualTo(!kinds.isEmpty());
-                    kinds.clear();
+                    for (WatchKind each : KINDS) {
+                        assertThat(table.remove(path, each, watcher)).isEqualTo(kinds.remove(each));
+                    }
                 }
                 case 2 -> {
                     if (random.nextInt(5) == 0) {

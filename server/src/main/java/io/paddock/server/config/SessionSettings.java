@@ -35,9 +35,4 @@ public record SessionSettings(int timeoutMinMs, int timeoutMaxMs, int handshakeT
     private static int ticks(int count, int tickTimeMs) {
         return (int) Math.min(Integer.MAX_VALUE, (long) count * tickTimeMs);
     }
-
-    /** Returns the session timeout for a client that requests this one. */
-    public int clamp(int requestedMs) {
-        return Math.max(timeoutMinMs, Math.min(timeoutMaxMs, requestedMs));
-    }
 }

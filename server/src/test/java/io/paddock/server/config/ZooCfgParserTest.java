@@ -2,11 +2,9 @@ package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -17,8 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ZooCfgParserTest {
-    private static final long SEED = Long.getLong("paddock.seed", 1);
-
     private final ConfigFixture fixture = new ConfigFixture();
 
     @Test
@@ -126,24 +122,6 @@ class ZooCfgParserTest {
 
         assertThat(sessions.timeoutMinMs()).isEqualTo(min);
         assertThat(sessions.timeoutMaxMs()).isEqualTo(max);
-    }
-
-    @Test
-    void aClampedTimeoutIsWithinItsBounds() {
-        Random random = new Random(SEED);
-        for (int i = 0; i < 100; i++) {
-            int requested = random.nextInt() >> random.nextInt(Integer.SIZE);
-            int tick = 1 + (random.nextInt(100_000) >> random.nextInt(18));
-
-            assertAll("seed " + SEED + ": " + requested + " with tickTime " + tick, () -> {
-                SessionSettings sessions = new ConfigFixture()
-                        .parseMore("tickTime=" + tick)
-                        .config()
-                        .sessions();
-                assertThat(sessions.clamp(requested)).isBetween(sessions.timeoutMinMs(), sessions.timeoutMaxMs());
-                assertThat(sessions.clamp(sessions.timeoutMinMs() + 1)).isEqualTo(sessions.timeoutMinMs() + 1);
-            });
-        }
     }
 
     static Stream<Arguments> settings() {

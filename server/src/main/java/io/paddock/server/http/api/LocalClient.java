@@ -104,11 +104,6 @@ public final class LocalClient {
         connection.writeAndFlush(RequestWriter.request(lastXid, call));
     }
 
-    /** Resets the timeout of the session. */
-    public void ping() {
-        write(RequestWriter.request(0, new Call.Ping()));
-    }
-
     /** Runs a task after the connection has ended. */
     public void whenEnded(Runnable task) {
         connection.closeFuture().addListener(closed -> task.run());
@@ -160,7 +155,7 @@ public final class LocalClient {
     private void take(Reply reply) {
         if (reply.error() == ErrorCode.AUTH_FAILED || reply.error() == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH) {
             cause = Cause.AUTHENTICATION;
-        } else if (reply.xid() != ReplyWriter.XID_AUTH && reply.xid() != ReplyWriter.XID_PING) {
+        } else if (reply.xid() != ReplyWriter.XID_AUTH) {
             usedNanos = System.nanoTime();
             waiting.remove(reply.xid()).complete(reply);
         }

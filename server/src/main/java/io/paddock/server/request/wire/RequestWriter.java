@@ -63,14 +63,14 @@ public final class RequestWriter {
                         header(xid, OpCode.GET_CHILDREN2),
                         new GetChildren2Request(((Call.GetChildren) call).path(), false));
             case GET_ACL -> frame(header(xid, OpCode.GET_ACL), new GetACLRequest(((Call.GetAcl) call).path()));
-            case PING -> frame(header(ReplyWriter.XID_PING, OpCode.PING));
             case AUTHENTICATE -> {
                 Call.Authenticate proof = (Call.Authenticate) call;
                 yield frame(
                         header(ReplyWriter.XID_AUTH, OpCode.AUTH),
                         new AuthPacket(0, proof.scheme(), proof.credentials().array()));
             }
-            case RECONFIG,
+            case PING,
+                    RECONFIG,
                     OPERATE,
                     COUNT_DESCENDANTS,
                     GET_EPHEMERALS,
