@@ -43,7 +43,9 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.pipeline.RequestPath;
+import io.paddock.server.request.pipeline.SharedParts;
 import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.read.LongReplies;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.read.ZnodePermissions;
@@ -188,7 +190,7 @@ public final class PaddockServer implements AutoCloseable {
                 replication.raft(),
                 ensemble.members(),
                 threads.operations());
-        return new RequestPath(
+        return new RequestPath(new SharedParts(
                 published,
                 replication.batcher(),
                 replication.wakeups(),
@@ -204,7 +206,8 @@ public final class PaddockServer implements AutoCloseable {
                         audit),
                 statistics,
                 audit,
-                budget);
+                budget,
+                new LongReplies(statistics, System::nanoTime)));
     }
 
     private ServerGate gate(ConnectionTable connections, RequestPath path) {

@@ -1,11 +1,14 @@
 package io.paddock.server.request.pipeline;
 
+import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.metrics.Counter;
+import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.PendingRequest;
+import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.wire.Call;
 import io.paddock.session.SessionTable;
 import io.paddock.tree.CreateMode;
@@ -25,21 +28,25 @@ final class LastingMemory {
 
     private static final int SMALL_TABLES_DIVISOR = 16;
 
-    private final SharedParts parts;
+    private final PublishedState state;
+    private final MemoryBudget budget;
+    private final ServerStatistics statistics;
     private final ConnectedClient client;
     private long identityBytes;
 
-    LastingMemory(SharedParts parts, ConnectedClient client) {
-        this.parts = parts;
+    LastingMemory(PublishedState state, MemoryBudget budget, ServerStatistics statistics, ConnectedClient client) {
+        this.state = state;
+        this.budget = budget;
+        this.statistics = statistics;
         this.client = client;
     }
 
     /** Returns whether the client may watch a path, because it already does or because there is memory for another watch. */
     boolean mayWatch(String path) {
-        if (!refuses(WatchTable.bytesOf(path)) || parts.state().watches().containsAny(path, client)) {
+        if (!refuses(WatchTable.bytesOf(path)) || state.watches().containsAny(path, client)) {
             return true;
         }
-        parts.statistics().count(Counter.WATCHES_REJECTED);
+        statistics.count(Counter.WATCHES_REJECTED);
         return false;
     }
 
@@ -49,9 +56,9 @@ final class LastingMemory {
             return write;
         }
         if (refuses(sum(call.command(), LastingMemory::ephemeralBytes))) {
-            parts.statistics().count(Counter.EPHEMERALS_REJECTED);
+            statistics.count(Counter.EPHEMERALS_REJECTED);
         } else if (refusesTables(sum(call.command(), CoordinationMachine::tableBytes))) {
-            parts.statistics().count(Counter.CONTAINERS_REJECTED);
+            statistics.count(Counter.CONTAINERS_REJECTED);
         } else {
             return write;
         }
@@ -75,34 +82,34 @@ final class LastingMemory {
     /** The tables belong to no client. While they are small, the watches of one client must not block them for all. */
     private boolean refusesTables(long bytes) {
         return bytes > 0
-                && parts.budget().refuses(bytes)
-                && parts.state().machine().tableBytes() + bytes > parts.budget().bytesMax() / SMALL_TABLES_DIVISOR;
+                && budget.refuses(bytes)
+                && state.machine().tableBytes() + bytes > budget.bytesMax() / SMALL_TABLES_DIVISOR;
     }
 
     private boolean refuses(long bytes) {
-        return bytes > 0 && parts.budget().refuses(bytes) && parts.budget().refuses(bytes, held());
+        return bytes > 0 && budget.refuses(bytes) && budget.refuses(bytes, held());
     }
 
     /** Returns roughly how much the client already holds. */
     private long held() {
-        long watches = parts.state().watches().pathCount(client);
-        long ephemerals = parts.state().machine().sessions().ephemeralCount(client.sessionId());
+        long watches = state.watches().pathCount(client);
+        long ephemerals = state.machine().sessions().ephemeralCount(client.sessionId());
         return watches * WatchTable.bytesOf("") + ephemerals * SessionTable.ephemeralBytes("") + identityBytes;
     }
 
     /** Counts the bytes of an identity. Returns false if there is no memory for it. */
     boolean prove(long bytes) {
-        if (identityBytes + bytes > SHORT_IDENTITY_BYTES && parts.budget().refuses(bytes, identityBytes)) {
+        if (identityBytes + bytes > SHORT_IDENTITY_BYTES && budget.refuses(bytes, identityBytes)) {
             return false;
         }
         identityBytes += bytes;
-        parts.budget().addLasting(bytes);
+        budget.addLasting(bytes);
         return true;
     }
 
     /** Releases the memory for the identities when the connection ends. */
     void close() {
-        parts.budget().addLasting(-identityBytes);
+        budget.addLasting(-identityBytes);
         identityBytes = 0;
     }
 }

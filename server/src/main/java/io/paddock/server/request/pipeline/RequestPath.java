@@ -1,17 +1,7 @@
 package io.paddock.server.request.pipeline;
 
 import io.paddock.acl.Identity;
-import io.paddock.budget.MemoryBudget;
-import io.paddock.server.metrics.ServerStatistics;
-import io.paddock.server.request.audit.AuditLog;
-import io.paddock.server.request.read.LongReplies;
-import io.paddock.server.request.read.ReadMarks;
-import io.paddock.server.request.read.RecordLoader;
-import io.paddock.server.request.read.ServerFeatures;
-import io.paddock.server.request.state.ClientWakeups;
-import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.wire.Outbox;
-import io.paddock.server.request.write.WriteBatcher;
 import io.paddock.session.Owner;
 import java.util.List;
 
@@ -20,43 +10,9 @@ public final class RequestPath {
 
     private final SharedParts parts;
 
-    /**
-     * Creates the path. All connections share these parts.
-     *
-     * @param wakeups wakes the clients whose writes were answered
-     * @param marks delays linearizable reads
-     * @param loader loads records that are not in memory
-     * @param features the features that clients can read
-     * @param ensemble changes the members
-     * @param operator runs the requests of operators
-     * @param audit records who changed what
-     * @param budget limits the memory that clients make this server hold
-     */
-    public RequestPath(
-            PublishedState state,
-            WriteBatcher batcher,
-            ClientWakeups wakeups,
-            ReadMarks marks,
-            RecordLoader loader,
-            ServerFeatures features,
-            EnsembleChanger ensemble,
-            OperatorActions operator,
-            ServerStatistics statistics,
-            AuditLog audit,
-            MemoryBudget budget) {
-        parts = new SharedParts(
-                state,
-                batcher,
-                wakeups,
-                marks,
-                loader,
-                features,
-                ensemble,
-                operator,
-                statistics,
-                audit,
-                budget,
-                new LongReplies(statistics, System::nanoTime));
+    /** Creates the path. */
+    public RequestPath(SharedParts parts) {
+        this.parts = parts;
     }
 
     /**

@@ -86,8 +86,12 @@ public final class RequestPipeline implements ConnectedClient {
      */
     RequestPipeline(SharedParts parts, ClientLink link, Outbox outbox, Owner owner, List<Identity> identities) {
         this.parts = parts;
-        this.queue = new RequestQueue(parts, new ClientReads(this, parts.state(), parts.features()), link, this::look);
-        this.lasting = new LastingMemory(parts, this);
+        this.queue = new RequestQueue(
+                new RequestQueue.Parts(parts.state(), parts.marks(), parts.loader(), parts.budget()),
+                new ClientReads(this, parts.state(), parts.features()),
+                link,
+                this::look);
+        this.lasting = new LastingMemory(parts.state(), parts.budget(), parts.statistics(), this);
         this.longReplies = parts.longReplies().new OfConnection();
         this.link = link;
         this.loop = link.loop();

@@ -1,11 +1,14 @@
 package io.paddock.server.request.pipeline;
 
+import io.paddock.budget.MemoryBudget;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.Room;
 import io.paddock.server.request.UnloadedRecords;
 import io.paddock.server.request.read.ClientReads;
+import io.paddock.server.request.read.ReadMarks;
 import io.paddock.server.request.read.ReadPaths;
 import io.paddock.server.request.read.RecordLoader;
+import io.paddock.server.request.state.PublishedState;
 import io.paddock.store.ColdKey;
 import io.paddock.store.ReadView;
 import io.paddock.store.StateStore;
@@ -43,7 +46,7 @@ final class RequestQueue {
     /** A load may bring this much of ACLs and names without reserved memory. */
     private static final int UNRESERVED_BYTES_MAX = 2 << 20;
 
-    private final SharedParts parts;
+    private final Parts parts;
     private final ClientReads reads;
     private final ClientLink link;
     private final Runnable onAnswered;
@@ -64,10 +67,13 @@ final class RequestQueue {
 
     private int portionLeft;
 
+    /** The shared parts that a queue needs. */
+    record Parts(PublishedState state, ReadMarks marks, RecordLoader loader, MemoryBudget budget) {}
+
     /**
      * @param onAnswered runs, with the lock held, after reads were answered that had waited for the disk or for memory
      */
-    RequestQueue(SharedParts parts, ClientReads reads, ClientLink link, Runnable onAnswered) {
+    RequestQueue(Parts parts, ClientReads reads, ClientLink link, Runnable onAnswered) {
         this.onAnswered = onAnswered;
         this.parts = parts;
         this.reads = reads;

@@ -11,8 +11,19 @@ import io.paddock.server.request.state.ClientWakeups;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.WriteBatcher;
 
-/** The parts that the pipelines of all connections share, see {@link RequestPath}. Immutable. */
-record SharedParts(
+/**
+ * The parts that the pipelines of all connections share. Immutable.
+ *
+ * @param wakeups wakes the clients whose writes were answered
+ * @param marks delays linearizable reads
+ * @param loader loads records that are not in memory
+ * @param features the features that clients can read
+ * @param ensemble changes the members
+ * @param operator runs the requests of operators
+ * @param audit records who changed what
+ * @param budget limits the memory that clients make this server hold
+ */
+public record SharedParts(
         PublishedState state,
         WriteBatcher batcher,
         ClientWakeups wakeups,

@@ -19,6 +19,7 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.audit.AuditLog;
+import io.paddock.server.request.read.LongReplies;
 import io.paddock.server.request.read.ReadMarks;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
@@ -121,7 +122,7 @@ public final class OneServer {
                 });
         batcher.lead();
         ClientWakeups wakeups = new ClientWakeups(published.lock());
-        path = new RequestPath(
+        path = new RequestPath(new SharedParts(
                 published,
                 batcher,
                 wakeups,
@@ -133,7 +134,8 @@ public final class OneServer {
                         then.accept(new OperatorActions.Answer(ErrorCode.NO_NODE, Bytes.NULL)),
                 statistics,
                 AuditLog.off(),
-                budget);
+                budget,
+                new LongReplies(statistics, System::nanoTime)));
         applier = new EntryApplier(
                 published, batcher, wakeups, new NoSessionListener(), statistics, AuditLog.off(), newer -> {
                     throw new AssertionError("a newer incarnation has written: " + newer);

@@ -11,6 +11,8 @@ import io.paddock.server.request.pipeline.ClientLink;
 import io.paddock.server.request.pipeline.OperatorActions;
 import io.paddock.server.request.pipeline.RequestPath;
 import io.paddock.server.request.pipeline.RequestPipeline;
+import io.paddock.server.request.pipeline.SharedParts;
+import io.paddock.server.request.read.LongReplies;
 import io.paddock.server.request.read.ReadMarks;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
@@ -82,7 +84,8 @@ public class ReadBenchmark {
                 () -> 0,
                 (delayMs, task) -> {},
                 fault -> {});
-        RequestPath path = new RequestPath(
+        ServerStatistics statistics = new ServerStatistics();
+        RequestPath path = new RequestPath(new SharedParts(
                 published,
                 batcher,
                 new ClientWakeups(published.lock()),
@@ -92,9 +95,10 @@ public class ReadBenchmark {
                 (wanted, identities, then) -> then.accept(Optional.empty()),
                 (operation, session, identities, then) ->
                         then.accept(new OperatorActions.Answer(ErrorCode.NO_NODE, Bytes.NULL)),
-                new ServerStatistics(),
+                statistics,
                 AuditLog.off(),
-                budget);
+                budget,
+                new LongReplies(statistics, System::nanoTime)));
         outbox = new Outbox(UnpooledByteBufAllocator.DEFAULT, budget);
         pipeline = path.open(new NoConnection(), outbox, new Owner(1, 11), List.of(new Identity("ip", "127.0.0.1")));
     }
