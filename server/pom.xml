@@ -96,6 +96,13 @@
       <artifactId>paddock-test-kit</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- Netty's BOM gives these jars the scope runtime, which would put them into the archive. The server uses the JDK's TLS. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.paddock</groupId>
