@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Starts one server. Builds what is missing first.
 #   start-server.sh [--daemon] [CONFIG]
-#   start-server.sh --prepare
+#   start-server.sh --prepare | --version
 # CONFIG is a zoo.cfg; without it, one server on 127.0.0.1:2181 with its data under ./data.
 # --daemon: in the background; returns once it serves, or waits for its peers, or failed, and prints its warnings. Its pid is
 #   in dataDir/paddock.pid, its log in dataDir/paddock.log (or in PADDOCK_LOG_DIR).
@@ -20,11 +20,13 @@ usage() {
 
 is_daemon=
 is_preparation=
+is_version=
 arguments=()
 for argument in "$@"; do
   case $argument in
     --daemon) is_daemon=yes ;;
     --prepare) is_preparation=yes ;;
+    --version) is_version=yes ;;
     --help | -h) usage; exit 0 ;;
     -*) printf 'There is no option %s.\n' "$argument" >&2; usage >&2; exit 2 ;;
     *) arguments+=("$argument") ;;
@@ -33,6 +35,10 @@ done
 
 check_environment
 find_java
+if [ -n "$is_version" ]; then
+  is_server_built || build_server
+  exec "$JAVA" -cp "$(server_class_path)" io.paddock.server.Main --version
+fi
 build_server
 if [ -n "$is_preparation" ]; then exit; fi
 data_dir=$(data_directory --prepare "${PADDOCK_LOG_DIR:-}" ${arguments[@]+"${arguments[@]}"}) || exit $?

@@ -9,10 +9,12 @@ import io.paddock.server.ensemble.peer.RestartException;
 import io.paddock.server.ensemble.replica.FormatCheck.UnknownFormatException;
 import io.paddock.server.process.Printable;
 import io.paddock.server.process.PrintableLog;
+import io.paddock.server.process.ProductVersion;
 import io.paddock.server.process.StartReport;
 import io.paddock.server.process.StartWarnings;
 import io.paddock.server.process.SystemErrors;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -22,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server process: {@code Main [zoo.cfg]}.
+ * The server process: {@code Main [zoo.cfg]}, or {@code Main --version}.
  *
  * <p>Exit status: 0 after SIGTERM, 1 if it could not start, 2 if the configuration is invalid, 3 if it could not continue safely.
  */
@@ -60,6 +62,10 @@ public final class Main {
 
     /** Runs a server until the process is stopped. */
     public static void main(String[] arguments) {
+        if (List.of(arguments).contains("--version")) {
+            System.out.println("Paddock server version: " + ProductVersion.release());
+            return;
+        }
         AtomicReference<Optional<Main>> begun = new AtomicReference<>(Optional.empty());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(begun.get()), "shutdown"));
         Properties properties = System.getProperties();

@@ -36,6 +36,15 @@ final class PackageTest {
     }
 
     @Test
+    void serverAndShellPrintTheVersionOfTheArchive() throws Exception {
+        String version = installation.home().getFileName().toString().substring("paddock-".length());
+
+        assertThat(version).matches("\\d+\\.\\d+\\.\\d+.*");
+        assertThat(run("bin/start-server.sh", "--version")).contains("Paddock server version: " + version + "\n");
+        assertThat(run("bin/shell.sh", "--version")).contains("Paddock shell version: " + version + "\n");
+    }
+
+    @Test
     void aServerRunsFromAnInstallationThatNobodyCanWriteTo() throws Exception {
         Path config = folder.resolve("zoo.cfg");
         Files.writeString(
