@@ -14,10 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Faults in which an operator mistreats the folder of one voter, and sets nothing. No other fault may run meanwhile. */
+/** Faults in which an operator mistreats the folder of one voter or the list of servers, and sets nothing. No other fault may run meanwhile. */
 final class CarelessOperator {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -113,6 +116,59 @@ final class CarelessOperator {
         servers.putBack(id, own);
         servers.start(id, List.of());
         awaitWrite(victim);
+    }
+
+    /**
+     * Stops all servers, and adds so many to the list that the new ones are a majority. An even choice lets them found an
+     * ensemble before the old ones start. The old ones must keep their history in every order.
+     */
+    void startWithLongerList() throws IOException, InterruptedException {
+        int old = servers.ids().size();
+        try (LocalEnsemble longer =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, old + order.size() + 1))) {
+            List<ServerProcess> added =
+                    longer.servers().subList(old, longer.servers().size());
+            for (ServerProcess server : added) {
+                listOldServers(server.config());
+            }
+            for (int each : servers.ids()) {
+                servers.stop(each);
+            }
+            List<ServerProcess> waiting = new ArrayList<>(servers.all());
+            if (fault.choice() % 2 == 0) {
+                for (ServerProcess server : added) {
+                    server.start();
+                }
+                awaitWrite(added.get(0));
+            } else {
+                waiting.addAll(added);
+            }
+            Collections.shuffle(waiting, new Random(fault.choice()));
+            for (ServerProcess server : waiting) {
+                if (added.contains(server)) {
+                    server.start();
+                } else {
+                    servers.start(server.id(), List.of());
+                }
+                TimeUnit.MILLISECONDS.sleep(fault.lastingMs() / waiting.size());
+            }
+            TimeUnit.MILLISECONDS.sleep(fault.lastingMs());
+            awaitWrite(victim);
+        }
+    }
+
+    private void listOldServers(Path config) throws IOException {
+        String lines = Files.readString(config);
+        for (int each : servers.ids()) {
+            String role = each <= servers.voters() ? "participant" : "observer";
+            String line = servers.line(each, role)
+                    .replace(
+                            "=zk" + each,
+                            "=" + server(each).address().getAddress().getHostAddress())
+                    .replaceFirst(";.*", "");
+            lines = lines.replaceFirst("(?m)^server\\." + each + "=.*", line);
+        }
+        Files.writeString(config, lines);
     }
 
     /** Flips a bit in a table, and leaves the rest to the server. */

@@ -78,6 +78,7 @@ final class Disturber {
             case OLD_COPY -> new CarelessOperator(servers, fault).putBackOldCopy();
             case FOREIGN_DATA -> new CarelessOperator(servers, fault).useForeignData();
             case UNREAD_DAMAGE -> new CarelessOperator(servers, fault).ignoreDamage();
+            case LONGER_LIST -> new CarelessOperator(servers, fault).startWithLongerList();
         }
     }
 

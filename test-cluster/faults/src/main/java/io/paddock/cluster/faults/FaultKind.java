@@ -38,7 +38,8 @@ enum FaultKind {
     DAMAGE("a bit flips in a file of one follower, which is replaced later; also alone", 1_000, 4_000),
     OLD_COPY("an operator puts back an old copy of one folder and restarts it; also alone", 2_000, 5_000),
     FOREIGN_DATA("one server starts with the folder of another ensemble; also alone", 500, 3_000),
-    UNREAD_DAMAGE("a bit flips in a table of one server, which nobody replaces; also alone", 100, 1_000);
+    UNREAD_DAMAGE("a bit flips in a table of one server, which nobody replaces; also alone", 100, 1_000),
+    LONGER_LIST("an operator lists more servers, and starts old and new ones in any order; also alone", 3_000, 9_000);
 
     private final String meaning;
     private final int shortestMs;
@@ -70,7 +71,12 @@ enum FaultKind {
 
     /** Returns whether the fault takes all data of a server. The ensemble survives that only without other faults. */
     boolean isExclusive() {
-        return this == WIPE || this == DAMAGE || this == OLD_COPY || this == FOREIGN_DATA || this == UNREAD_DAMAGE;
+        return this == WIPE
+                || this == DAMAGE
+                || this == OLD_COPY
+                || this == FOREIGN_DATA
+                || this == UNREAD_DAMAGE
+                || this == LONGER_LIST;
     }
 
     /** Returns whether the first release survives the fault. It has known bugs with wiped servers and changes of members. */

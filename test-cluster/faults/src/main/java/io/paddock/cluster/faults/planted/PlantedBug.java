@@ -173,8 +173,8 @@ public enum PlantedBug {
             new Edit(Paths.SERVER + "ensemble/peer/IdentityMarker.java", "stored.getProperty(\"loss\", \"\")", "\"\""),
             new Edit(
                     Paths.SERVER + "ensemble/peer/IdentityMarker.java",
-                    "announced.getOrDefault(other, announcedToAll)",
-                    "previousIncarnation && lastSeen != incarnation")),
+                    "lastSeen > announced.getOrDefault(other, announcedToAll)",
+                    "lastSeen > previousIncarnation && lastSeen != incarnation")),
     MIXED_HISTORIES(
             "servers of different histories join",
             "foreign-data",
