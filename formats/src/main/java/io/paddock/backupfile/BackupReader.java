@@ -56,7 +56,7 @@ public final class BackupReader implements AutoCloseable {
         try {
             return new GZIPInputStream(file, BUFFER_BYTES);
         } catch (EOFException | ZipException failed) {
-            throw new InvalidBackupException(Kind.NOT_COMPRESSED, "it is not compressed by gzip");
+            throw new InvalidBackupException(Kind.NOT_COMPRESSED, "it is not compressed with gzip");
         }
     }
 
@@ -69,8 +69,8 @@ public final class BackupReader implements AutoCloseable {
         String first = readLine();
         if (!first.equals(BackupWriter.FIRST_LINE)) {
             throw first.startsWith("paddock-snapshot ")
-                    ? new InvalidBackupException(Kind.LATER_FORMAT, "a later release wrote it")
-                    : new InvalidBackupException(Kind.OTHER_FORMAT, "it is not a snapshot of Paddock");
+                    ? new InvalidBackupException(Kind.LATER_FORMAT, "a newer release wrote it")
+                    : new InvalidBackupException(Kind.OTHER_FORMAT, "it is not a Paddock backup");
         }
     }
 

@@ -30,7 +30,7 @@ final class ZnodeDecoder {
 
     void beginPart(int length) throws IOException {
         if (length < 0 || length > rules.partBytesMax()) {
-            throw InvalidBackupException.damaged("a part has " + length + " bytes");
+            throw InvalidBackupException.damaged("a part has the invalid length " + length);
         }
         leftInPart = length;
     }

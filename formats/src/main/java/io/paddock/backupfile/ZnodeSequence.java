@@ -28,13 +28,13 @@ public final class ZnodeSequence implements BackupReader.Taker {
         }
         byte[] key = key(path);
         if (Arrays.compareUnsigned(lastKey, key) >= 0) {
-            throw InvalidBackupException.impossible(path, "is not in order");
+            throw InvalidBackupException.impossible(path, "is out of order");
         }
         lastKey = key;
         SavedStat stat = znode.stat();
         for (long used : new long[] {stat.czxid(), stat.mzxid(), stat.pzxid()}) {
             if (used < 0 || used > zxid) {
-                throw InvalidBackupException.impossible(path, "is newer than the snapshot");
+                throw InvalidBackupException.impossible(path, "is newer than the backup");
             }
         }
     }

@@ -29,7 +29,7 @@ public record LogLimits(
             throw new IllegalArgumentException("expected entries of 1 byte to 320 MiB but got " + entryBytesMax);
         }
         if (snapshotBytes < 1 || snapshotEntries < 1 || retainedBytes < 0 || retainedEntries < 0 || segmentBytes < 1) {
-            throw new IllegalArgumentException("a limit is negative");
+            throw new IllegalArgumentException("a log limit is negative");
         }
     }
 }

@@ -41,7 +41,7 @@ public record PeerTls(Supplier<Keys> keys, List<String> protocols, List<String> 
             context.init(new KeyManager[] {now.key()}, new TrustManager[] {now.trust()}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 

@@ -35,7 +35,7 @@ public record RaftMember(int id, String host, int raftPort, int peerPort, boolea
 
     private static void checkPort(int id, int port) {
         if (port < 1 || port > 65535) {
-            throw new IllegalArgumentException("server " + id + " has the port " + port);
+            throw new IllegalArgumentException("server " + id + " has the invalid port " + port);
         }
     }
 

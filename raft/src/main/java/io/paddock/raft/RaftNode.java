@@ -327,10 +327,10 @@ public final class RaftNode implements AutoCloseable {
         // Asked once: Raft may end after this, and then the next look finds out why.
         boolean hasEnded = isClosed();
         if (wasMadeObserver(hasEnded)) {
-            enterAgain("has no vote any more: beginning again as an observer");
+            enterAgain("is not a voter any more: restarting as an observer");
             hasEnded = false;
         } else if (hasEnded && wasRemoved()) {
-            enterAgain("is no member any more: waiting to be added again");
+            enterAgain("was removed from the ensemble: waiting to be added again");
             hasEnded = false;
         } else if (hasEnded && witness.isDisputed()) {
             hasEnded = false;
@@ -358,17 +358,17 @@ public final class RaftNode implements AutoCloseable {
         try {
             view = StalledDiskDetector.View.of(division());
         } catch (IllegalStateException e) {
-            LOG.debug("there is no log at the moment", e);
+            LOG.debug("the Raft log is closed at the moment", e);
             return;
         }
         switch (disk.look(view, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             case HAND_OVER -> {
-                warnOfDisk(view.flushed(), "a majority of the others has more: handing over");
+                warnOfDisk(view.flushed(), "transfers the leadership");
                 // The transfer logs its outcome, and the next check of the disk repeats it if necessary.
                 CompletionStage<Boolean> unused = handOver();
             }
             case SEND_CLIENTS_AWAY -> {
-                warnOfDisk(view.flushed(), "the others go on: clients had better, too");
+                warnOfDisk(view.flushed(), "disconnects its clients, so that they move to other servers");
                 state.othersGoOn();
             }
             case GO_ON -> {}
@@ -377,7 +377,8 @@ public final class RaftNode implements AutoCloseable {
 
     /** Once for each time that it stands, however often that is noticed. */
     private void warnOfDisk(long flushed, String consequence) {
-        String warning = "nothing has come to this server's disk since entry " + flushed + ", and " + consequence;
+        String warning = "the disk of this server has stalled: nothing was flushed after entry " + flushed
+                + ". Check the disk. Meanwhile this server " + consequence;
         if (!warning.equals(diskWarning)) {
             diskWarning = warning;
             LOG.warn("{}", warning);
@@ -433,7 +434,7 @@ public final class RaftNode implements AutoCloseable {
                 enter(StartMode.JOINING);
             });
         } catch (IOException e) {
-            fatal.halt("could not begin again as a server that " + change, e);
+            fatal.halt("could not restart Raft on this server, which " + change, e);
         }
     }
 
@@ -443,7 +444,7 @@ public final class RaftNode implements AutoCloseable {
             isOutside = false;
             pauseElections(vote.isWithheld());
         } catch (IOException e) {
-            fatal.halt("could not take part again", e);
+            fatal.halt("could not rejoin the ensemble", e);
         }
     }
 
@@ -454,7 +455,7 @@ public final class RaftNode implements AutoCloseable {
                 pauseElections(isOutside);
             }
         } catch (IOException e) {
-            fatal.halt("could not note that this server votes again", e);
+            fatal.halt("could not record that this server votes again", e);
         }
     }
 

@@ -49,7 +49,7 @@ public record RaftSettings(
         Set<Integer> ids = new HashSet<>();
         for (RaftMember member : members) {
             if (!ids.add(member.id())) {
-                throw new IllegalArgumentException("server " + member.id() + " is there twice");
+                throw new IllegalArgumentException("server " + member.id() + " is listed twice");
             }
         }
         if (!ids.contains(serverId)) {

@@ -20,11 +20,11 @@ public record RaftTimeouts(long electionMinMs, long electionMaxMs, long firstEle
     public RaftTimeouts {
         if (electionMinMs < 2 || electionMaxMs <= electionMinMs) {
             throw new IllegalArgumentException(
-                    "election time-out from " + electionMinMs + " to " + electionMaxMs + " ms");
+                    "invalid election time-out: " + electionMinMs + " to " + electionMaxMs + " ms");
         }
         if (firstElectionMinMs < 1 || firstElectionMaxMs <= firstElectionMinMs) {
             throw new IllegalArgumentException(
-                    "first election time-out from " + firstElectionMinMs + " to " + firstElectionMaxMs + " ms");
+                    "invalid first election time-out: " + firstElectionMinMs + " to " + firstElectionMaxMs + " ms");
         }
     }
 

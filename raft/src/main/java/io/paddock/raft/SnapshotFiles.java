@@ -81,7 +81,7 @@ public final class SnapshotFiles {
             } else if (path.getFileName().toString().contains(UNFINISHED)) {
                 DurableFiles.deleteTree(path);
             } else {
-                LOG.warn("{} is no snapshot and is left alone", path);
+                LOG.warn("ignoring {}: it is not a snapshot", path);
             }
         }
         found.sort(Comparator.comparingLong(c -> c.position().index()));

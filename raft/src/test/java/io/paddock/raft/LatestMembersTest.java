@@ -66,7 +66,7 @@ class LatestMembersTest {
 
             assertThatThrownBy(() -> node.start(StartMode.FOUNDING))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("the members are damaged");
+                    .hasMessageContainingAll("the membership file", "is damaged");
         }
     }
 }

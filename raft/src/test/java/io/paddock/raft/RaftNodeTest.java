@@ -142,7 +142,7 @@ class RaftNodeTest {
 
             assertThatThrownBy(only::stop)
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("did not end within 5 s");
+                    .hasMessageContaining("did not stop within 5 s");
 
             only.state().release();
         }

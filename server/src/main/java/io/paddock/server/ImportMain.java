@@ -66,7 +66,7 @@ public final class ImportMain {
             System.err.println(wrong.getMessage());
             System.exit(EXIT_WRONG_CONFIG);
         } catch (IOException | RuntimeException failed) {
-            System.err.println("The data was not taken over: " + SystemErrors.explain(failed));
+            System.err.println("The import failed: " + SystemErrors.explain(failed));
             System.exit(EXIT_FAILED);
         }
     }
@@ -77,8 +77,8 @@ public final class ImportMain {
         List<DirectoryLock> locks = new DataDirectory(root, logRoot).lock();
         ZooKeeperData data =
                 ZooKeeperData.read(root.resolve(DataDirectory.ZOOKEEPER), logRoot.resolve(DataDirectory.ZOOKEEPER));
-        System.out.println("ZooKeeper's data: " + data.znodes() + " znodes, up to transaction 0x"
-                + Long.toHexString(data.zxid()) + "; " + data.ephemerals() + " ephemerals end with their sessions.");
+        System.out.println("Read ZooKeeper's data: " + data.znodes() + " znodes, up to transaction 0x"
+                + Long.toHexString(data.zxid()) + "; " + data.ephemerals() + " ephemerals are not imported.");
         DataDirectory work = new DataDirectory(root.resolve(WORK), logRoot.resolve(WORK));
         clear(work);
         write(data, work);
@@ -86,8 +86,8 @@ public final class ImportMain {
         moveInPlace(work);
         clear(work);
         locks.forEach(DirectoryLock::close);
-        System.out.println("Paddock has it now in " + root
-                + ". Start this server first; others of its ensemble start without data.");
+        System.out.println("Imported into " + root
+                + ". Start this server first; then start the other servers of its ensemble without data.");
     }
 
     /** Later writes of a running server would be lost. */
@@ -108,8 +108,8 @@ public final class ImportMain {
         DataDirectory own = new DataDirectory(root, logRoot);
         for (Path path : List.of(own.log(), own.checkpoints(), own.store(1), root.resolve("identity"))) {
             if (Files.exists(path)) {
-                throw new IOException("there is data of Paddock already: " + path
-                        + ". If an import was cut short, remove it and begin again");
+                throw new IOException("Paddock data already exists: " + path
+                        + ". If an earlier import was interrupted, remove it and import again");
             }
         }
     }
@@ -133,7 +133,7 @@ public final class ImportMain {
     }
 
     private static void halt(Throwable cause) {
-        System.err.println("The data was not taken over: " + cause);
+        System.err.println("The import failed: " + cause);
         Runtime.getRuntime().halt(EXIT_FAILED);
     }
 
@@ -165,7 +165,7 @@ public final class ImportMain {
                 server.close();
             }
         } catch (ConfigException | ExecutionException | InterruptedException wrong) {
-            throw new IOException("no server starts with it: " + wrong, wrong);
+            throw new IOException("a trial start with the imported data failed: " + wrong, wrong);
         }
     }
 

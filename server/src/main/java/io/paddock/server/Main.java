@@ -139,7 +139,7 @@ public final class Main {
             }
             server.ifPresent(PaddockServer::close);
         } catch (RuntimeException | Error failed) {
-            log.error("this server did not stop cleanly; the next start repairs what it left", failed);
+            log.error("this server did not stop cleanly; the next start recovers its data", failed);
             status = EXIT_FATAL;
         }
         Runtime.getRuntime().halt(status);
@@ -176,7 +176,7 @@ public final class Main {
     /** Ends the process at once, so that it writes nothing more, unless a new start repairs the cause. */
     private void halt(String reason, Throwable cause) {
         if (cause instanceof RestartException) {
-            log.warn("this server starts again to repair its data: {}", cause.getMessage());
+            log.warn("this server restarts to repair its data: {}", cause.getMessage());
             restarts.release();
             return;
         }

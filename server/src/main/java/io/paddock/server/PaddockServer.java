@@ -278,7 +278,7 @@ public final class PaddockServer implements AutoCloseable {
             return;
         }
         if (gate.endReadOnly()) {
-            gate.connections().sendAllAway("this server serves everybody again");
+            gate.connections().sendAllAway("this server has left read-only mode");
         }
         if (hasServed.compareAndSet(false, true)) {
             HostPort address = HostPort.of(clientAddress());

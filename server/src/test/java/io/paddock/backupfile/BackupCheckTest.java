@@ -51,7 +51,7 @@ final class BackupCheckTest {
         assertRefused(new ForgedBackup().without("/"), "/ is missing");
         assertRefused(new ForgedBackup().with("/a", 0, SESSION).with("/a/b"), "/a has children");
         assertRefused(new ForgedBackup().with("/a\nb"), "/a?b has an invalid path");
-        assertRefused(new ForgedBackup().asOf(1), "is newer than the snapshot");
+        assertRefused(new ForgedBackup().asOf(1), "is newer than the backup");
         assertRefused(new ForgedBackup().asOf((1L << 62) - 1), "is too high");
     }
 

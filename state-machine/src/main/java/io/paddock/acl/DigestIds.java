@@ -41,7 +41,7 @@ public final class DigestIds {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalArgumentException("no such hash: " + algorithm, e);
+            throw new IllegalArgumentException("unknown hash algorithm: " + algorithm, e);
         }
     }
 }

@@ -28,14 +28,14 @@ public final class ByteReader {
 
     void expectEnd() {
         if (at != end) {
-            throw corrupt("bytes left over: " + left());
+            throw corrupt(left() + " unexpected bytes follow the end");
         }
     }
 
     /** Reads a byte as a number from 0 to 255. */
     public int readByte() {
         if (at >= end) {
-            throw corrupt("it ends early");
+            throw corrupt("the data ends too early");
         }
         return bytes[at++] & 0xff;
     }
@@ -59,7 +59,7 @@ public final class ByteReader {
                 return value;
             }
         }
-        throw corrupt("a number of more than ten bytes");
+        throw corrupt("a number is longer than ten bytes");
     }
 
     /** Reads a signed number. */
@@ -81,7 +81,7 @@ public final class ByteReader {
     public int readCount(int bytesMin) {
         long count = readUnsigned();
         if (count < 0 || count > left() / bytesMin) {
-            throw corrupt("a count of " + Long.toUnsignedString(count) + " with " + left() + " bytes left");
+            throw corrupt("the count " + Long.toUnsignedString(count) + " exceeds the remaining " + left() + " bytes");
         }
         return (int) count;
     }
@@ -92,7 +92,7 @@ public final class ByteReader {
         long length = header >>> 1;
         boolean isWide = (header & 1) != 0;
         if (length > left() / (isWide ? Character.BYTES : 1)) {
-            throw corrupt("a text of " + length + " with " + left() + " bytes left");
+            throw corrupt("the text length " + length + " exceeds the remaining " + left() + " bytes");
         }
         int size = (int) length;
         return isWide ? readWideText(size) : readNarrowText(size);
@@ -148,7 +148,8 @@ public final class ByteReader {
 
     private void require(long length) {
         if (length < 0 || length > left()) {
-            throw corrupt("a length of " + Long.toUnsignedString(length) + " with " + left() + " bytes left");
+            throw corrupt(
+                    "the length " + Long.toUnsignedString(length) + " exceeds the remaining " + left() + " bytes");
         }
     }
 

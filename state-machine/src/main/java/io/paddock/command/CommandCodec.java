@@ -123,17 +123,18 @@ public final class CommandCodec {
     private static BatchHead readHead(ByteReader in) {
         int version = in.readByte();
         if (version < VERSION || version > EnsembleFormat.CURRENT) {
-            throw in.corrupt("a batch of version " + version + ", this software knows " + EnsembleFormat.CURRENT);
+            throw in.corrupt("the batch has format " + version + ", but this release supports formats up to "
+                    + EnsembleFormat.CURRENT);
         }
         long server = in.readUnsigned();
         if (server != (int) server) {
-            throw in.corrupt("the server id " + server);
+            throw in.corrupt("invalid server id " + server);
         }
         long incarnation = in.readUnsigned();
         long sequence = in.readUnsigned();
         int flags = in.readByte();
         if ((flags & ~ENFORCES_QUOTAS) != 0) {
-            throw in.corrupt("the flags " + flags);
+            throw in.corrupt("invalid flags " + flags);
         }
         return new BatchHead((int) server, incarnation, sequence, flags != 0, in.readCount(REQUEST_BYTES_MIN));
     }

@@ -43,7 +43,7 @@ public final class EntryCodec {
         ByteReader in = readerOf(buffer);
         int version = in.readByte();
         if (version != VERSION) {
-            throw in.corrupt("an entry of version " + version + ", this software knows " + VERSION);
+            throw in.corrupt("the entry has version " + version + ", but this release supports version " + VERSION);
         }
         long timeMs = in.readFixedLong();
         int count = in.readCount(BATCH_BYTES_MIN);

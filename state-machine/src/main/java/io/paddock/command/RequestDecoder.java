@@ -50,7 +50,7 @@ final class RequestDecoder {
     private int readNumber(int known) {
         long number = in.readUnsigned();
         if (number < 0 || number > known) {
-            throw in.corrupt("the number " + number + " where " + known + " are known");
+            throw in.corrupt("reference " + number + " is invalid: only " + known + " elements precede it");
         }
         return (int) number;
     }
@@ -92,7 +92,7 @@ final class RequestDecoder {
     private Kind readKind() {
         int number = in.readByte();
         if (number == 0 || number > KINDS.length) {
-            throw in.corrupt("a command of kind " + number);
+            throw in.corrupt("unknown command kind " + number);
         }
         return KINDS[number - 1];
     }
@@ -122,7 +122,7 @@ final class RequestDecoder {
                     SYNC,
                     REMOVE_UNUSED,
                     SET_ENSEMBLE,
-                    DELETE_TREE -> throw in.corrupt("a part of a multi of kind " + kind);
+                    DELETE_TREE -> throw in.corrupt("unknown operation kind " + kind + " in a multi");
         };
     }
 
@@ -143,7 +143,7 @@ final class RequestDecoder {
                 return form;
             }
         }
-        throw in.corrupt("a create of form " + number);
+        throw in.corrupt("unknown create mode " + number);
     }
 
     private List<AclEntry> readAcl() {
@@ -167,7 +167,7 @@ final class RequestDecoder {
                 return error;
             }
         }
-        throw in.corrupt("the error code " + code);
+        throw in.corrupt("unknown error code " + code);
     }
 
     /** Returns the kinds, indexed by their number. */

@@ -37,7 +37,7 @@ final class CheckpointFiles {
 
     static void checkTarget(Path target) throws IOException {
         if (Files.exists(target)) {
-            throw new IOException("the directory " + target + " exists already");
+            throw new IOException("the directory " + target + " already exists");
         }
         Files.createDirectories(target.toAbsolutePath().getParent());
     }

@@ -19,9 +19,9 @@ final class FormatVersion {
      */
     static void check(byte version, String what) {
         if (version < 1 || version > CURRENT) {
-            throw new StoreException("the " + what + " has format version " + version
-                    + ", but this program knows versions 1 to " + CURRENT
-                    + ": the store was written by a newer program, or is damaged");
+            throw new StoreException(
+                    "the " + what + " has format version " + version + ", but this release supports versions 1 to "
+                            + CURRENT + ": a newer release wrote the store, or it is damaged");
         }
     }
 }

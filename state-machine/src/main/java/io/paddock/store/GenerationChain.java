@@ -186,7 +186,7 @@ final class GenerationChain {
             Thread.currentThread().interrupt();
         }
         if (hasEnded) {
-            throw new StoreException("the store has failed or is closed, and takes nothing more");
+            throw new StoreException("cannot write to the store: it has failed or is closed");
         }
     }
 

@@ -85,7 +85,8 @@ final class RocksStateStore implements Disk {
             try {
                 byte[] format = database.get(KeyLayout.FORMAT_KEY);
                 if (format == null) {
-                    throw new StoreException("the directory " + directory + " holds a database that is not a store");
+                    throw new StoreException(
+                            "the directory " + directory + " holds a database that is not a Paddock store");
                 }
                 checkFormat(format, directory);
                 return new RocksStateStore(directory, options, database);
@@ -123,7 +124,7 @@ final class RocksStateStore implements Disk {
             return;
         }
         if (!isEmpty(database)) {
-            throw new StoreException("the directory " + directory + " holds a database that is not a store");
+            throw new StoreException("the directory " + directory + " holds a database that is not a Paddock store");
         }
         markFormat(database, options);
     }

@@ -26,7 +26,7 @@ final class SmallRecordCodec {
     }
 
     static Position decodePosition(byte[] value) {
-        RecordReader in = new RecordReader(value, "record of the position");
+        RecordReader in = new RecordReader(value, "position record");
         Position position = new Position(
                 in.readFixed(),
                 in.readFixed(),
@@ -49,7 +49,7 @@ final class SmallRecordCodec {
     }
 
     static Session decodeSession(long id, byte[] value) {
-        RecordReader in = new RecordReader(value, "record of a session");
+        RecordReader in = new RecordReader(value, "session record");
         Session session =
                 new Session(id, Bytes.of(in.readSized()), in.readInt(), new Owner(in.readInt(), in.readSigned()));
         in.end();
@@ -64,7 +64,7 @@ final class SmallRecordCodec {
     }
 
     static Origin decodeOrigin(byte[] value) {
-        RecordReader in = new RecordReader(value, "record of an origin");
+        RecordReader in = new RecordReader(value, "origin record");
         Origin origin = new Origin(in.readFixed(), in.readFixed());
         in.end();
         return origin;

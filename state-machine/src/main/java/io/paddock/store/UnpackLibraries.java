@@ -68,7 +68,7 @@ public final class UnpackLibraries {
     private static void copy(String name, Path file) throws IOException {
         try (InputStream packed = RocksDB.class.getClassLoader().getResourceAsStream(name)) {
             if (packed == null) {
-                throw new IOException("no jar has " + name);
+                throw new IOException("no jar contains " + name);
             }
             Files.copy(packed, file);
         }

@@ -257,7 +257,7 @@ public final class WriteBehindStore implements StateStore {
 
     /** Waits until all finished entries are written. Not for a thread that is applying an entry. */
     void writeAll() {
-        await(writer.submit(() -> {}), "write what was published");
+        await(writer.submit(() -> {}), "write the applied entries");
     }
 
     @Override

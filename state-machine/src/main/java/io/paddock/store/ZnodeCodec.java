@@ -30,7 +30,7 @@ final class ZnodeCodec {
      */
     static final int SHORT_BYTES_MAX = 256;
 
-    private static final String WHAT = "record of a znode";
+    private static final String WHAT = "znode record";
 
     private static final byte NULL_DATA = 0;
     private static final byte DATA_HERE = 1;
@@ -219,6 +219,6 @@ final class ZnodeCodec {
     }
 
     static Bytes decodeData(byte[] value) {
-        return Bytes.of(new RecordReader(value, "record of a znode's data").readRest());
+        return Bytes.of(new RecordReader(value, "znode data record").readRest());
     }
 }

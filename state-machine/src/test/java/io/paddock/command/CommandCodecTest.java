@@ -216,7 +216,7 @@ class CommandCodecTest {
 
         assertThatThrownBy(() -> CommandCodec.decodeBatch(batch))
                 .isInstanceOf(CorruptEntryException.class)
-                .hasMessageContaining("version 99");
+                .hasMessageContaining("format 99");
         assertThatThrownBy(() -> EntryCodec.decodeEntry(ByteBuffer.wrap(entry)))
                 .isInstanceOf(CorruptEntryException.class)
                 .hasMessageContaining("version 2");

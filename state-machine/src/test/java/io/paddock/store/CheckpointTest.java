@@ -152,7 +152,7 @@ final class CheckpointTest {
 
             assertThatThrownBy(() -> store.checkpoint(directory.resolve("taken")))
                     .isInstanceOf(StoreException.class)
-                    .hasMessageContaining("exists already");
+                    .hasMessageContaining("already exists");
 
             driver.entry();
             assertThat(store.checkpoint(directory.resolve("free"))).isEqualTo(driver.model.position);

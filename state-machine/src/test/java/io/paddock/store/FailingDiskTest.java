@@ -80,7 +80,7 @@ final class FailingDiskTest {
 
         assertThatThrownBy(store::awaitRoom)
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("the store has failed or is closed");
+                .hasMessageContaining("it has failed or is closed");
         assertThat(failures.poll(1, TimeUnit.MINUTES)).hasMessage("broken");
     }
 

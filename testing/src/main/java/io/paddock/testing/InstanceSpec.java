@@ -118,7 +118,7 @@ public final class InstanceSpec {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         } catch (IOException none) {
-            throw new UncheckedIOException("there is no free port", none);
+            throw new UncheckedIOException("no free port is available", none);
         }
     }
 
@@ -126,7 +126,7 @@ public final class InstanceSpec {
         try {
             return Files.createTempDirectory("paddock-test-").toFile();
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot create a folder for a test server's data", failed);
+            throw new UncheckedIOException("cannot create a data directory for a test server", failed);
         }
     }
 

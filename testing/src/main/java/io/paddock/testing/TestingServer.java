@@ -125,7 +125,7 @@ public final class TestingServer implements Closeable {
                 new StartListener() {
                     @Override
                     public void waitingForPeers() {
-                        LOG.debug("{} waits for the others", spec);
+                        LOG.debug("{} is waiting for the other servers", spec);
                     }
 
                     @Override

@@ -176,7 +176,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
             link.connect();
             return sendAll();
         } catch (IOException unreachable) {
-            failed("cannot be sent to", unreachable);
+            failed("cannot send entries to", unreachable);
             return PAUSE_MS_MIN;
         }
     }
@@ -242,11 +242,11 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
             }
             return isRunning() && (isSentByAnAnswer() || (hasAnsweredAll() && sendShort()));
         } catch (IOException unreachable) {
-            failed("cannot be sent to", unreachable);
+            failed("cannot send entries to", unreachable);
             return false;
         } catch (RuntimeException fault) {
             // The same exception will end the appender's thread, and Ratis then replaces the appender.
-            LOG.error("{} could not be sent to at once", getFollower().getName(), fault);
+            LOG.error("unexpected error sending to {}", getFollower().getName(), fault);
             return false;
         } finally {
             turn.unlock();
@@ -295,7 +295,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         // Logs the failures 1, 2, 4, 8 and so on.
         int count = failures.incrementAndGet();
         if (Integer.bitCount(count) == 1) {
-            LOG.info("{} {}, failure {}: {}", what, getFollower().getName(), count, cause.getMessage());
+            LOG.info("{} {} (failure {}): {}", what, getFollower().getName(), count, cause.getMessage());
         }
     }
 
@@ -399,7 +399,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
         @Override
         public void lost(IOException cause) {
             if (takeBack(request)) {
-                failed("no answer of", cause);
+                failed("no answer from", cause);
                 notifyLogAppender();
             }
         }
@@ -432,7 +432,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
                 }
             }
             case INCONSISTENCY -> disagreed(request, reply.getNextIndex());
-            case UNRECOGNIZED -> failed("an unknown answer of", new IOException("result " + reply.getResultValue()));
+            case UNRECOGNIZED -> failed("unknown answer from", new IOException("result " + reply.getResultValue()));
         }
         getLeaderState().onAppendEntriesReply(this, reply);
         if (isFirst || reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS || hasMore()) {
@@ -456,7 +456,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
             forgetAll();
             getFollower().setNextIndex(getNextIndexForInconsistency(request.firstIndex(), replyNextIndex));
         }
-        failed("disagreement about the log with", new IOException("its next entry is " + replyNextIndex));
+        failed("log mismatch with", new IOException("its next entry is " + replyNextIndex));
     }
 
     /** Marks all requests in flight as not sent. Returns false if this request is not in flight any more. */
@@ -507,9 +507,9 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
             case SUCCESS, SNAPSHOT_UNAVAILABLE -> follower.setAttemptedToInstallSnapshot();
             case ALREADY_INSTALLED, SNAPSHOT_INSTALLED -> installed(reply.getSnapshotIndex());
             case NOT_LEADER -> onFollowerTerm(reply.getTerm());
-            case IN_PROGRESS -> LOG.debug("{} fetches a snapshot", follower.getName());
+            case IN_PROGRESS -> LOG.debug("{} is fetching a snapshot", follower.getName());
             case CONF_MISMATCH, SNAPSHOT_EXPIRED, UNRECOGNIZED ->
-                LOG.error("{} answered {} to the offer of a snapshot", follower.getName(), reply.getResult());
+                LOG.error("unexpected answer from {} to a snapshot offer: {}", follower.getName(), reply.getResult());
         }
         return SNAPSHOT_PAUSE_MS;
     }

@@ -50,10 +50,10 @@ public final class ElectionPause {
                 LOG.info("an election stopped Raft before elections were paused or resumed; restarting Raft");
                 return;
             }
-            throw new IOException("elections could not be paused or resumed", RatisTypes.unwrapped(e));
+            throw new IOException("could not pause or resume elections", RatisTypes.unwrapped(e));
         }
         if (!reply.isSuccess()) {
-            throw new IOException("elections could not be paused or resumed", reply.getException());
+            throw new IOException("could not pause or resume elections", reply.getException());
         }
     }
 }

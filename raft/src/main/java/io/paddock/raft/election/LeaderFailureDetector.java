@@ -98,7 +98,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     private static Thread newThread(Runnable task, FatalHandler fatal) {
         Thread thread = new Thread(task, "raft-lost-leader");
         thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((t, fault) -> fatal.halt("the watch over the leader failed", fault));
+        thread.setUncaughtExceptionHandler((t, fault) -> fatal.halt("the leader failure detector failed", fault));
         return thread;
     }
 
@@ -131,7 +131,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
 
     /** Tries as long as the leader is lost, but not longer than the election timeout, after which Ratis itself acts. */
     private void seekSuccessor(RaftPeerId leader) {
-        LOG.info("the connection of the leader, server {}, ended", leader);
+        LOG.info("lost the connection to the leader, server {}", leader);
         long begin = System.nanoTime();
         try {
             for (int tries = 0; System.nanoTime() - begin < patienceNanos; tries++) {
@@ -146,16 +146,19 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
                 TimeUnit.MILLISECONDS.sleep(
                         pauseMs + ThreadLocalRandom.current().nextLong(pauseMs));
             }
-            LOG.info("no majority has lost server {}: the time-outs decide", leader);
+            LOG.info("no majority confirmed that leader {} is gone; waiting for the election time-out", leader);
         } catch (IOException unknown) {
-            LOG.info("the time-outs decide whether server {} is lost: {}", leader, unknown.getMessage());
+            LOG.info(
+                    "cannot check whether leader {} is gone ({}); waiting for the election time-out",
+                    leader,
+                    unknown.getMessage());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (IllegalStateException fault) {
             if (!isClosed && division.getInfo().isAlive()) {
                 throw fault;
             }
-            LOG.debug("Raft ended meanwhile", fault);
+            LOG.debug("Raft stopped during the check of the leader", fault);
         }
     }
 
@@ -240,7 +243,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         try {
             return answer.get();
         } catch (ExecutionException unheard) {
-            LOG.debug("a voter did not answer whether the leader is lost", unheard);
+            LOG.debug("a voter did not answer whether the leader is gone", unheard);
             return false;
         }
     }
@@ -283,10 +286,14 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
                 RatisTypes.serverId(candidate),
                 question.getCandidateTerm(),
                 RatisTypes.position(TermIndex.valueOf(question.getCandidateLastEntry())));
-        Optional<String> objection = isVoter(candidate) ? objection(claim) : Optional.of("it has no vote");
+        Optional<String> objection = isVoter(candidate) ? objection(claim) : Optional.of("it is not a voter");
         if (objection.isPresent()) {
             refusals.incrementAndGet();
-            LOG.debug("server {} is not to follow the leader of term {}: {}", candidate, claim.term(), objection.get());
+            LOG.debug(
+                    "not supporting server {} as successor to the leader of term {}: {}",
+                    candidate,
+                    claim.term(),
+                    objection.get());
         }
         return RequestVoteReplyProto.newBuilder()
                 .setServerReply(RaftRpcReplyProto.newBuilder()
@@ -301,7 +308,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     private Optional<String> objection(Claim claim) throws IOException {
         Optional<View> view = view();
         if (view.isEmpty()) {
-            return Optional.of("Raft does not run here");
+            return Optional.of("Raft is not running on this server");
         }
         Optional<String> objection = LeaderLossVote.objection(claim, view.get());
         if (objection.isPresent()) {
@@ -314,7 +321,9 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         if (!rpc.isRefusedBy(leader)) {
             return Optional.of("server " + leader + " does not refuse connections");
         }
-        return succession.promise(claim, nowMs()) ? Optional.empty() : Optional.of("another one is");
+        return succession.promise(claim, nowMs())
+                ? Optional.empty()
+                : Optional.of("this server already supports another candidate");
     }
 
     private static long nowMs() {

@@ -57,7 +57,7 @@ final class LeaderLossVote {
      */
     static Optional<String> objection(Claim claim, View view) {
         if (!view.isFollower()) {
-            return Optional.of("this server leads, has no vote, or stands for election");
+            return Optional.of("this server is not a voting follower");
         }
         if (view.term() != claim.term()) {
             return Optional.of("this server is in term " + view.term() + ", not in " + claim.term());
@@ -66,7 +66,7 @@ final class LeaderLossVote {
             return Optional.of("this server knows of no leader of term " + claim.term());
         }
         if (compare(view.last(), claim.last()) > 0) {
-            return Optional.of("this server's log goes further, to " + view.last());
+            return Optional.of("this server's log is longer: it ends at " + view.last());
         }
         return Optional.empty();
     }

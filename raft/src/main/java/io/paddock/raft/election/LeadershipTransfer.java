@@ -41,7 +41,7 @@ public record LeadershipTransfer(RaftServer.Division division, ClientId client, 
             return true;
         }
         Throwable cause = failure == null ? reply.getException() : failure;
-        LOG.info("nobody else leads, as far as this server knows: {}", cause.getMessage());
+        LOG.info("could not confirm the leadership transfer: {}", cause.getMessage());
         LOG.debug("the leadership was not transferred", cause);
         return false;
     }

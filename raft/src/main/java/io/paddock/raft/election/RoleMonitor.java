@@ -53,7 +53,7 @@ public final class RoleMonitor {
                 tell(look.get());
             }
         } catch (Throwable t) {
-            fatal.halt("could not report a change of leader", t);
+            fatal.halt("could not report a leader change", t);
         }
     }
 
@@ -69,7 +69,7 @@ public final class RoleMonitor {
     private void tell(Role now) {
         if (!now.isAlive() && !closed) {
             fatal.halt(
-                    "replication ended by itself; an earlier message has the reason",
+                    "replication stopped unexpectedly; an earlier log message has the reason",
                     new IllegalStateException("Raft was closed"));
         }
         boolean isSameTerm = now.term() == last.term();

@@ -124,7 +124,11 @@ public final class WithheldVote {
             // A candidate that knows of a commit does not count the vote of a server that reports an empty log.
             return server.requestVote(request).toBuilder().clearLastEntry().build();
         }
-        LOG.info("no vote for server {} in term {}", question.getRequestorId().toStringUtf8(), term);
+        LOG.info(
+                "withholding the vote from server {} in term {}, because this server lost its data and"
+                        + " may have voted before",
+                question.getRequestorId().toStringUtf8(),
+                term);
         return RequestVoteReplyProto.newBuilder()
                 .setServerReply(RaftRpcReplyProto.newBuilder()
                         .setRequestorId(question.getRequestorId())

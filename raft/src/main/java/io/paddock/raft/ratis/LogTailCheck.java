@@ -110,7 +110,7 @@ final class LogTailCheck {
 
     private IOException damaged(Segment segment, SegmentReader reader) {
         return new DamagedLogException("the log is damaged: " + segment.file() + " is not readable after entry "
-                + reader.lastIndex() + ", but more of it was on disk");
+                + reader.lastIndex() + ", although later entries were flushed");
     }
 
     private void cut(Segment segment, SegmentReader reader) throws IOException {
@@ -118,7 +118,7 @@ final class LogTailCheck {
             throw damaged(segment, reader);
         }
         LOG.warn(
-                "{} ends in {} bytes that were never flushed, after entry {}; they are cut off",
+                "{} ends in {} bytes that were never flushed, after entry {}; truncating them",
                 segment.file(),
                 Files.size(segment.file()) - reader.bytes(),
                 reader.lastIndex());

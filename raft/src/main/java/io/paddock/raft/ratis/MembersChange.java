@@ -104,7 +104,7 @@ public final class MembersChange {
     }
 
     private MembersOutcome outcome(List<RaftMember> expected, Throwable failure) {
-        LOG.info("the members were not changed", failure);
+        LOG.info("the membership change failed", failure);
         if (failure instanceof NotLeaderException || failure instanceof LeaderSteppingDownException) {
             return MembersOutcome.NOT_LEADER;
         }

@@ -55,16 +55,16 @@ public final class NoMetricRegistries extends MetricRegistries {
 
     @Override
     public void addReporterRegistration(Consumer<RatisMetricRegistry> begin, Consumer<RatisMetricRegistry> end) {
-        throw new UnsupportedOperationException("there is nothing to report");
+        throw new UnsupportedOperationException("Ratis metrics are disabled");
     }
 
     @Override
     public void enableJmxReporter() {
-        throw new UnsupportedOperationException("there is nothing to report");
+        throw new UnsupportedOperationException("Ratis metrics are disabled");
     }
 
     @Override
     public void enableConsoleReporter(TimeDuration period) {
-        throw new UnsupportedOperationException("there is nothing to report");
+        throw new UnsupportedOperationException("Ratis metrics are disabled");
     }
 }

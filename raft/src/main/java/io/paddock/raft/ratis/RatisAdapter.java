@@ -156,7 +156,7 @@ public final class RatisAdapter extends BaseStateMachine {
                 state.membersChanged(members, term, index);
             }
         } catch (Throwable t) {
-            fatal.halt("could not apply the members at " + index + " of term " + term, t);
+            fatal.halt("could not apply the membership change at entry " + index + " of term " + term, t);
             throw t;
         }
         setLastAppliedTermIndex(TermIndex.valueOf(term, index));
@@ -222,7 +222,7 @@ public final class RatisAdapter extends BaseStateMachine {
             try {
                 UnsafeByteOperations.unsafeWriteTo(bytes, taker);
             } catch (IOException e) {
-                throw new IllegalStateException("memory cannot fail", e);
+                throw new IllegalStateException("writing to memory cannot fail", e);
             }
             return taker.taken.length == bytes.size() ? taker.taken : bytes.toByteArray();
         }

@@ -40,10 +40,10 @@ public final class RatisShutdown {
                 }
             }
         } catch (TimeoutException e) {
-            throw new IOException("Raft did not end within " + patienceS + " s", e);
+            throw new IOException("Raft did not stop within " + patienceS + " s", e);
         } catch (ExecutionException failed) {
             throw new IOException(
-                    "Raft did not end cleanly: " + failed.getCause().getMessage(), failed.getCause());
+                    "Raft did not stop cleanly: " + failed.getCause().getMessage(), failed.getCause());
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

@@ -56,7 +56,7 @@ public final class RatisStatus {
             case CANDIDATE -> RaftRole.CANDIDATE;
             case FOLLOWER -> RaftRole.FOLLOWER;
             case LISTENER -> RaftRole.OBSERVER;
-            case UNRECOGNIZED -> throw new IllegalStateException("a role that Ratis does not know");
+            case UNRECOGNIZED -> throw new IllegalStateException("Ratis reported an unknown role");
         };
     }
 

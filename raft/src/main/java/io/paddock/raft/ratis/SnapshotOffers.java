@@ -43,7 +43,7 @@ public final class SnapshotOffers {
     /** Answers an offer. Does not wait for the snapshot. */
     public InstallSnapshotReplyProto answer(InstallSnapshotRequestProto offer) throws IOException {
         if (!offer.hasNotification() || !offer.hasLastRaftConfigurationLogEntryProto()) {
-            throw new IOException("expected the notice of a snapshot, with members");
+            throw new IOException("expected a snapshot notice that lists the members");
         }
         AppendEntriesReplyProto heard = hearLeader(offer);
         if (heard.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
@@ -76,7 +76,8 @@ public final class SnapshotOffers {
         try {
             return server.appendEntriesAsync(heartbeat).join();
         } catch (CompletionException e) {
-            throw new IOException("the leader could not be heard", RatisTypes.unwrapped(e));
+            throw new IOException(
+                    "could not process the leader's snapshot offer as a heartbeat", RatisTypes.unwrapped(e));
         }
     }
 

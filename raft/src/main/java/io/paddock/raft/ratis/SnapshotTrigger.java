@@ -72,7 +72,7 @@ public final class SnapshotTrigger {
                 fatal.halt("the snapshot thread was interrupted", e);
             }
         } catch (Throwable t) {
-            fatal.halt("could not make a snapshot", t);
+            fatal.halt("could not create a snapshot", t);
         }
     }
 

@@ -43,12 +43,13 @@ public final class SoleMember {
         boolean standsAlone = settings.self().raftPort() == RaftMember.NO_PORT;
         if (standsAlone && !isSole && mode != StartMode.ALONE) {
             throw new IOException("the data belongs to the ensemble of servers " + RaftMember.roster(members)
-                    + ", and the configuration lists no others: give it their server.N lines."
-                    + " If they are lost for ever, paddock.startAlone=true has this server go on alone");
+                    + ", but the configuration lists no other servers: add their server.N lines. If they are lost"
+                    + " permanently, set paddock.startAlone=true to run this server alone");
         }
         if (stoodAlone && !standsAlone && witness.saysMember()) {
-            throw new IOException("this server has data, and the others have begun an ensemble without it:"
-                    + " stop them, remove their data, and start them when this server runs");
+            throw new IOException(
+                    "this server has data, but the other servers have formed an ensemble without it: stop them,"
+                            + " remove their data, and start them again once this server is running");
         }
         return standsAlone ? !isSole : stoodAlone;
     }

@@ -53,7 +53,7 @@ public final class StartupCheck {
                     + " but there is no entry in " + settings.logDirectory());
         }
         if (!log.isEmpty() && log.last() < applied && !snapshotIsEnough) {
-            throw new DamagedLogException("the log has lost its end: the state is at " + state.applied()
+            throw new DamagedLogException("the end of the log is missing: the state is at " + state.applied()
                     + " but the log in " + settings.logDirectory() + " ends at entry " + log.last());
         }
         if (!log.isEmpty() && log.last() < newest.index()) {
@@ -80,7 +80,7 @@ public final class StartupCheck {
         } catch (InvalidProtocolBufferException e) {
             LOG.error("{} is not readable", file, e);
         }
-        throw new DamagedLogException("the members are damaged: " + file + " does not hold them");
+        throw new DamagedLogException("the membership file " + file + " is damaged");
     }
 
     /** A checkpoint ahead of the state was received and its installation cut short, or the state was lost. */
@@ -107,7 +107,9 @@ public final class StartupCheck {
                     + ", the newest snapshot is at " + newest() + " and the state at " + state.applied());
         }
         LOG.warn(
-                "the snapshot before entry {} is missing; making one of the state at {}", log.first(), state.applied());
+                "the snapshot before entry {} is missing; creating one from the state at {}",
+                log.first(),
+                state.applied());
         var target = snapshots.unfinished();
         return snapshots.finish(target, state.checkpoint(target)).position();
     }

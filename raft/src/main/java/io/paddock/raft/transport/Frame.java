@@ -74,8 +74,8 @@ public final class Frame {
 
         static Kind of(int code) throws IOException {
             if (code < 1 || code > ALL.length) {
-                throw new IOException(
-                        "a frame of kind " + code + ": this is no server of Paddock, or of another version");
+                throw new IOException("unknown frame kind " + code
+                        + ": the other side is not a Paddock server, or uses another protocol version");
             }
             return ALL[code - 1];
         }

@@ -137,7 +137,7 @@ final class FrameChannel implements Closeable {
     Frame receive() throws IOException {
         int length = in.readInt() - Frame.HEADER_BYTES;
         if (length < 0 || length > bodyBytesMax) {
-            throw new IOException("a frame of " + length + " bytes, the most is " + bodyBytesMax);
+            throw new IOException("invalid frame length " + length + ": the limit is " + bodyBytesMax + " bytes");
         }
         Frame.Kind kind = Frame.Kind.of(in.readByte());
         long callId = in.readLong();

@@ -30,7 +30,8 @@ record GuardedRequests(PeerGuard guard) {
     RequestVoteRequestProto vote(Frame frame) throws IOException {
         RequestVoteRequestProto request = decode(RequestVoteRequestProto.parser(), frame);
         if (!guard.mayVoteFor(sender(request.getServerRequest()))) {
-            throw new IOException("this server does not vote before others have confirmed that it has its data");
+            throw new IOException(
+                    "this server does not vote until other servers have confirmed that it has not lost data");
         }
         checkHistory(request.getServerRequest(), frame, false);
         return request;

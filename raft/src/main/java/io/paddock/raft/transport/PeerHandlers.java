@@ -25,7 +25,7 @@ public record PeerHandlers(
     static final PeerHandlers NONE = new PeerHandlers(
             LeaderWatch.NONE,
             offer -> {
-                throw new IOException("this server takes no snapshots yet");
+                throw new IOException("this server does not accept snapshots yet");
             },
             candidate -> {
                 throw new IOException("this server does not vote yet");

@@ -237,7 +237,7 @@ public final class PeerLink implements Closeable {
             }
             // A thread that closed the connection meanwhile may have missed this request.
             if (!isOpen) {
-                loseAll(new IOException("the connection to " + name + " ended"));
+                loseAll(new IOException("the connection to " + name + " was closed"));
             }
         }
 
@@ -262,8 +262,8 @@ public final class PeerLink implements Closeable {
             } catch (IOException broken) {
                 end(broken);
             } catch (RuntimeException fault) {
-                LOG.error("an answer of {} could not be taken", name, fault);
-                end(new IOException("an error here", fault));
+                LOG.error("unexpected failure while handling an answer from {}", name, fault);
+                end(new IOException("internal error", fault));
             }
         }
 

@@ -93,7 +93,7 @@ final class PeerListener implements Closeable {
                 // Also when there are too many threads: the next connection may have better luck, and nobody else
                 // accepts it.
                 if (!isClosed) {
-                    LOG.warn("cannot accept the connection of a peer: {}", failed.getMessage());
+                    LOG.warn("cannot accept a connection from another server: {}", failed.getMessage());
                 }
             }
         }
@@ -132,7 +132,7 @@ final class PeerListener implements Closeable {
                 if (!isKnown
                         && (isOffer || frame.kind() == Frame.Kind.APPEND)
                         && handlers.watch().isOnlyVoter()) {
-                    throw new IOException("it leads another ensemble, and this server's log is not to be replaced");
+                    throw new IOException("it leads another ensemble, and must not replace this server's log");
                 }
                 if (!isKnown && frame.kind() == Frame.Kind.APPEND) {
                     isKnown = true;
@@ -144,7 +144,7 @@ final class PeerListener implements Closeable {
             LOG.debug("{} closed its connection", accepted.getRemoteSocketAddress());
         } catch (IOException broken) {
             if (!isClosed) {
-                LOG.info("the connection of {} ends: {}", accepted.getRemoteSocketAddress(), broken.getMessage());
+                LOG.info("closing the connection from {}: {}", accepted.getRemoteSocketAddress(), broken.getMessage());
             }
         } finally {
             if (channel != null) {
@@ -185,7 +185,7 @@ final class PeerListener implements Closeable {
                 case START_ELECTION -> answer(channel, frame, server.startLeaderElection(requests.transfer(frame)));
                 case SNAPSHOT_NOTICE -> answer(channel, frame, handlers.offers().answer(requests.offer(frame)));
                 case LEADER_LOST -> answer(channel, frame, handlers.watch().asked(requests.vote(frame)));
-                case FAILED, APPENDED_WITHOUT_CLIENTS -> throw new IOException(frame.kind() + " is no question");
+                case FAILED, APPENDED_WITHOUT_CLIENTS -> throw new IOException(frame.kind() + " is not a request");
             }
         } catch (IOException | RuntimeException refused) {
             fail(channel, frame, refused);

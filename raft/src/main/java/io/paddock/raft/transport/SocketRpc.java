@@ -85,7 +85,7 @@ public final class SocketRpc implements RaftServerRpc {
         try {
             listener = new PeerListener(server, handlers, sockets, sockets.listen(port), bodyBytesMax, hasClients);
         } catch (IOException taken) {
-            throw new IOException("cannot listen for peers on port " + port + ": " + taken.getMessage(), taken);
+            throw new IOException("cannot listen for other servers on port " + port + ": " + taken.getMessage(), taken);
         }
         listener.start();
     }
@@ -182,7 +182,7 @@ public final class SocketRpc implements RaftServerRpc {
     private String addressOf(RaftPeerId peer) throws IOException {
         String address = current.apply(peer, addresses.getOrDefault(peer, ""));
         if (address.isEmpty()) {
-            throw new IOException("no address is known of server " + peer);
+            throw new IOException("the address of server " + peer + " is not known");
         }
         return address;
     }

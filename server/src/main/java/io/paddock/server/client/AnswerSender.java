@@ -87,7 +87,7 @@ final class AnswerSender {
 
     private void awaitClient() {
         if (outbox.backlog() > gate.limits().outboxBytesMax()) {
-            giveUp("more than " + gate.limits().outboxBytesMax() + " bytes wait for it (paddock.outboxBytesMax)");
+            giveUp("more than " + gate.limits().outboxBytesMax() + " bytes are queued for it (paddock.outboxBytesMax)");
             return;
         }
         isBlocked = true;
@@ -118,7 +118,7 @@ final class AnswerSender {
         if (leftNanos > 0) {
             watch(leftNanos);
         } else {
-            giveUp("it has taken nothing for " + TimeUnit.NANOSECONDS.toMillis(patienceNanos())
+            giveUp("it has read nothing for " + TimeUnit.NANOSECONDS.toMillis(patienceNanos())
                     + " ms, its session time-out");
         }
     }

@@ -168,7 +168,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event == ChannelInputShutdownEvent.INSTANCE && !isWord) {
             countDrop();
-            close("the client ended its side");
+            close("the client closed its side of the connection");
         }
         if (event instanceof SslHandshakeCompletionEvent tls) {
             if (tls.isSuccess()) {
@@ -469,7 +469,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         Call call = gate.rules().applyTo(RequestReader.read(code, frame));
         boolean isProof = code == OpCode.AUTH || code == OpCode.SASL;
         if (isProof && call.kind() == Call.Kind.REFUSED) {
-            close("a record of opcode " + code.number() + " that is none");
+            close("a malformed request with opcode " + code.number());
             return;
         }
         switch (call.kind()) {
@@ -593,7 +593,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             refusals.connectionFailed(cause, isSecure);
             return;
         }
-        LOG.error("a request of {} could not be handled, its connection ends", ctx.channel(), cause);
-        close("an error here");
+        LOG.error("unexpected failure while handling a request from {}; closing its connection", ctx.channel(), cause);
+        close("internal error");
     }
 }

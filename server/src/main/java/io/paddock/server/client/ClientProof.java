@@ -72,13 +72,13 @@ final class ClientProof {
                         ? Conclusion.accepted(ReplyWriter.reply(xid, NO_ZXID, ErrorCode.OK))
                         : Conclusion.refused(
                                 ReplyWriter.reply(xid, NO_ZXID, ErrorCode.AUTH_FAILED),
-                                "there is no memory for all that it has proven to be, the last by scheme "
-                                        + call.scheme());
+                                "this server has no memory for another identity of this client (scheme " + call.scheme()
+                                        + ")");
             case FAILED ->
                 Conclusion.refused(
                         ReplyWriter.reply(xid, NO_ZXID, ErrorCode.AUTH_FAILED),
-                        "it failed to prove who it is by scheme " + call.scheme());
-            case STRANGER -> new Conclusion(Optional.empty(), false, "it wants another ensemble");
+                        "its credentials for the scheme " + call.scheme() + " were rejected");
+            case STRANGER -> new Conclusion(Optional.empty(), false, "it expects another ensemble name");
         };
     }
 
@@ -137,6 +137,6 @@ final class ClientProof {
         pipeline.auditRefusal(request, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.name());
         return Conclusion.refused(
                 ReplyWriter.reply(request.xid(), NO_ZXID, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH),
-                "it has proven nothing by any of " + policy.enforcedSchemes());
+                "it has not authenticated with any of the required schemes " + policy.enforcedSchemes());
     }
 }

@@ -79,7 +79,7 @@ public final class ClientTls {
         try {
             return Made.of(material);
         } catch (IOException e) {
-            throw new UncheckedIOException("keys that were read again do not fit what is wanted", e);
+            throw new UncheckedIOException("cannot set up TLS with the reloaded keys", e);
         }
     }
 }

@@ -83,7 +83,7 @@ public final class ConnectionTable implements ConnectedClients {
                     TimeUnit.NANOSECONDS.toMillis(now - connection.pipeline().lastHeardNanos());
             if (connection.pipeline().timeoutMs() > 0
                     && silentMs > connection.pipeline().timeoutMs()) {
-                connection.closeAfterFlush("nothing was heard of it for " + silentMs + " ms");
+                connection.closeAfterFlush("the client was silent for " + silentMs + " ms");
             }
         }
     }

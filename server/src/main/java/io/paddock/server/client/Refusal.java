@@ -8,13 +8,13 @@ import java.util.Locale;
  */
 public enum Refusal {
     CONNECTIONS_OF_ADDRESS(
-            "it has %d connections already, as many as maxClientCnxns allows",
+            "it already has %d connections, the most that maxClientCnxns allows",
             "Close connections that the application does not need, or raise maxClientCnxns"),
     CONNECTIONS(
-            "this server has %d connections already, as many as maxCnxns and the limit on open files allow",
+            "this server already has %d connections, the most that maxCnxns and the limit on open files allow",
             "Move clients to other servers, or raise maxCnxns and the limit on open files (ulimit -n)"),
     CONNECTION_RATE(
-            "too many clients connect at once for connection_throttle_tokens",
+            "clients are connecting faster than connection_throttle_tokens allows",
             "Clients retry by themselves; if this lasts, raise connection_throttle_tokens"),
     REQUEST_LENGTH(
             "its request has %d bytes, and jute.maxbuffer allows %d",
@@ -39,7 +39,8 @@ public enum Refusal {
             "it has seen transaction 0x%x, and this server is at 0x%x",
             "It connects once this server has caught up. On new servers, it connects once you have restored a backup. If the data was replaced in another way, restart the client"),
     READ_ONLY(
-            "this server has lost the others and serves reads only, and the client may want to write",
+            "this server is read-only because it cannot reach a majority, and the client does not"
+                    + " accept read-only servers",
             "Restore the connection to the other servers, or let the client accept read-only servers"),
     AUTHENTICATION(
             "its authentication failed: %s", "Correct its credentials, or the authentication settings of this server"),
@@ -47,7 +48,7 @@ public enum Refusal {
             "it sent plain text to a port that expects TLS",
             "Set zookeeper.client.secure=true in the client, or have it use clientPort"),
     TLS_NO_CERTIFICATE(
-            "it shows no certificate, and this server requires one",
+            "it presents no certificate, and this server requires one",
             "Set ssl.keyStore.location in the client to a certificate of an authority in this server's"
                     + " ssl.trustStore.location, or ssl.clientAuth=want in this server"),
     TLS_UNTRUSTED_CLIENT(

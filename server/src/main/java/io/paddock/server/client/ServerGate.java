@@ -239,7 +239,7 @@ public final class ServerGate implements ClientGate {
         } catch (ClientGoneException gone) {
             LOG.debug("stopped answering {}: {}", word, gone.getMessage());
         } catch (IOException | RuntimeException fault) {
-            LOG.error("{} could not be answered", word, fault);
+            LOG.error("unexpected failure while answering {}", word, fault);
         }
     }
 

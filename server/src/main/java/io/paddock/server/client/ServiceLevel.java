@@ -40,7 +40,7 @@ public final class ServiceLevel {
         if (quarantine.isActive()) {
             gate.connections().sendAllAway("this server is out of service");
         } else if (!raft.isMember()) {
-            gate.connections().sendAllAway("this server is no member of the ensemble");
+            gate.connections().sendAllAway("this server is not a member of the ensemble");
         } else if (settings.readOnlyModeEnabled()) {
             serveReaders(aloneMs);
         } else if (aloneMs > settings.syncLimitMs()) {
@@ -51,7 +51,7 @@ public final class ServiceLevel {
     private void serveReaders(long aloneMs) {
         if (aloneMs > Math.max(READ_ONLY_AFTER_MS, settings.tickTimeMs()) && gate.beginReadOnly()) {
             LOG.info("no leader for {} ms: this server is read-only until it finds one", aloneMs);
-            gate.connections().sendAllAway("this server serves reads only");
+            gate.connections().sendAllAway("this server has become read-only");
         }
         if (gate.isReadOnly()) {
             gate.connections().closeSilent();

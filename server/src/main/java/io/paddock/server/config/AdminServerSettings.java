@@ -88,7 +88,7 @@ public record AdminServerSettings(
         if (!path.startsWith("/") || path.endsWith("/")) {
             throw SettingSource.wrong(
                     source.find("admin.commandURL").orElseThrow(),
-                    "expected a path that begins with / and does not end so");
+                    "expected a path that begins with / and does not end with /");
         }
         return path;
     }

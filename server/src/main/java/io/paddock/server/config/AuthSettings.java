@@ -99,8 +99,9 @@ public record AuthSettings(
         if (!digest.isEmpty() && !isDigest(digest.substring(SUPER.length()), algorithm)) {
             source.warn(
                     setting.orElseThrow(),
-                    "is no digest, so there is no super user: expected super: and what this command prints: printf"
-                            + " %s super:PASSWORD | openssl dgst -" + opensslNameOf(algorithm) + " -binary | base64");
+                    "is not a digest, so the super user is disabled: expected super: followed by the output of:"
+                            + " printf %s super:PASSWORD | openssl dgst -" + opensslNameOf(algorithm)
+                            + " -binary | base64");
         }
         return digest;
     }
@@ -124,7 +125,7 @@ public record AuthSettings(
             return MessageDigest.getInstance(name).getAlgorithm();
         } catch (NoSuchAlgorithmException e) {
             throw SettingSource.wrong(
-                    source.find(DIGEST_ALGORITHM).orElseThrow(), "expected a digest of the Java platform", e);
+                    source.find(DIGEST_ALGORITHM).orElseThrow(), "expected a digest algorithm that Java supports", e);
         }
     }
 
@@ -144,7 +145,7 @@ public record AuthSettings(
                 schemes.add(scheme);
             } else if (!setting.plain().isEmpty()) {
                 throw SettingSource.wrong(
-                        setting, "expected the provider of ZooKeeper for digest, ip, sasl, x509 or ensemble");
+                        setting, "expected ZooKeeper's provider class for digest, ip, sasl, x509 or ensemble");
             }
         }
         return schemes;
@@ -168,7 +169,7 @@ public record AuthSettings(
             if (!SCHEMES.contains(scheme)) {
                 throw SettingSource.wrong(
                         source.find("enforce.auth.schemes").orElseThrow(),
-                        "expected schemes of " + String.join(", ", SCHEMES));
+                        "expected one or more of the schemes " + String.join(", ", SCHEMES));
             }
         }
         return schemes;

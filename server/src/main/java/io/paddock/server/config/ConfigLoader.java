@@ -44,7 +44,7 @@ public final class ConfigLoader {
         }
         Path file = Path.of(arguments[0]);
         Path given = Files.isDirectory(file) ? file.resolve("zoo.cfg") : file;
-        String text = new Disk().read(given).orElseThrow(() -> new ConfigException(given + ": there is no such file"));
+        String text = new Disk().read(given).orElseThrow(() -> new ConfigException(given + ": no such file"));
         return ZooCfgParser.of(given.toString(), text, surroundings);
     }
 

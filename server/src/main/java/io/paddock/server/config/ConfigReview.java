@@ -57,11 +57,11 @@ final class ConfigReview {
                             .or(() -> source.find(ADMIN_PORT))
                             .ifPresent(setting -> source.warn(
                                     setting,
-                                    "is in conflict: metrics and the admin server both have port "
+                                    "causes a conflict: metrics and the admin server both use port "
                                             + port.address().port()
-                                            + ", so one of them does not open; set another port"));
+                                            + ", so one of them cannot start; set another port"));
                 } else if (port.isTakenBy(other)) {
-                    throw new ConfigException(place(port) + ": expected another port than " + place(other)
+                    throw new ConfigException(place(port) + ": expected a different port from " + place(other)
                             + " but both are " + port.address().port());
                 }
             }
@@ -106,7 +106,7 @@ final class ConfigReview {
         }
         throw SettingSource.wrong(
                 source.find(SCHEMES).orElseThrow(),
-                "expected a scheme by which clients can authenticate at this server, or none of them is served,");
+                "no client could log in: expected a scheme that this server supports");
     }
 
     private boolean canBeProven(String scheme) {
@@ -138,8 +138,9 @@ final class ConfigReview {
                 source.find("server." + member.id())
                         .ifPresent(line -> source.warn(
                                 line,
-                                "is at " + address.host() + ", which is another machine for each server: write the name"
-                                        + " by which the others find server " + member.id()));
+                                "uses the address " + address.host()
+                                        + ", which means a different machine on each server: use the name by which the other"
+                                        + " servers reach server " + member.id()));
             }
         }
     }
@@ -150,7 +151,8 @@ final class ConfigReview {
             Optional<Setting> cause = source.find("maxSessionTimeout").or(() -> source.find("tickTime"));
             cause.ifPresent(setting -> source.warn(
                     setting,
-                    "is in milliseconds: sessions end after " + max + " ms, before most clients are heard again"));
+                    "is in milliseconds: sessions expire after " + max
+                            + " ms, before most clients send their next ping"));
         }
     }
 
@@ -158,21 +160,21 @@ final class ConfigReview {
         boolean isClientTls = !config.clientPort().tls().isNone();
         boolean isOperatorTls = !config.admin().server().tls().isNone()
                 || !config.admin().metrics().tls().isNone();
-        warnUnless(isClientTls, "ssl.keyStore.location", "no client port speaks TLS; set secureClientPort");
+        warnUnless(isClientTls, "ssl.keyStore.location", "no client port uses TLS; set secureClientPort");
         for (String check : List.of("crl", "ocsp")) {
             warnUnless(
                     isClientTls || isOff("ssl." + check),
                     "ssl." + check,
-                    "no client port speaks TLS; set secureClientPort");
+                    "no client port uses TLS; set secureClientPort");
             warnUnless(
                     isOperatorTls || !config.peerTls().isNone() || isOff("ssl.quorum." + check),
                     "ssl.quorum." + check,
-                    "the servers speak plain text with each other; set sslQuorum=true");
+                    "the connections between servers do not use TLS; set sslQuorum=true");
         }
         warnUnless(
                 isOperatorTls || !config.peerTls().isNone(),
                 "ssl.quorum.keyStore.location",
-                "the servers speak plain text with each other; set sslQuorum=true");
+                "the connections between servers do not use TLS; set sslQuorum=true");
     }
 
     private boolean isOff(String name) {
@@ -207,7 +209,7 @@ final class ConfigReview {
         warnUnless(
                 hasCertificates(),
                 "X509AuthenticationProvider.superUser",
-                "no client shows a certificate; set secureClientPort, and ssl.clientAuth=need or want");
+                "no client presents a certificate; set secureClientPort, and ssl.clientAuth=need or want");
         warnUnless(
                 auth.digestEnabled(),
                 "DigestAuthenticationProvider.superDigest",
@@ -215,7 +217,8 @@ final class ConfigReview {
         warnUnless(
                 auth.providedSchemes().contains("ensemble"),
                 "ensembleAuthName",
-                "no client is asked for it; set authProvider.1=org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider");
+                "no provider checks the name; set"
+                        + " authProvider.1=org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider");
         for (String name : List.of("superUser", "letAnySaslUserDoX", "SASLAuthenticationProvider.superPassword")) {
             warnUnless(
                     !auth.jaasFile().isEmpty(),
@@ -248,7 +251,7 @@ final class ConfigReview {
         warnUnless(
                 config.requestThrottle().isEnabled(),
                 "request_throttle_stall_time",
-                "no request waits; set request_throttle_max_requests");
+                "requests are not throttled; set request_throttle_max_requests");
         for (String name : List.of("fill_time", "fill_count", "freeze_time", "drop_increase", "drop_decrease")) {
             warnUnless(
                     config.connectionThrottle().isEnabled(),

@@ -38,7 +38,7 @@ final class EnsembleReader {
         if (dynamicFile.isPresent()) {
             if (!members.isEmpty()) {
                 throw SettingSource.wrong(
-                        dynamicFile.get(), "expected all server.N lines in the dynamic file, none in this one,");
+                        dynamicFile.get(), "expected server.N lines only in the dynamic file, not also in this file,");
             }
             members = dynamicMembers(dynamicFile.get());
         }
@@ -63,7 +63,8 @@ final class EnsembleReader {
     private static List<EnsembleMember> members(SettingSource source) throws ConfigException {
         for (String prefix : List.of("group", "weight")) {
             for (Setting setting : source.withPrefix(prefix).values()) {
-                throw SettingSource.wrong(setting, "hierarchical quorums are not supported: expected no such line");
+                throw SettingSource.wrong(
+                        setting, "hierarchical quorums are not supported: expected this setting to be absent");
             }
         }
         List<EnsembleMember> members = new ArrayList<>();
@@ -92,7 +93,7 @@ final class EnsembleReader {
                 Integer owner = owners.put(address.toString().toLowerCase(Locale.ROOT), member.id());
                 if (owner != null) {
                     throw SettingSource.wrong(
-                            lines.get(member.id()), "expected ports that server." + owner + " does not have");
+                            lines.get(member.id()), "expected ports that server." + owner + " does not use");
                 }
             }
         }
@@ -102,7 +103,7 @@ final class EnsembleReader {
         try {
             EnsembleMember member = EnsembleMember.parse(Integer.parseInt(id), line.plain());
             if (member.raftAddress().port() == 0 || member.peerAddress().port() == 0) {
-                throw new IllegalArgumentException("the others cannot find a server at port 0");
+                throw new IllegalArgumentException("other servers cannot connect to port 0");
             }
             return member;
         } catch (NumberFormatException e) {
@@ -154,7 +155,8 @@ final class EnsembleReader {
         }
         if (settings.startsAlone()) {
             throw SettingSource.wrong(
-                    source.find(START_ALONE).orElseThrow(), "expected no server.N lines with it, or false,");
+                    source.find(START_ALONE).orElseThrow(),
+                    "expected false, or a configuration without server.N lines,");
         }
         if (!hasNumber) {
             throw myid.missing();

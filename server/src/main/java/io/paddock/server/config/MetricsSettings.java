@@ -26,7 +26,8 @@ public record MetricsSettings(HostPort listen, boolean tellsOfJvm, TlsSettings t
         if (!provider.isEmpty() && !provider.equals(PROMETHEUS) && !SILENT.contains(provider)) {
             source.warn(
                     source.find(CLASS).orElseThrow(),
-                    "has no effect: metrics are exported to Prometheus, with " + PROMETHEUS + ", and by the word mntr");
+                    "has no effect: metrics are exported to Prometheus, with " + PROMETHEUS
+                            + ", and by the four-letter command mntr");
         }
         HostPort place = new HostPort(
                 source.text("metricsProvider.httpHost", HostPort.ANY_HOST),

@@ -65,7 +65,7 @@ final class MyidFile {
     ConfigException missing() throws ConfigException {
         Path other = path.resolveSibling(NAME_OF_TEXT);
         return new ConfigException(path + " is missing: it must hold this server's number, the N of its server.N line"
-                + (files.exists(other) ? ". Rename " + other + ", which is there" : ""));
+                + (files.exists(other) ? ". Rename the existing file " + other : ""));
     }
 
     /** Explains that the id belongs to no server of the ensemble. */

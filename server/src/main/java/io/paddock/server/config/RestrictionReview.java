@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * a protection that does not exist. A setting whose restriction holds anyway is accepted.
  */
 final class RestrictionReview {
-    private static final String UNSUPPORTED = "is not supported: expected no such line";
+    private static final String UNSUPPORTED = "is not supported: expected this setting to be absent";
     private static final String ZOOKEEPERS_CLASSES = "org.apache.zookeeper.";
     private static final String ENFORCE = "enforce.auth.enabled";
     private static final String SCHEMES = "enforce.auth.schemes";
@@ -80,17 +80,18 @@ final class RestrictionReview {
                 .or(() -> source.find("metricsProvider.httpsPort").filter(port -> !isOneOf(port, "", "-1")));
         if (tls.isPresent()) {
             throw SettingSource.wrong(
-                    tls.get(), "is not supported; admin.needClientAuth protects the metrics: expected no such line");
+                    tls.get(),
+                    "is not supported; admin.needClientAuth protects the metrics: expected this setting to be absent");
         }
     }
 
     /** An operator's own class may filter connections, or pass the audit log to another system. */
     private void checkClasses() throws ConfigException {
-        refuseIf(isForeignClass("serverCnxnFactory"), "serverCnxnFactory", "expected a class of ZooKeeper");
+        refuseIf(isForeignClass("serverCnxnFactory"), "serverCnxnFactory", "expected one of ZooKeeper's own classes");
         refuseIf(
                 config.admin().audits() && isForeignClass("audit.impl.class"),
                 "audit.impl.class",
-                "Log4j writes the audit log: expected a class of ZooKeeper");
+                "Log4j writes the audit log: expected one of ZooKeeper's own classes");
     }
 
     private boolean isForeignClass(String name) {
@@ -125,8 +126,8 @@ final class RestrictionReview {
                 || systemProperties.containsKey("javax.net.ssl.trustStore")) {
             return;
         }
-        String expected =
-                "certificates of all public authorities would count: expected ssl.trustStore.location to be set as well";
+        String expected = "certificates of every public authority would be trusted: expected"
+                + " ssl.trustStore.location to be set as well";
         refuseIf(!config.auth().x509SuperUser().isEmpty(), "X509AuthenticationProvider.superUser", expected);
         refuseIf(config.auth().enforcedSchemes().contains(AclScheme.X509), SCHEMES, expected);
         refuseIf(
@@ -144,7 +145,7 @@ final class RestrictionReview {
         refuseIf(
                 config.auth().skipsAcl() && !isMissing(OperatorSettings.OPERATORS),
                 "skipACL",
-                "makes every client a super user, in spite of " + OperatorSettings.OPERATORS + ": expected no");
+                "makes every client a super user, despite " + OperatorSettings.OPERATORS + ": expected no");
     }
 
     /** An operator who writes {@code false} has switched the restriction off on purpose. */

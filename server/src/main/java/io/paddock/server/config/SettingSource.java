@@ -88,7 +88,7 @@ final class SettingSource {
         Setting setting = new Setting(key, line.value(), file + ":" + line.number());
         Setting earlier = settings.put(key, setting);
         if (earlier != null && earlier.origin().startsWith("-D")) {
-            warn(setting, "wins over " + earlier.origin());
+            warn(setting, "overrides " + earlier.origin());
         } else if (earlier != null) {
             warn(setting, "is set a second time; the value at " + earlier.origin() + " is not used");
         }
@@ -108,7 +108,7 @@ final class SettingSource {
     private Optional<Setting> inOtherSpelling(String key) {
         Setting other = bySpelling.get(Spelling.bare(key));
         if (other != null && understood.add(other.key())) {
-            warn(other, "is taken for " + key);
+            warn(other, "is read as " + key);
         }
         return Optional.ofNullable(other);
     }
@@ -122,7 +122,7 @@ final class SettingSource {
                 String rest = key.substring(prefix.length());
                 found.put(rest, setting);
                 if (!key.startsWith(prefix) && understood.add(key)) {
-                    warn(setting, "is taken for " + prefix + rest);
+                    warn(setting, "is read as " + prefix + rest);
                 }
             }
         });
@@ -173,7 +173,7 @@ final class SettingSource {
             return written;
         }
         if (isForShell) {
-            throw wrong(setting, "expected a path without ~ and variables, which only a shell replaces,");
+            throw wrong(setting, "expected a path without ~ or variables, which only a shell expands,");
         }
         return toPath(setting, plain);
     }
@@ -186,8 +186,8 @@ final class SettingSource {
             throw wrong(
                     setting,
                     isOfLocale
-                            ? "expected a path that this process can name; start it with LC_ALL=C.UTF-8, or another locale of"
-                                    + " UTF-8,"
+                            ? "expected a path that the locale of this process can encode; start it with LC_ALL=C.UTF-8 or"
+                                    + " another UTF-8 locale,"
                             : "expected a path",
                     e);
         }

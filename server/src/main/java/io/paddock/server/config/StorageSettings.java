@@ -50,7 +50,7 @@ public record StorageSettings(
         if (!names.stream().allMatch(name -> name.matches("(0|[1-9][0-9]{0,17}):[0-9a-f]{8}"))) {
             throw SettingSource.wrong(
                     setting.orElseThrow(),
-                    "entries as the log names them, such as 4711:0badc0de, with commas in between");
+                    "expected a comma-separated list of entries as the server logs them, such as 4711:0badc0de,");
         }
         return names;
     }

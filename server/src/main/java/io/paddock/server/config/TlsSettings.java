@@ -107,7 +107,7 @@ public record TlsSettings(
         if (settings.clientAuth() != ClientAuth.NEED) {
             throw SettingSource.wrong(
                     source.find(PEERS + "clientAuth").orElseThrow(),
-                    "expected need, as servers prove themselves both ways,");
+                    "expected need, because servers always authenticate each other,");
         }
         settings.orMissing(source, "sslQuorum", PEERS + "keyStore.location");
         if (settings.trustStore().isNone()) {
@@ -158,7 +158,7 @@ public record TlsSettings(
         for (String key : NOT_SUPPORTED) {
             var setting = source.find(prefix + key);
             if (setting.isPresent() && !setting.get().value().equalsIgnoreCase("false")) {
-                throw SettingSource.wrong(setting.get(), "is not supported: expected no such line");
+                throw SettingSource.wrong(setting.get(), "is not supported: expected this setting to be absent");
             }
         }
         String protocol = source.text(prefix + "protocol", "");

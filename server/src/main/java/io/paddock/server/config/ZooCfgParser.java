@@ -70,8 +70,9 @@ public final class ZooCfgParser {
         EnsembleSettings ensemble = new EnsembleReader(source, surroundings, dataDir).read();
         ClientPortSettings clientPort = ClientPortSettings.from(source, surroundings.files(), clientAddress(ensemble));
         if (clientPort.listen().isNone() && clientPort.secureListen().isNone()) {
-            throw new ConfigException(file + ": clientPort is not set, nor secureClientPort, nor a client port in this"
-                    + " server's server.N line");
+            throw new ConfigException(
+                    file + ": no client port is set: set clientPort, secureClientPort, or a client port in this"
+                            + " server's server.N line");
         }
         AuthSettings auth =
                 AuthSettings.from(source, surroundings.systemProperties().getOrDefault(JAAS_FILE, ""));

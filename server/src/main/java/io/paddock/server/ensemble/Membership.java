@@ -70,13 +70,13 @@ public record Membership(
      */
     void stopOutdated(long newer, FatalHandler fatal) {
         IllegalStateException cause = new IllegalStateException("an earlier start of server " + id()
-                + " had a clock that was ahead, at " + Instant.ofEpochMilli(newer) + "; start this server again");
+                + " ran with a clock that was ahead, at " + Instant.ofEpochMilli(newer) + "; restart this server");
         try {
             identity.prepareStartAbove(newer);
         } catch (IOException failed) {
             cause.addSuppressed(failed);
         }
-        fatal.halt("the ensemble ignores the writes of this start", cause);
+        fatal.halt("the ensemble ignores the writes of this server process", cause);
     }
 
     /** This server as the requester of its own writes. */

@@ -115,7 +115,7 @@ public final class PeerRequestHandler implements PeerHandler {
     /** Usually that server was just elected and is not ready yet. */
     @Override
     public void onNotLeader(int server) {
-        LOG.debug("server {} does not lead", server);
+        LOG.debug("server {} is not the leader", server);
         parts.ifPresent(open -> open.replication().batcher().refusedByLeader());
     }
 

@@ -102,7 +102,7 @@ public final class Replication {
                 published::costOf,
                 time.log()::nowMs,
                 timer::later,
-                fault -> fatal.halt("writes cannot be sent any more", fault));
+                fault -> fatal.halt("cannot send writes to the leader any more", fault));
         wakeups = new ClientWakeups(published.lock());
         leadership = new Leadership(membership.id(), batcher, statistics, onStanding);
         sessions = new SessionDuties(

@@ -159,9 +159,10 @@ public final class OperatorPorts implements AutoCloseable {
             HttpListener listener =
                     HttpListener.open(port, loops, settings.server().idleTimeoutMs(), service, sockets);
             listeners.add(listener);
-            LOG.info("{} over HTTP on {}", what, HostPort.of(listener.address()));
+            LOG.info("serving {} over HTTP on {}", what, HostPort.of(listener.address()));
         } catch (IOException taken) {
-            LOG.warn("clients are served, but not {} over HTTP: {}", what, SystemErrors.explain(taken));
+            LOG.warn(
+                    "this server serves clients, but cannot serve {} over HTTP: {}", what, SystemErrors.explain(taken));
         }
     }
 

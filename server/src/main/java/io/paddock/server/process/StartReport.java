@@ -89,7 +89,7 @@ public final class StartReport {
             out.write(line);
         } catch (IOException unreadable) {
             pipe = Optional.empty();
-            log().info("nobody reads how the start goes", unreadable);
+            log().info("the start script has stopped reading the start status", unreadable);
         }
     }
 

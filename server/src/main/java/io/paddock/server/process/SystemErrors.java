@@ -31,8 +31,10 @@ public final class SystemErrors {
         NO_SPACE("No space left on device", "Free some space there and start the server again"),
         QUOTA("Disk quota exceeded", "Free some space there, or raise the quota of %s"),
         FILE_SIZE("File too large", "Raise the limit on the length of a file (ulimit -f)"),
-        READ_ONLY("Read-only file system", "Mount it writable; after a disk error the kernel mounts it so, see dmesg"),
-        DISK("Input/output error", "The disk fails, see dmesg: replace it"),
+        READ_ONLY(
+                "Read-only file system",
+                "Mount it writable; the kernel remounts a file system read-only after a disk error, see dmesg"),
+        DISK("Input/output error", "The disk is failing, see dmesg: replace it"),
         OPEN_FILES("Too many open files", "Raise the limit on open files (ulimit -n, LimitNOFILE= in a systemd unit)"),
         TAKEN(
                 "Address already in use",
@@ -93,7 +95,7 @@ public final class SystemErrors {
             return String.format(Locale.ROOT, refusal.remedy, user);
         }
         if (cause instanceof BindException) {
-            return "Ports below 1024 are for root: set another one";
+            return "Only root may use ports below 1024: set another port";
         }
         return file(cause, text)
                 .map(file -> permissions(file, user))
@@ -117,7 +119,7 @@ public final class SystemErrors {
             owner = owner(path);
         }
         if (owner.filter(user::equals).isPresent()) {
-            return "The permissions of " + path + " keep its owner " + user + " out: chmod u+rwX " + path;
+            return "The permissions of " + path + " deny access to its owner " + user + ": chmod u+rwX " + path;
         }
         String name = owner.orElse("another user");
         String other = name.equals(ROOT) ? "" : ", or start it as " + name;

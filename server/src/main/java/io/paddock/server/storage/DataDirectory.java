@@ -141,8 +141,8 @@ public record DataDirectory(Path root, Path logRoot) {
         try (Stream<Path> files = Files.list(data)) {
             if (files.anyMatch(file -> file.getFileName().toString().matches("(snapshot|log)\\..*"))) {
                 throw new IOException(
-                        data + " holds the data of a ZooKeeper server: bin/import-zookeeper.sh takes it over"
-                                + " (docs/migrate.md). To begin without it, name another dataDir");
+                        data + " holds the data of a ZooKeeper server: import it with bin/import-zookeeper.sh"
+                                + " (docs/migrate.md). To start without it, set another dataDir");
             }
         }
     }

@@ -28,7 +28,7 @@ class RefusedClientsTest {
 
             assertThat(log.texts())
                     .containsExactly(
-                            "refused client 10.0.0.7: it has 60 connections already, as many as maxClientCnxns allows."
+                            "refused client 10.0.0.7: it already has 60 connections, the most that maxClientCnxns allows."
                                     + " Close connections that the application does not need, or raise maxClientCnxns",
                             "refused client 10.0.0.7: it sent nothing for 60 ms after it connected."
                                     + " Have health checks send ruok; otherwise check the network between the client and this server");

@@ -226,7 +226,7 @@ class ServerGateTest {
     void aConnectionBeforeItsHandshakeStaysOpenWhenClientsAreDisconnected() {
         EmbeddedChannel silent = new EmbeddedChannel(new ClientConnection(gate));
 
-        gate.connections().sendAllAway("this server serves reads only");
+        gate.connections().sendAllAway("this server has become read-only");
         silent.runPendingTasks();
 
         assertThat(silent.isOpen()).isTrue();

@@ -73,7 +73,7 @@ class ConfigLoaderTest {
 
         assertThatThrownBy(() -> ConfigLoader.load(new String[] {missing.toString()}, new Properties()))
                 .isInstanceOf(ConfigException.class)
-                .hasMessage(missing + ": there is no such file");
+                .hasMessage(missing + ": no such file");
     }
 
     @Test

@@ -23,7 +23,7 @@ class ConfigReviewTest {
                 .singleElement()
                 .satisfies(notice -> assertThat(notice.text())
                         .startsWith(
-                                "conf/zoo.cfg:3: DigestAuthenticationProvider.superDigest is no digest, so there is no super user")
+                                "conf/zoo.cfg:3: DigestAuthenticationProvider.superDigest is not a digest, so the super user is disabled")
                         .endsWith("printf %s super:PASSWORD | openssl dgst -sha1 -binary | base64")
                         .doesNotContain("secret"));
     }
@@ -41,10 +41,10 @@ class ConfigReviewTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'secureClientPort=2181\nssl.keyStore.location=/k.jks',conf/zoo.cfg:3: secureClientPort: expected another port than conf/zoo.cfg:2: clientPort but both are 2181",
-        "'admin.serverPort=2181',conf/zoo.cfg:3: admin.serverPort: expected another port than conf/zoo.cfg:2: clientPort but both are 2181",
-        "'server.1=a:2181:2\nserver.2=b:1:2',conf/zoo.cfg:3: server.1: expected another port than conf/zoo.cfg:2: clientPort but both are 2181",
-        "'server.1=a:1:2\nserver.2=A:3:2',conf/zoo.cfg:4: server.2: expected ports that server.1 does not have but found 'A:3:2'"
+        "'secureClientPort=2181\nssl.keyStore.location=/k.jks',conf/zoo.cfg:3: secureClientPort: expected a different port from conf/zoo.cfg:2: clientPort but both are 2181",
+        "'admin.serverPort=2181',conf/zoo.cfg:3: admin.serverPort: expected a different port from conf/zoo.cfg:2: clientPort but both are 2181",
+        "'server.1=a:2181:2\nserver.2=b:1:2',conf/zoo.cfg:3: server.1: expected a different port from conf/zoo.cfg:2: clientPort but both are 2181",
+        "'server.1=a:1:2\nserver.2=A:3:2',conf/zoo.cfg:4: server.2: expected ports that server.1 does not use but found 'A:3:2'"
     })
     void twoSettingsWithTheSamePortAreRefused(String lines, String message) {
         assertThatThrownBy(() -> fixture.parseMore(lines))
@@ -60,7 +60,7 @@ class ConfigReviewTest {
         assertThat(fixture.parseMore(lines).notices())
                 .singleElement()
                 .satisfies(notice ->
-                        assertThat(notice.text()).contains("both have port 7000, so one of them does not open"));
+                        assertThat(notice.text()).contains("both use port 7000, so one of them cannot start"));
     }
 
     @Test
@@ -78,7 +78,7 @@ class ConfigReviewTest {
 
         assertThatThrownBy(() -> fixture.parseMore(lines))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith("conf/zoo.cfg:4: enforce.auth.schemes: expected a scheme by which clients can");
+                .hasMessageStartingWith("conf/zoo.cfg:4: enforce.auth.schemes: no client could log in");
     }
 
     @Test
@@ -88,7 +88,7 @@ class ConfigReviewTest {
                         "conf/zoo.cfg:3: sessionRequireClientSASLAuth: no client could log in: expected")
                 .hasMessageContaining("a JAAS file that names the users");
         assertThatThrownBy(() -> fixture.parseMore("enforce.auth.enabled=true\nenforce.auth.schemes=sasl"))
-                .hasMessageStartingWith("conf/zoo.cfg:4: enforce.auth.schemes: expected a scheme by which clients can");
+                .hasMessageStartingWith("conf/zoo.cfg:4: enforce.auth.schemes: no client could log in");
     }
 
     @ParameterizedTest
@@ -106,9 +106,9 @@ class ConfigReviewTest {
 
     @ParameterizedTest
     @CsvSource({
-        "localhost:1:2,b:1:2,server.1 is at localhost",
-        "a:1:2,127.0.0.1:1:2,server.2 is at 127.0.0.1",
-        "a:1:2,0.0.0.0:1:2,server.2 is at 0.0.0.0",
+        "localhost:1:2,b:1:2,server.1 uses the address localhost",
+        "a:1:2,127.0.0.1:1:2,server.2 uses the address 127.0.0.1",
+        "a:1:2,0.0.0.0:1:2,server.2 uses the address 0.0.0.0",
         "0.0.0.0:1:2,b:1:2,",
         "localhost:1:2,127.0.0.1:3:4,"
     })
@@ -116,7 +116,7 @@ class ConfigReviewTest {
             throws ConfigException {
         List<String> texts = fixture.parseMore("server.1=" + first + "\nserver.2=" + second).notices().stream()
                 .map(Notice::text)
-                .filter(text -> text.contains(" is at "))
+                .filter(text -> text.contains(" uses the address "))
                 .toList();
 
         assertThat(texts.isEmpty()).isEqualTo(textOrNull == null);
@@ -125,12 +125,12 @@ class ConfigReviewTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ssl.keyStore.location=/k.jks,no client port speaks TLS; set secureClientPort",
-        "ssl.quorum.keyStore.location=/k.jks,the servers speak plain text with each other; set sslQuorum=true",
+        "ssl.keyStore.location=/k.jks,no client port uses TLS; set secureClientPort",
+        "ssl.quorum.keyStore.location=/k.jks,the connections between servers do not use TLS; set sslQuorum=true",
         "'enforce.auth.schemes=digest\nenforce.auth.enabled=false',clients need not authenticate; set enforce.auth.enabled=true",
-        "X509AuthenticationProvider.superUser=CN=a,no client shows a certificate; set secureClientPort",
+        "X509AuthenticationProvider.superUser=CN=a,no client presents a certificate; set secureClientPort",
         "superUser=bob,no client can authenticate by SASL; name the users in a JAAS file",
-        "ensembleAuthName=a,no client is asked for it; set authProvider.1",
+        "ensembleAuthName=a,no provider checks the name; set authProvider.1",
         "metricsProvider.httpPort=7001,metrics have no port; set metricsProvider.className",
         "connection_throttle_fill_count=5,no connection is throttled; set connection_throttle_tokens",
         "largeRequestMaxBytes=5,no request counts as large; set largeRequestThreshold"
@@ -151,6 +151,6 @@ class ConfigReviewTest {
                 .singleElement()
                 .satisfies(notice -> assertThat(notice.text())
                         .startsWith("conf/zoo.cfg:3: ")
-                        .contains("is in milliseconds: sessions end after " + max + " ms"));
+                        .contains("is in milliseconds: sessions expire after " + max + " ms"));
     }
 }

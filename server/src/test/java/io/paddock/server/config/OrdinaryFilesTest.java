@@ -192,8 +192,8 @@ class OrdinaryFilesTest {
 
         assertThat(parsed.notices().stream().map(Notice::text))
                 .containsExactly(
-                        "conf/zoo.cfg:1: datadir is taken for dataDir",
-                        "conf/zoo.cfg:2: client_port is taken for clientPort");
+                        "conf/zoo.cfg:1: datadir is read as dataDir",
+                        "conf/zoo.cfg:2: client_port is read as clientPort");
     }
 
     @Test
@@ -240,7 +240,7 @@ class OrdinaryFilesTest {
     void aPathThatOnlyAShellUnderstandsIsRefused(String path) {
         assertThatThrownBy(() -> new ConfigFixture().parse("clientPort=1\ndataDir=" + path + "\n"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith("conf/zoo.cfg:2: dataDir: expected a path without ~ and variables")
+                .hasMessageStartingWith("conf/zoo.cfg:2: dataDir: expected a path without ~ or variables")
                 .hasMessageEndingWith("but found '" + path + "'");
     }
 
@@ -251,6 +251,6 @@ class OrdinaryFilesTest {
         assertThatThrownBy(() -> new ConfigFixture().file("/d/myid.txt", "1").parse(String.join("\n", lines)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith("/d/myid is missing")
-                .hasMessageEndingWith("Rename /d/myid.txt, which is there");
+                .hasMessageEndingWith("Rename the existing file /d/myid.txt");
     }
 }

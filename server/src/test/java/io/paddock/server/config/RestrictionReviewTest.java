@@ -17,11 +17,11 @@ class RestrictionReviewTest {
 
     @ParameterizedTest
     @CsvSource({
-        "authProvider.1=org.example.P,expected the provider",
-        "authProvider.1=org.apache.zookeeper.server.auth.KeyAuthenticationProvider,expected the provider",
+        "authProvider.1=org.example.P,expected ZooKeeper's provider",
+        "authProvider.1=org.apache.zookeeper.server.auth.KeyAuthenticationProvider,expected ZooKeeper's provider",
         "ssl.authProvider=own,expected x509",
-        "serverCnxnFactory=org.example.Filter,expected a class of ZooKeeper",
-        "audit.impl.class=org.example.Audit audit.enable=true,expected a class of ZooKeeper",
+        "serverCnxnFactory=org.example.Filter,expected one of ZooKeeper's own classes",
+        "audit.impl.class=org.example.Audit audit.enable=true,expected one of ZooKeeper's own classes",
         "IPAuthenticationProvider.usexforwardedfor=true paddock.httpApi=true,expected false",
         "metricsProvider.ssl.need.client.auth=true" + METRICS + ",admin.needClientAuth",
         "metricsProvider.httpsPort=7443" + METRICS + ",admin.needClientAuth",

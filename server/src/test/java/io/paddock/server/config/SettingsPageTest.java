@@ -49,7 +49,7 @@ class SettingsPageTest {
     private static final Pattern WARNING = Pattern.compile("\\S+: \\S+ has no effect: (.*)");
     private static final Pattern AUTOPURGE = Pattern.compile("autopurge\\.\\* has no effect: (.*)");
     private static final Pattern REFUSAL =
-            Pattern.compile("\\S+: \\S+: (.*?)(: expected no such line|,)? but found .*");
+            Pattern.compile("\\S+: \\S+: (.*?)(: expected this setting to be absent|,)? but found .*");
     /** Settings that change nothing at this value, or nothing but what they are checked against. */
     private static final List<String> CHECKED_ONLY = List.of("peerType");
 

@@ -88,7 +88,7 @@ class TlsSettingsTest {
                 "client.portUnification=true|client.portUnification: expected ssl.keyStore.location to be set as well but found 'true'",
                 "sslQuorum=true|sslQuorum: expected ssl.quorum.keyStore.location to be set as well but found 'true'",
                 "ssl.crl=maybe|ssl.crl: expected true or false but found 'maybe'",
-                "ssl.context.supplier.class=mine|ssl.context.supplier.class: is not supported: expected no such line but found 'mine'",
+                "ssl.context.supplier.class=mine|ssl.context.supplier.class: is not supported: expected this setting to be absent but found 'mine'",
                 "ssl.authProvider=mine|ssl.authProvider: expected x509, the only supported one, but found 'mine'",
                 "ssl.keyStore.type=BCFKS|ssl.keyStore.type: expected one of JKS, PKCS12, PEM but found 'BCFKS'",
                 "ssl.clientAuth=maybe|ssl.clientAuth: expected one of NEED, WANT, NONE but found 'maybe'",

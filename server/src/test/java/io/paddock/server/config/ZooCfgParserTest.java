@@ -254,7 +254,7 @@ class ZooCfgParserTest {
 
         assertThat(parsed.config().limits().connectionsMax()).isEqualTo(2);
         assertThat(parsed.notices())
-                .containsExactly(Notice.warning("conf/zoo.cfg:3: maxCnxns wins over -Dzookeeper.maxCnxns"));
+                .containsExactly(Notice.warning("conf/zoo.cfg:3: maxCnxns overrides -Dzookeeper.maxCnxns"));
     }
 
     @Test
@@ -327,17 +327,17 @@ class ZooCfgParserTest {
                 "secureClientPortAddress=h|conf/zoo.cfg:3: secureClientPortAddress: expected secureClientPort to be set as well but found 'h'",
                 "maxSessionTimeout=10|conf/zoo.cfg:3: maxSessionTimeout: expected minSessionTimeout (6000) to be at most maxSessionTimeout (10) but found '10'",
                 "enforce.auth.enabled=true|conf/zoo.cfg:3: enforce.auth.enabled: expected enforce.auth.schemes to be set as well but found 'true'",
-                "DigestAuthenticationProvider.digestAlg=SHA7|conf/zoo.cfg:3: DigestAuthenticationProvider.digestAlg: expected a digest of the Java platform but found 'SHA7'",
+                "DigestAuthenticationProvider.digestAlg=SHA7|conf/zoo.cfg:3: DigestAuthenticationProvider.digestAlg: expected a digest algorithm that Java supports but found 'SHA7'",
                 "paddock.cacheBytesMax=1x|conf/zoo.cfg:3: paddock.cacheBytesMax: expected bytes from 1048576 to 9223372036854775807, as a number with or without K, M or G but found '1x'",
                 "connection_throttle_drop_increase=2|conf/zoo.cfg:3: connection_throttle_drop_increase: expected a number from 0 to 1 but found '2'",
-                "group.1=1:2|conf/zoo.cfg:3: group.1: hierarchical quorums are not supported: expected no such line but found '1:2'",
+                "group.1=1:2|conf/zoo.cfg:3: group.1: hierarchical quorums are not supported: expected this setting to be absent but found '1:2'",
                 "dynamicConfigFile=/none|conf/zoo.cfg:3: dynamicConfigFile: expected the name of a file that exists but found '/none'",
                 "server.x=h:1:2|conf/zoo.cfg:3: server.x: expected a number after server. but found 'h:1:2'",
                 "server.300=h:1:2|conf/zoo.cfg:3: server.300=h:1:2: server id 300 is not between 0 and 254",
                 "server.255=h:1:2|conf/zoo.cfg:3: server.255=h:1:2: server id 255 is not between 0 and 254",
                 "server.1=h:1:1|conf/zoo.cfg:3: server.1=h:1:1: the two ports of a server must differ",
-                "server.1=h:0:1|conf/zoo.cfg:3: server.1=h:0:1: the others cannot find a server at port 0",
-                "server.1=h:1:0|conf/zoo.cfg:3: server.1=h:1:0: the others cannot find a server at port 0",
+                "server.1=h:0:1|conf/zoo.cfg:3: server.1=h:0:1: other servers cannot connect to port 0",
+                "server.1=h:1:0|conf/zoo.cfg:3: server.1=h:1:0: other servers cannot connect to port 0",
                 "server.1=h:1:2:boss|conf/zoo.cfg:3: server.1=h:1:2:boss: expected host:port:port, host:port:port:role, or either with ;port or ;host:port after it, where role is participant or observer",
                 "server.1=h:x:2|conf/zoo.cfg:3: server.1=h:x:2: 'x' is not a port (a number from 0 to 65535)",
                 "server.1=a:1:2%b:1:2|conf/zoo.cfg:3: server.1=a:1:2%b:1:2: several addresses for one server are not supported",
@@ -353,7 +353,7 @@ class ZooCfgParserTest {
     void aFileWithoutDataDirectoryOrPortIsRefused() {
         assertThatThrownBy(() -> fixture.parse("clientPort=2181")).hasMessage("conf/zoo.cfg: dataDir is not set");
         assertThatThrownBy(() -> fixture.parse("dataDir=/d"))
-                .hasMessageStartingWith("conf/zoo.cfg: clientPort is not set");
+                .hasMessageStartingWith("conf/zoo.cfg: no client port is set");
     }
 
     @Test
@@ -404,7 +404,7 @@ class ZooCfgParserTest {
                 .isTrue();
         assertThatThrownBy(() -> fixture.file("/d/myid", "1")
                         .parseMore("paddock.startAlone=true\nserver.1=h:1:2\nserver.2=h:3:4"))
-                .hasMessageContaining("paddock.startAlone: expected no server.N lines with it, or false,");
+                .hasMessageContaining("paddock.startAlone: expected false, or a configuration without server.N lines,");
     }
 
     @Test

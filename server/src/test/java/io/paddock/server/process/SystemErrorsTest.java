@@ -39,7 +39,7 @@ class SystemErrorsTest {
         assertThat(explained)
                 .contains(
                         owner.equals(user)
-                                ? "The permissions of " + folder + " keep its owner " + user + " out"
+                                ? "The permissions of " + folder + " deny access to its owner " + user + ": chmod"
                                 : folder + " belongs to " + owner);
     }
 
@@ -53,7 +53,8 @@ class SystemErrorsTest {
         assertThat(SystemErrors.explain(new IOException(
                         "cannot listen on h:1: bind(..) failed with error(-98): Address already in use")))
                 .startsWith("cannot listen on h:1: Address already in use. Another process listens there");
-        assertThat(SystemErrors.explain(new BindException("Permission denied"))).contains("Ports below 1024");
+        assertThat(SystemErrors.explain(new BindException("Permission denied")))
+                .contains("Only root may use ports below 1024");
     }
 
     @Test

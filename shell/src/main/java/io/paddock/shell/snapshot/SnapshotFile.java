@@ -113,6 +113,6 @@ public record SnapshotFile(Path path, String name) {
         }
         return begin.startsWith(SNAPSHOT_OF_ZOOKEEPER)
                 ? "it is a snapshot of ZooKeeper, which a new server takes over from its dataDir (docs/migrate.md)"
-                : "it is not a snapshot of Paddock";
+                : "it is not a Paddock backup";
     }
 }

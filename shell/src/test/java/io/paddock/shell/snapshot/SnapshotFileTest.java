@@ -127,10 +127,10 @@ class SnapshotFileTest {
         }
         Path zooKeepers = Files.writeString(folder.resolve("snapshot.100000007"), "ZKSN\0\0\0\2");
 
-        assertThatThrownBy(() -> read(text)).hasMessageContaining("it is not a snapshot of Paddock");
+        assertThatThrownBy(() -> read(text)).hasMessageContaining("it is not a Paddock backup");
         assertThatThrownBy(() -> read(decompressed)).hasMessageContaining("compress it again with gzip");
         assertThatThrownBy(() -> read(zooKeepers)).hasMessageContaining("it is a snapshot of ZooKeeper");
-        assertThatThrownBy(() -> read(later)).hasMessageContaining("a later release wrote it");
+        assertThatThrownBy(() -> read(later)).hasMessageContaining("a newer release wrote it");
         assertThatThrownBy(() -> read(folder.resolve("none"))).hasMessageContaining("no such file");
     }
 

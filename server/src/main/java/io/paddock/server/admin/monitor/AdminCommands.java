@@ -17,9 +17,9 @@ interface AdminCommands {
         static final Answer NOT_SERVING = error("This ZooKeeper instance is not currently serving requests");
 
         /** The answer would take memory that the server needs for its clients. */
-        static final Answer TOO_LONG = error("This answer would list more than " + ServerCommands.LISTED_MAX
-                + " things or be longer than " + JsonText.LENGTH_MAX
-                + " characters: monitor and watch_summary have the numbers");
+        static final Answer TOO_LONG =
+                error("This answer would list more than " + ServerCommands.LISTED_MAX + " items or be longer than "
+                        + JsonText.LENGTH_MAX + " characters: use monitor or watch_summary for the counts");
 
         static Answer of(Map<String, Object> fields) {
             return new Answer(fields, "");

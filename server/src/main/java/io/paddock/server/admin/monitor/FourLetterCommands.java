@@ -59,7 +59,8 @@ public final class FourLetterCommands implements FourLetterAnswers {
             case WCHP -> WatchTexts.writeByPath(status.watchers(), out);
             case WCHS -> out.print(WatchTexts.numbers(status.watchFigures()) + "\n");
             case DGST, ENVI, GTMK, RAFT, RUOK, STMK, TELNET_CLOSE ->
-                throw new IllegalStateException("expected a word that needs a serving server but got " + word);
+                throw new IllegalStateException(
+                        "expected a four-letter command that needs a serving server but got " + word);
         }
     }
 

@@ -55,7 +55,7 @@ public final class ManagementBeans implements AutoCloseable {
                 }
             }
         } catch (JMException | StoreException failed) {
-            LOG.debug("the management beans are not up to date", failed);
+            LOG.debug("could not update the management beans", failed);
         }
     }
 

@@ -32,6 +32,6 @@ public record Page(int status, String contentType, String text) {
 
     /** The server has not started yet. */
     static Page notYet() {
-        return new Page(503, PLAIN, "this server does not serve yet\n");
+        return new Page(503, PLAIN, "this server is not serving yet\n");
     }
 }

@@ -58,7 +58,10 @@ public final class ProcessWords implements FourLetterAnswers {
         for (String name : listed) {
             if (!name.equals("*")
                     && words.stream().noneMatch(word -> word.text().equals(name))) {
-                LOG.warn("4lw.commands.whitelist names {}, which is no command; the commands are {}", name, ALL);
+                LOG.warn(
+                        "4lw.commands.whitelist names {}, which is not a four-letter command; the commands are {}",
+                        name,
+                        ALL);
             }
         }
         if (readOnlyModeEnabled) {

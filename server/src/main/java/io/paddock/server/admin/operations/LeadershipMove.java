@@ -29,7 +29,7 @@ public final class LeadershipMove {
     /** Transfers it to the voter with this id, or to the one with the newest log if the argument is empty. */
     public ErrorCode run(String argument) throws InterruptedException {
         if (!raft.isLeaderReady()) {
-            LOG.info("cannot move the leadership: this server does not lead, send the request to the leader");
+            LOG.info("cannot transfer the leadership: this server is not the leader; send the request to the leader");
             return ErrorCode.BAD_ARGUMENTS;
         }
         boolean isVoter = raft.members().stream()
@@ -37,12 +37,15 @@ public final class LeadershipMove {
                 .map(RaftMember::id)
                 .anyMatch(id -> argument.isEmpty() || argument.equals(String.valueOf(id)));
         if (!isVoter) {
-            LOG.info("cannot move the leadership to server '{}': it is no other voter of this ensemble", argument);
+            LOG.info(
+                    "cannot transfer the leadership to server '{}': it is not one of the other"
+                            + " voters of this ensemble",
+                    argument);
             return ErrorCode.BAD_ARGUMENTS;
         }
         Optional<Integer> target = argument.isEmpty() ? raft.successor() : Optional.of(Integer.valueOf(argument));
         if (target.isEmpty()) {
-            LOG.info("cannot move the leadership: no other voter answers");
+            LOG.info("cannot transfer the leadership: no other voter answers");
             return ErrorCode.OPERATION_TIMEOUT;
         }
         CompletionStage<Boolean> moved = raft.transferLeadership(target.get());
@@ -50,7 +53,7 @@ public final class LeadershipMove {
             boolean isDone = moved.toCompletableFuture().get(PATIENCE_S, TimeUnit.SECONDS);
             return isDone ? ErrorCode.OK : ErrorCode.OPERATION_TIMEOUT;
         } catch (ExecutionException | TimeoutException failed) {
-            LOG.info("the leadership was not moved", failed);
+            LOG.info("the leadership was not transferred", failed);
             return ErrorCode.OPERATION_TIMEOUT;
         }
     }

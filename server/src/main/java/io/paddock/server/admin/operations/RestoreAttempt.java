@@ -59,7 +59,7 @@ final class RestoreAttempt {
                 note(server, verdict, nowNanos);
                 isAnyBehind |= verdict.stage() == Stage.BEHIND;
             } else if (nowNanos - runningNanos.getOrDefault(server, nowNanos) > SILENCE_NANOS_MAX) {
-                return Optional.of(refusal("server " + server + " stopped answering while it verified the snapshot"));
+                return Optional.of(refusal("server " + server + " stopped answering while it verified the backup"));
             }
         }
         boolean mustWait = !runningNanos.isEmpty() || (isAnyBehind && nowNanos - beginNanos < SILENCE_NANOS_MAX);

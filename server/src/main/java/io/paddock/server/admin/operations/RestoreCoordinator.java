@@ -68,7 +68,7 @@ public final class RestoreCoordinator {
         try {
             attempt(upload, sender);
         } catch (InterruptedException | CancellationException | StoreException stopped) {
-            LOG.info("gave up the verification of a snapshot: {}", stopped.toString());
+            LOG.info("stopped verifying a backup: {}", stopped.toString());
         } finally {
             unfinished.remove(upload);
         }
@@ -99,7 +99,7 @@ public final class RestoreCoordinator {
     private void propose(long upload, Conclusion conclusion) {
         if (!conclusion.refusal().isEmpty()) {
             last = new Refusal(upload, conclusion.refusal());
-            LOG.warn("the snapshot is not restored: {}", conclusion.refusal());
+            LOG.warn("the backup was not restored: {}", conclusion.refusal());
         }
         if (!proposer.test(conclusion.batch())) {
             LOG.info("cannot reach the leader, so the operator must request the restore again");

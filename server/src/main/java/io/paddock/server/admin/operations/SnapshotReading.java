@@ -140,7 +140,7 @@ public final class SnapshotReading {
         long id = new SecureRandom().nextLong(ID_BOUND);
         open.put(id, reading);
         Position position = reading.tree.position();
-        LOG.info("an operator reads a snapshot as of zxid 0x{}", Long.toHexString(position.zxid()));
+        LOG.info("an operator is saving a backup as of zxid 0x{}", Long.toHexString(position.zxid()));
         return Answer.of("id=" + id + "\n" + TreePart.description(position, release));
     }
 

@@ -67,8 +67,9 @@ public final class LogClock {
         baseNanos = nanos.getAsLong();
         if (lastMs - clock > toleranceMs) {
             LOG.warn(
-                    "the log is {} s ahead of the clock, because an earlier leader's clock was: new znodes get times that are"
-                            + " ahead, too, but less each hour, by 6 minutes. Check that the servers' clocks are right",
+                    "the time in the log is {} s ahead of the clock, because an earlier leader's clock was"
+                            + " ahead. New znodes get future times until the gap closes, at 6 minutes per hour. Check the"
+                            + " clocks of all servers",
                     TimeUnit.MILLISECONDS.toSeconds(lastMs - clock));
         }
     }
@@ -84,7 +85,9 @@ public final class LogClock {
         }
         long leapMs = clock - baseMs - elapsedMs;
         if (leapMs > toleranceMs) {
-            LOG.warn("the clock has leapt {} s ahead; TTL znodes live on", TimeUnit.MILLISECONDS.toSeconds(leapMs));
+            LOG.warn(
+                    "the clock jumped {} s ahead; TTL znodes do not expire early because of this",
+                    TimeUnit.MILLISECONDS.toSeconds(leapMs));
             remember(new Leap(clock, leapMs));
         }
         baseMs = clock;

@@ -190,20 +190,18 @@ public final class ServerClocks {
         wrong.forEach((server, byMs) -> {
             if (differing.add(server)) {
                 LOG.warn(
-                        "the clock of server {}{} is {} s {} {}: set it right",
+                        "the clock of server {}{} is {} s {} {}: synchronise the clocks",
                         server,
-                        leader.equals(OptionalInt.of(server)) ? ", which leads," : "",
+                        leader.equals(OptionalInt.of(server)) ? " (the leader)" : "",
                         TimeUnit.MILLISECONDS.toSeconds(Math.abs(byMs)),
                         byMs > 0 ? "ahead of" : "behind",
-                        clocks.size() < CLOCKS_MIN
-                                ? "that of this server, or this one is wrong"
-                                : "those of the others");
+                        clocks.size() < CLOCKS_MIN ? "the clock of this server" : "the clocks of the other servers");
             }
         });
         differing.removeIf(server -> {
             boolean isRight = clocks.containsKey(server) && !wrong.containsKey(server);
             if (isRight) {
-                LOG.info("the clock of server {} is right again", server);
+                LOG.info("the clock of server {} is in sync again", server);
             }
             return isRight;
         });

@@ -156,7 +156,7 @@ public final class SessionDuties implements EntryApplier.SessionListener {
         try {
             id = Long.parseUnsignedLong(argument.startsWith("0x") ? argument.substring(2) : argument, HEX);
         } catch (NumberFormatException wrong) {
-            LOG.debug("no session id", wrong);
+            LOG.debug("invalid session id", wrong);
             return ErrorCode.BAD_ARGUMENTS;
         }
         Optional<Session> session = find(id);

@@ -59,13 +59,14 @@ final class Admission {
     Decision admit(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
         if (allowsWiped) {
             LOG.warn(
-                    "starting as server {} whatever was lost, because paddock.allowWipedServer is set; unset it now",
+                    "starting as server {} even if it has lost data, because paddock.allowWipedServer is set;"
+                            + " remove that setting now",
                     identity.server());
         }
         if (hasHistory && identity.previousIncarnation() == 0) {
             identity.suspectLoss("it has a log but no identity file");
         } else if (!hasHistory && identity.hadHistory()) {
-            identity.suspectLoss("its identity file records that it had a log, and there is none");
+            identity.suspectLoss("its log is missing, although its identity file records that it had one");
         }
         Map<Integer, Testimony> answers = hasHistory || identity.loss().isPresent() ? Map.of() : askWhetherNew();
         if (identity.loss().isPresent()) {
@@ -103,7 +104,7 @@ final class Admission {
                 return answers;
             }
             if (round == 0) {
-                LOG.info("this server has no data yet: waiting for servers {} to ask whether it is new", unsure);
+                LOG.info("this server has no data yet: waiting for servers {} to confirm that it is new", unsure);
             }
             TimeUnit.MILLISECONDS.sleep(ROUND_MS);
         }
@@ -112,7 +113,7 @@ final class Admission {
     private boolean findsLoss(Map<Integer, Testimony> answers) throws IOException {
         for (Map.Entry<Integer, Testimony> answer : answers.entrySet()) {
             if (identity.isBehind(answer.getKey(), answer.getValue().lastSeen())) {
-                identity.noteLoss("server " + answer.getKey() + " has seen it take part before");
+                identity.noteLoss("server " + answer.getKey() + " has seen it in the ensemble before");
                 return true;
             }
         }
@@ -130,7 +131,8 @@ final class Admission {
             identity.suspectLoss("its ensemble has entries, and servers " + unsure + " cannot confirm that it is new");
         } else {
             LOG.warn(
-                    "starting without the word of all other servers; those that answered never saw this one: {}",
+                    "starting as a new server, although not all other servers answered; these servers"
+                            + " have never seen it: {}",
                     answers.keySet());
         }
     }
@@ -163,8 +165,8 @@ final class Admission {
                     && !healing.obstacle().equals(logged)) {
                 logged = healing.obstacle();
                 LOG.warn(
-                        "this server waits until the others have a leader without it: {}. If a majority has lost its"
-                                + " data, see paddock.allowWipedServer in docs/troubleshooting.md",
+                        "this server waits until the other servers elect a leader without it: {}. If a majority has"
+                                + " lost its data, see paddock.allowWipedServer in docs/troubleshooting.md",
                         logged);
             }
             TimeUnit.MILLISECONDS.sleep(ROUND_MS);
@@ -181,7 +183,7 @@ final class Admission {
         if (mode == StartMode.JOINING || mode == StartMode.RESUMING) {
             identity.noteHealed();
         }
-        LOG.info("this server starts as {}; the others are in term {}", mode, healing.term());
+        LOG.info("this server starts in mode {}; the other servers are in term {}", mode, healing.term());
         return new Decision(mode, mode == StartMode.REJOINING ? healing.term() : 0);
     }
 

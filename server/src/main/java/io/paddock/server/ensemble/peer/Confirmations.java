@@ -97,7 +97,9 @@ final class Confirmations implements PeerGuard {
         if (identity.isBehind(server, lastSeen) && isDisproved.compareAndSet(false, true)) {
             String evidence = "server " + server + " has seen a later start of it";
             write(() -> identity.noteLoss(evidence));
-            fatal.halt("another server remembers more of this one than it does itself", new RestartException(evidence));
+            fatal.halt(
+                    "this server has outdated data: another server has seen a later start of it",
+                    new RestartException(evidence));
         }
         if (isDisproved.get()) {
             throw new UncheckedIOException(new IOException("this server has lost data"));
@@ -169,7 +171,7 @@ final class Confirmations implements PeerGuard {
         try {
             change.run();
         } catch (IOException failed) {
-            fatal.halt("could not write the identity of this server", failed);
+            fatal.halt("could not write the identity file of this server", failed);
             throw new UncheckedIOException(failed);
         }
     }

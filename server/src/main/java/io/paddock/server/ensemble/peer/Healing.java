@@ -78,7 +78,7 @@ record Healing(int self, Set<Integer> listed, boolean hasLog, Map<Integer, Testi
         lost.removeIf(other ->
                 !answers.containsKey(other) || !answers.get(other).report().isLost());
         missing.removeAll(lost);
-        return (missing.isEmpty() ? "" : "servers " + missing + " do not take part")
+        return (missing.isEmpty() ? "" : "servers " + missing + " are not taking part")
                 + (missing.isEmpty() || lost.isEmpty() ? "" : ", and ")
                 + (lost.isEmpty() ? "" : "servers " + lost + " have lost their data too");
     }

@@ -90,8 +90,9 @@ public final class History {
         }
         if (logged.size() < LOGGED_MAX && logged.add(server + " " + other)) {
             LOG.error(
-                    "server {} has the data of another ensemble: its history is {}, and that of this server is {}. They"
-                            + " never join; stop the servers whose data you do not want, and empty their dataDir except myid",
+                    "server {} has the data of another ensemble: its history is {}, and that of this server is"
+                            + " {}. They cannot join each other; stop the servers whose data you do not want, and empty"
+                            + " their dataDir except myid",
                     server,
                     text(other),
                     text(own));

@@ -101,7 +101,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             }
             context.executor().execute(() -> welcome(context, hello, lastSeen));
         } catch (IOException e) {
-            host.fatal().halt("could not remember which servers took part", e);
+            host.fatal().halt("could not record which servers have connected", e);
         }
     }
 
@@ -179,7 +179,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                     SNAPSHOT_LISTING,
                     SNAPSHOT_CHUNK,
                     SNAPSHOT_FILE_END -> {
-                LOG.warn("server {} sent a {} that makes no sense", server, message.kind());
+                LOG.warn("server {} sent an unexpected {} message", server, message.kind());
                 Connections.close(context.channel());
             }
         }
@@ -227,7 +227,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             return;
         }
         // The connection broke or received invalid data. The other server opens a new one.
-        LOG.debug("closing the connection of {}", context.channel().remoteAddress(), failure);
+        LOG.debug("closing the connection from {}", context.channel().remoteAddress(), failure);
         Connections.close(context.channel());
     }
 

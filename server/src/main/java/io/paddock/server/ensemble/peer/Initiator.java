@@ -64,7 +64,7 @@ final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
 
     private void greet(ChannelHandlerContext context, PeerMessage.Welcome welcome) {
         if (welcomed) {
-            fail(context, new IOException("a second welcome"));
+            fail(context, new IOException("received a second welcome"));
         } else if (welcome.server() != expectedServer) {
             fail(
                     context,

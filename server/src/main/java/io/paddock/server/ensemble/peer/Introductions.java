@@ -96,7 +96,7 @@ final class Introductions {
         if (failure == null) {
             pending.remove(server);
         } else {
-            LOG.debug("server {} does not know this run yet", server, failure);
+            LOG.debug("server {} has not registered this start yet", server, failure);
         }
         return null;
     }

@@ -94,7 +94,7 @@ final class LeaderLink {
         }
         if (!channel.isWritable()) {
             // The leader has not read for a long time. A new connection starts with all unapplied batches.
-            LOG.warn("too much waits to be sent to server {}: closing the connection", leader);
+            LOG.warn("the send queue for server {} is full: closing the connection", leader);
             Connections.close(channel);
             return false;
         }
@@ -136,7 +136,7 @@ final class LeaderLink {
             if (message.kind() == PeerMessage.Kind.NOT_LEADER) {
                 handler.onNotLeader(leader);
             } else {
-                LOG.warn("server {} sent a {} that makes no sense", leader, message.kind());
+                LOG.warn("server {} sent an unexpected {} message", leader, message.kind());
                 Connections.close(channel);
             }
         }

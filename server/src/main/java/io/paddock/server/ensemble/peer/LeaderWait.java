@@ -26,7 +26,7 @@ final class LeaderWait {
     private static final long PATIENCE_MS = 3_000;
     private static final long AGAIN_MS = 10_000;
     private static final long ANSWER_MS = 4_000;
-    private static final String ELECTION = "the election of a leader; all other servers answer";
+    private static final String ELECTION = "a leader election; all other servers answer";
 
     private final EventLoop loop;
     private final Supplier<Map<Integer, PeerAddress>> others;
@@ -118,7 +118,7 @@ final class LeaderWait {
 
     private static String reason(Throwable failure) {
         if (failure instanceof UnknownHostException) {
-            return "the name service does not know this host";
+            return "cannot resolve the host name";
         }
         if (failure instanceof TimeoutException) {
             return "no answer within " + TimeUnit.MILLISECONDS.toSeconds(ANSWER_MS) + " s";

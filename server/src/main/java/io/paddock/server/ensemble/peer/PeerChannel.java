@@ -160,7 +160,8 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
                     .report()
                     .orElseGet(() -> PeerReport.starting(welcome.standing()));
             if (!history().isSharedBy(server, report.history())) {
-                throw new UncheckedIOException(new IOException("server " + server + " has another history"));
+                throw new UncheckedIOException(
+                        new IOException("server " + server + " has the data of another ensemble"));
             }
             return new Testimony(welcome.lastSeen(), welcome.standing(), report);
         });
@@ -228,7 +229,7 @@ public final class PeerChannel implements CheckpointSource, MembersWitness, Auto
                 identity.noteHistory();
                 seen.membersAre(ids);
             } catch (IOException e) {
-                fatal.halt("could not remember the members", e);
+                fatal.halt("could not record the members of the ensemble", e);
             }
         });
         transport.onLoop(() -> learn(members));

@@ -119,7 +119,7 @@ final class PeerCodec {
                 return kind;
             }
         }
-        throw new CorruptedFrameException("no message has the kind " + code);
+        throw new CorruptedFrameException("unknown message kind " + code);
     }
 
     private static PeerMessage decodeFields(PeerMessage.Kind kind, ByteBuf in) {
@@ -151,7 +151,8 @@ final class PeerCodec {
         need(in, Integer.BYTES + 1);
         int magic = in.readInt();
         if (magic != MAGIC) {
-            throw new CorruptedFrameException("not a server of Paddock: " + Integer.toHexString(magic));
+            throw new CorruptedFrameException(
+                    "the other side is not a Paddock server: it sent the magic number " + Integer.toHexString(magic));
         }
         int version = in.readUnsignedByte();
         if (version != VERSION) {
@@ -192,7 +193,7 @@ final class PeerCodec {
             String name = readString(in);
             long length = need(in, Long.BYTES).readLong();
             if (length < 0) {
-                throw new CorruptedFrameException("a file of " + length + " bytes");
+                throw new CorruptedFrameException("invalid file length " + length);
             }
             files.add(new PeerMessage.SnapshotFile(name, length));
         }
@@ -218,7 +219,7 @@ final class PeerCodec {
             case 0 -> PeerMessage.Purpose.PROBE;
             case 1 -> PeerMessage.Purpose.JOIN;
             case 2 -> PeerMessage.Purpose.FETCH;
-            default -> throw new CorruptedFrameException("no purpose has the number " + code);
+            default -> throw new CorruptedFrameException("unknown connection purpose " + code);
         };
     }
 
@@ -237,14 +238,14 @@ final class PeerCodec {
             case 1 -> Standing.MEMBER;
             case 2 -> Standing.STRANGER;
             case 3 -> Standing.NOT_YET;
-            default -> throw new CorruptedFrameException("no standing has the number " + code);
+            default -> throw new CorruptedFrameException("unknown server standing " + code);
         };
     }
 
     private static String readString(ByteBuf in) {
         int length = need(in, Short.BYTES).readUnsignedShort();
         if (length > STRING_BYTES_MAX) {
-            throw new CorruptedFrameException("a text of " + length + " bytes");
+            throw new CorruptedFrameException("invalid text length " + length);
         }
         byte[] bytes = new byte[length];
         need(in, length).readBytes(bytes);
@@ -259,7 +260,7 @@ final class PeerCodec {
 
     private static ByteBuf need(ByteBuf in, int bytes) {
         if (in.readableBytes() < bytes) {
-            throw new CorruptedFrameException("expected " + bytes + " bytes more but got " + in.readableBytes());
+            throw new CorruptedFrameException("expected " + bytes + " more bytes but got " + in.readableBytes());
         }
         return in;
     }

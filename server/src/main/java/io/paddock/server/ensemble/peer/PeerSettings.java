@@ -49,10 +49,10 @@ public record PeerSettings(
         others = Map.copyOf(others);
         voters = Set.copyOf(voters);
         if (others.containsKey(serverId)) {
-            throw new IllegalArgumentException("server " + serverId + " is one of the others");
+            throw new IllegalArgumentException("server " + serverId + " is listed as its own peer");
         }
         if (silenceMs < 3) {
-            throw new IllegalArgumentException("silence of " + silenceMs + " ms");
+            throw new IllegalArgumentException("the silence time-out of " + silenceMs + " ms is too short");
         }
     }
 }

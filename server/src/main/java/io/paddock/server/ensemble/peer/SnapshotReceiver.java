@@ -77,7 +77,7 @@ final class SnapshotReceiver implements Conversation {
 
     private void begin(Channel channel, PeerMessage.SnapshotListing announced) throws IOException {
         if (listing.isPresent()) {
-            throw new IOException("a second listing");
+            throw new IOException("received a second file listing for the snapshot");
         }
         listing = Optional.of(announced);
         Files.createDirectory(target);
@@ -96,7 +96,7 @@ final class SnapshotReceiver implements Conversation {
         PeerMessage.SnapshotFile file = files.get(currentFile);
         Path path = target.resolve(file.name()).normalize();
         if (!path.startsWith(target) || path.equals(target)) {
-            throw new IOException("a snapshot must not hold a file of the name " + file.name());
+            throw new IOException("a snapshot must not contain a file named " + file.name());
         }
         Files.createDirectories(path.getParent());
         current = FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);

@@ -34,6 +34,6 @@ enum ChangeAnswer {
                 return answer;
             }
         }
-        throw new IllegalArgumentException("no answer has these " + bytes.length + " bytes");
+        throw new IllegalArgumentException("invalid answer to a membership change (" + bytes.length + " bytes)");
     }
 }

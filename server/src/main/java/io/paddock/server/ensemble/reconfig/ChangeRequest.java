@@ -32,7 +32,8 @@ record ChangeRequest(boolean mayChange, long version, List<EnsembleMember> wante
         String text = new String(bytes, StandardCharsets.UTF_8);
         boolean mayChange = text.startsWith(MAY);
         if (!mayChange && !text.startsWith(MAY_NOT)) {
-            throw new IllegalArgumentException("expected the right to change first but got " + text);
+            throw new IllegalArgumentException(
+                    "expected a membership change that begins with its permission but got " + text);
         }
         EnsembleText ensemble = EnsembleText.parse(text.substring((mayChange ? MAY : MAY_NOT).length()));
         return new ChangeRequest(mayChange, ensemble.version(), ensemble.members());

@@ -105,7 +105,7 @@ public final class ConfigNode {
             Members.raft(ensemble.members());
             return ensemble;
         } catch (IllegalArgumentException wrong) {
-            LOG.warn("{} holds no configuration", ZnodePath.CONFIG, wrong);
+            LOG.warn("{} does not contain a valid configuration", ZnodePath.CONFIG, wrong);
             return new EnsembleText(List.of(), 0);
         }
     }

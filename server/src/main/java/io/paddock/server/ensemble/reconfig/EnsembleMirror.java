@@ -68,11 +68,11 @@ public final class EnsembleMirror {
             differing = Optional.empty();
         } else if (differsForLong(members, told.members().isEmpty())) {
             String lines = new EnsembleText(wanted, 0).lines();
-            LOG.info("the members are written down: {}", lines.replace('\n', ' '));
+            LOG.info("writing the members to /zookeeper/config: {}", lines.replace('\n', ' '));
             batcher.add(ServerRequester.write(
                     self,
                     new Command.SetEnsemble(Bytes.of(lines.getBytes(StandardCharsets.UTF_8))),
-                    outcome -> LOG.debug("the members were written down: {}", outcome.error())));
+                    outcome -> LOG.debug("result of writing the members to /zookeeper/config: {}", outcome.error())));
         }
     }
 

@@ -92,12 +92,12 @@ public final class ListedMembers {
         }
         Optional<String> hindrance = hindrance(members);
         if (hindrance.isPresent()) {
-            warn("the configuration lists servers " + roster + " and the members are " + RaftMember.roster(members)
+            warn("the configuration lists servers " + roster + ", but the members are " + RaftMember.roster(members)
                     + ": " + hindrance.get());
             return;
         }
         ChangeAnswer answer = changes.change(new ChangeRequest(true, told.version(), wanted(told)));
-        LOG.info("the members are to be servers {}, as the configuration lists them: {}", roster, answer);
+        LOG.info("result of changing the members to servers {}, as the configuration lists them: {}", roster, answer);
         said = "";
     }
 
@@ -125,8 +125,8 @@ public final class ListedMembers {
                 return Optional.of("server " + id + " does not answer");
             }
             if (greeting.isPresent() && !greeting.get().roster().equals(roster)) {
-                return Optional.of(
-                        "that of server " + id + " lists " + greeting.get().roster());
+                return Optional.of("the configuration of server " + id + " lists "
+                        + greeting.get().roster());
             }
             if (greeting.isPresent() && isAlone && greeting.get().standing() != Standing.UNDECIDED) {
                 return Optional.of("server " + id

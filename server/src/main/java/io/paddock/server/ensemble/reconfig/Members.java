@@ -21,7 +21,7 @@ public final class Members {
      */
     public static RaftMember raft(EnsembleMember member) {
         if (member.raftAddress().port() == RaftMember.NO_PORT) {
-            throw new IllegalArgumentException("server " + member.id() + " has the port " + RaftMember.NO_PORT);
+            throw new IllegalArgumentException("server " + member.id() + " has the invalid port " + RaftMember.NO_PORT);
         }
         return new RaftMember(
                 member.id(),

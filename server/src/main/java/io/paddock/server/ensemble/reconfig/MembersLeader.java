@@ -93,7 +93,7 @@ public final class MembersLeader {
         try {
             ChangeAnswer answer = begin(request);
             LOG.info(
-                    "a change of version 0x{} to {}: {}",
+                    "result of changing the members from version 0x{} to {}: {}",
                     Long.toHexString(request.version()),
                     request.wanted(),
                     answer);
@@ -131,7 +131,7 @@ public final class MembersLeader {
         ChangeAnswer answer = go(MembersPath.of(now, wanted, self), wanted);
         if (answer == ChangeAnswer.NO_QUORUM || answer == ChangeAnswer.WRONG) {
             ChangeAnswer back = go(MembersPath.of(listed.current(raft.members()), before, self), before);
-            LOG.info("what was changed already was changed back: {}", back);
+            LOG.info("the membership change failed; result of rolling it back: {}", back);
         }
         return answer;
     }
@@ -198,7 +198,7 @@ public final class MembersLeader {
             }
             MembersOutcome outcome = step(stop);
             switch (outcome) {
-                case CHANGED -> LOG.info("the members are {} now", stop);
+                case CHANGED -> LOG.info("the members are now {}", stop);
                 case NOT_LEADER, NOT_AS_EXPECTED, BUSY -> {
                     return ChangeAnswer.AGAIN;
                 }
@@ -249,7 +249,7 @@ public final class MembersLeader {
         try {
             return future.get(STEP_PATIENCE_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException failed) {
-            LOG.info("a step to the new members has no known end", failed);
+            LOG.info("the outcome of a step of the membership change is unknown", failed);
             return otherwise;
         }
     }
@@ -274,7 +274,7 @@ public final class MembersLeader {
             return;
         }
         boolean isDone = await(raft.transferLeadership(heir.getAsInt()), false);
-        LOG.info("server {} is to lead instead of this one: {}", heir.getAsInt(), isDone);
+        LOG.info("tried to transfer the leadership to server {}; succeeded: {}", heir.getAsInt(), isDone);
     }
 
     /** Returns the client's error for a final reply. */

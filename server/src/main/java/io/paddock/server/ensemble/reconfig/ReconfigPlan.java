@@ -66,7 +66,7 @@ record ReconfigPlan(ErrorCode error, List<EnsembleMember> members) {
 
     private static void check(List<EnsembleMember> members, int votersMin) throws WrongException {
         if (voters(members) < votersMin) {
-            throw new WrongException(ErrorCode.BAD_ARGUMENTS, "expected " + votersMin + " voters at least");
+            throw new WrongException(ErrorCode.BAD_ARGUMENTS, "expected at least " + votersMin + " voters");
         }
     }
 
@@ -115,7 +115,8 @@ record ReconfigPlan(ErrorCode error, List<EnsembleMember> members) {
         boolean isSenseless = standaloneEnabled ? voters <= 1 && hasObservers : voters == 0;
         if (isSenseless) {
             throw new WrongException(
-                    ErrorCode.MARSHALLING_ERROR, voters + " voters of " + members.size() + " servers are no ensemble");
+                    ErrorCode.MARSHALLING_ERROR,
+                    voters + " voters among " + members.size() + " servers cannot form an ensemble");
         }
     }
 

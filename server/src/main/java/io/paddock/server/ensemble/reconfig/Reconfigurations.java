@@ -131,7 +131,7 @@ public final class Reconfigurations implements EnsembleChanger {
             Thread.currentThread().interrupt();
             return ChangeAnswer.AGAIN;
         } catch (ExecutionException | TimeoutException failed) {
-            LOG.info("server {} gives no answer to a change of members", leader.getAsInt(), failed);
+            LOG.info("server {} did not answer a membership change", leader.getAsInt(), failed);
             return ChangeAnswer.AGAIN;
         }
     }

@@ -131,7 +131,9 @@ public final class StoreCondition implements Membership.OwnData {
         files.setAside();
         membership.snapshots().startEmpty();
         damage = Optional.empty();
-        LOG.warn("this server fetches the state of the others, and keeps its previous files in {}", files.folder());
+        LOG.warn(
+                "this server fetches the state from the other servers, and keeps its previous files in {}",
+                files.folder());
         return opener.open(data);
     }
 

@@ -116,7 +116,7 @@ public final class DivergenceDetector {
                 .thenRunAsync(() -> judge(servers, asked), executor)
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
-                        LOG.error("could not compare this server's state with that of the others", failure);
+                        LOG.error("could not compare this server's state with that of the other servers", failure);
                     }
                     end();
                 });

@@ -96,13 +96,14 @@ public final class FatalEntries {
                 && skippedIndexes.contains(Long.toString(index))
                 && skipped.contains(nameOf(bytes, index))) {
             LOG.warn(
-                    "skipping entry {} as paddock.skipEntries demands; these requests have no effect: {}",
+                    "skipping entry {} because paddock.skipEntries lists it; these requests have no effect: {}",
                     index,
                     summary(entry));
             return true;
         }
         if (failures == 1) {
-            LOG.info("the last process ended while it applied entry {}; applying it again: {}", index, summary(entry));
+            LOG.info(
+                    "the previous process ended while applying entry {}; applying it again: {}", index, summary(entry));
         } else if (failures > 1) {
             LOG.error(
                     "this server has failed {} times at entry {}, which holds: {}. If all servers fail there, set"

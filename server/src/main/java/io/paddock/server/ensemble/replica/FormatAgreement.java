@@ -83,7 +83,7 @@ public final class FormatAgreement {
         // All at once, because only the first leader of a new ensemble asks without an operator.
         for (int next = asked + 1; next <= format; next++) {
             if (!proposer.test(EnsembleFormat.batchAskingFor(next))) {
-                LOG.debug("no way to the leader for a request for format {}", next);
+                LOG.debug("cannot reach the leader to request format {}", next);
             }
         }
         return asked >= format;
@@ -151,8 +151,8 @@ public final class FormatAgreement {
         if (proposer.test(EnsembleFormat.batchRequiring(format))) {
             releases.remove(server);
             LOG.warn(
-                    "server {} must exit, because its release {} knows only format {} and this ensemble writes format"
-                            + " {}: install release {} or newer there",
+                    "server {} must exit, because its release {} supports only format {} and this ensemble"
+                            + " writes format {}: install release {} or newer there",
                     server,
                     release.version(),
                     release.format(),
@@ -166,15 +166,15 @@ public final class FormatAgreement {
         int common = members.values().stream().mapToInt(Release::format).min().orElse(format);
         if (format < state.formatAskedFor() && common > format) {
             if (proposer.test(EnsembleFormat.batchTo(format + 1))) {
-                LOG.info("all servers know format {}: the ensemble moves to it", format + 1);
+                LOG.info("all servers support format {}: the ensemble switches to it", format + 1);
             }
         } else if (format < state.formatAskedFor()) {
-            advise("the upgrade is finalised once servers " + below(members, format + 1)
-                    + " run a release that knows format " + (format + 1));
+            advise("the upgrade will be finalised once servers " + below(members, format + 1)
+                    + " run a release that supports format " + (format + 1));
         } else if (common > format && !needsNoOperator) {
-            advise(
-                    "all servers know format " + common + ", and the ensemble writes format " + format
-                            + ", so that every server can return to the release before; 'bin/shell.sh upgrade finalize' ends that");
+            advise("all servers support format " + common + ", but the ensemble still writes format " + format
+                    + " so that you can return to the previous release; run 'bin/shell.sh upgrade finalize' to"
+                    + " complete the upgrade");
         } else {
             lastAdvice = "";
         }

@@ -18,8 +18,9 @@ public record FormatCheck(String release, Consumer<String> others) {
      */
     public void require(int format) {
         if (format > EnsembleFormat.CURRENT) {
-            String reason = "the ensemble writes format " + format + ", and release " + release + " knows formats "
-                    + EnsembleFormat.FIRST + " to " + EnsembleFormat.CURRENT + ": install a newer release";
+            String reason =
+                    "the ensemble writes format " + format + ", but release " + release + " supports only formats "
+                            + EnsembleFormat.FIRST + " to " + EnsembleFormat.CURRENT + ": install a newer release";
             others.accept(reason);
             throw new UnknownFormatException(reason);
         }

@@ -108,11 +108,7 @@ public final class Leadership {
     private void update() {
         Standing now = now();
         if (now != standing) {
-            LOG.info(
-                    "this server, {}, is {} now, leader {}",
-                    self,
-                    now,
-                    leader.isPresent() ? leader.getAsInt() : "none");
+            LOG.info("server {} is now {} (leader: {})", self, now, leader.isPresent() ? leader.getAsInt() : "none");
             measure(now);
             sinceNanos = System.nanoTime();
             standing = now;

@@ -20,7 +20,7 @@ public record PublishedTree(PublishedState state) implements CurrentTree {
     @Override
     public Znode znode(String path) {
         if (Thread.currentThread().isInterrupted()) {
-            throw new CancellationException("this server stops");
+            throw new CancellationException("this server is stopping");
         }
         return state.znode(path);
     }

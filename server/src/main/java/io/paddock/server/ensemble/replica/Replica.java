@@ -135,11 +135,11 @@ public final class Replica implements ReplicatedState {
         try {
             int current = data.newestStore();
             if (restorer.build(before, published.store(), batch, data.store(current + 1))) {
-                switchTo(current + 1, "a snapshot was restored");
+                switchTo(current + 1, "a backup was restored");
                 applier.sessionsEnded(before.sessions());
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot restore the uploaded snapshot", failed);
+            throw new UncheckedIOException("cannot restore the uploaded backup", failed);
         }
     }
 
@@ -175,10 +175,10 @@ public final class Replica implements ReplicatedState {
 
     @Override
     public void install(Checkpoint checkpoint) throws IOException {
-        LOG.info("taking over the snapshot of {}", checkpoint.position());
+        LOG.info("installing the snapshot at {}", checkpoint.position());
         int next = data.newestStore() + 1;
         WriteBehindStore.restoreFrom(checkpoint.directory(), data.store(next));
-        switchTo(next, "this server took over a snapshot");
+        switchTo(next, "this server installed a snapshot");
     }
 
     /** Replaces the state by that in a store with the next number, and deletes the previous store. */
@@ -221,7 +221,7 @@ public final class Replica implements ReplicatedState {
 
     @Override
     public void othersGoOn() {
-        listener.dropClients("this server's disk does not keep up");
+        listener.dropClients("this server's disk has stalled");
     }
 
     @Override

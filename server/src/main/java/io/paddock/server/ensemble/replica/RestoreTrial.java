@@ -97,7 +97,7 @@ public final class RestoreTrial {
     }
 
     private TrialVerdict run(long wanted) {
-        LOG.info("verifying the uploaded snapshot, as an operator requested");
+        LOG.info("verifying the uploaded backup, as an operator requested");
         try {
             try {
                 return new TrialVerdict(Stage.PASSED, verify(wanted).obstacleInFormat3());
@@ -130,7 +130,7 @@ public final class RestoreTrial {
         }
         try (StateStore built = opener.open(folder)) {
             LOG.info(
-                    "verified a snapshot with {} znodes",
+                    "verified a backup with {} znodes",
                     CoordinationMachine.open(built).position().znodes());
         }
         requireVersion(wanted);

@@ -67,7 +67,7 @@ public record StateOpener(
                 limits.withOpenFiles(ProcessLimits.ofThisProcess().storeFilesMax());
         long begin = System.nanoTime();
         StateStore store = WriteBehindStore.open(
-                directory, storeSettings, cause -> fatal.halt("the store on disk can be written no more", cause));
+                directory, storeSettings, cause -> fatal.halt("cannot write to the store on disk", cause));
         statistics.measured(Timing.STORE_OPEN_TIME, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         return store;
     }

@@ -58,7 +58,7 @@ public final class StateRestorer {
             return false;
         }
         long begin = System.nanoTime();
-        LOG.info("restoring a snapshot, as an operator requested; writes wait until it is done");
+        LOG.info("restoring a backup, as an operator requested; writes wait until it is done");
         DataDirectory.delete(work);
         PrivateFiles.claimFolder(work);
         Position position = machine.position();
@@ -69,12 +69,12 @@ public final class StateRestorer {
                     tree, position, isVerified(batch) ? Procedure.VERIFIED : Procedure.OF_FORMAT_3, state);
             refusal = "";
         } catch (InvalidBackupException damaged) {
-            LOG.warn("the snapshot is not restored: {}", damaged.getMessage());
+            LOG.warn("the backup was not restored: {}", damaged.getMessage());
             refusal = damaged.getMessage();
         }
         if (refusal.isEmpty()) {
             WriteBehindStore.restoreFrom(work, target);
-            LOG.info("restored the snapshot in {} ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+            LOG.info("restored the backup in {} ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         }
         DataDirectory.delete(work);
         return refusal.isEmpty();

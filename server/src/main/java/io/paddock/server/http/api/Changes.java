@@ -43,7 +43,7 @@ final class Changes {
             throw new Failure(
                     Failure.UNAVAILABLE,
                     Names.CONNECTION_LOSS,
-                    "this server has as many readers as paddock.changeFeedReadersMax allows; use another server");
+                    "this server has reached its limit of readers (paddock.changeFeedReadersMax); use another server");
         }
         return Json.stream(
                 "text/event-stream", stream -> stream.whenEnded(feed.follow(subscription, new Link(stream))));
@@ -78,9 +78,7 @@ final class Changes {
     /** Returns the failure of a reader whose next changes are not recorded any more. */
     static Failure lost() {
         return new Failure(
-                GONE,
-                CHANGES_GONE,
-                "the next changes are not kept any more; read the tree again, and follow from there");
+                GONE, CHANGES_GONE, "the next changes have been discarded; read the tree again, and follow from there");
     }
 
     /** Returns the failure of a reader that should continue at another server. */

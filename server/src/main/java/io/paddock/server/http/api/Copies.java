@@ -55,7 +55,9 @@ final class Copies {
     static HttpReply copy(Exchange exchange) throws Failure, IOException {
         String to = exchange.path(false);
         String from = Exchange.legal(
-                exchange.text(Parameter.FROM).orElseThrow(() -> Failure.badRequest("set from to the znode to copy")),
+                exchange.text(Parameter.FROM)
+                        .orElseThrow(
+                                () -> Failure.badRequest("set the parameter from to the path of the znode to copy")),
                 false);
         if (ZnodePath.isWithin(to, from)) {
             throw Failure.badRequest("a znode cannot be copied into itself");
@@ -141,6 +143,7 @@ final class Copies {
         return new Failure(
                 Failure.TOO_LONG,
                 "RequestTooLong",
-                "these are more than " + ZNODES_MAX + " znodes, or more data than jute.maxbuffer allows; copy parts");
+                "the subtree has more than " + ZNODES_MAX
+                        + " znodes, or more data than jute.maxbuffer allows; copy it in parts");
     }
 }

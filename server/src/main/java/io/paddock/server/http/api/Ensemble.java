@@ -114,7 +114,7 @@ final class Ensemble {
 
     private static long session(String id) throws Failure {
         if (!id.matches("0x[0-9a-f]{1,16}")) {
-            throw Failure.badRequest("a session has an id such as 0x100000a1b2c0003");
+            throw Failure.badRequest("expected a session id such as 0x100000a1b2c0003");
         }
         return Long.parseUnsignedLong(id.substring(2), 16);
     }

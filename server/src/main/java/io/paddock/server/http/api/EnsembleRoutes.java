@@ -17,7 +17,7 @@ final class EnsembleRoutes {
                         "listServers",
                         "Returns the role and figures of each server, and the last elections.",
                         List.of(),
-                        "Counts grow from the start of a server. A server that does not answer has no figures.",
+                        "Counters start at 0 when a server starts. A server that does not answer has no figures.",
                         Ensemble::servers),
                 read(
                         SESSIONS,
@@ -31,9 +31,8 @@ final class EnsembleRoutes {
                         "readSession",
                         "Returns a session with its ephemerals and watches.",
                         List.of(Parameter.SESSION),
-                        "The numbers of paths, and of the first 1000 those that you could find by listing children."
-                                + " answers is whether the server of the client has answered;"
-                                + " without it, address and watches are empty.",
+                        "The counts of paths, and those of the first 1000 that you could find by listing children."
+                                + " answers is false if the client's server is silent; address and watches are then empty.",
                         Ensemble::session),
                 new Route(
                         new Operation(
@@ -66,7 +65,7 @@ final class EnsembleRoutes {
                                 "POST",
                                 BACKUPS,
                                 "saveBackup",
-                                "Starts to save a backup of the whole tree on this server. Only for operators.",
+                                "Starts a backup of the whole tree on this server. Only for operators.",
                                 List.of(),
                                 Operation.Body.NONE,
                                 "The same as listBackups. saving is true until the backup is complete or has failed."),

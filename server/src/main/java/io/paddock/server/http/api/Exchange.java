@@ -64,7 +64,7 @@ final class Exchange implements AutoCloseable {
             }
         }
         if (operation.body().equals(Operation.Body.NONE) && request.body().length > 0) {
-            throw Failure.badRequest("this operation has no body");
+            throw Failure.badRequest("this operation takes no body");
         }
     }
 
@@ -85,7 +85,7 @@ final class Exchange implements AutoCloseable {
     /** Returns a path after checking it. Only for a sequential znode, it may end with a slash. */
     static String legal(String path, boolean isSequential) throws Failure {
         if (!ZnodePath.isLegal(isSequential ? path + "0" : path)) {
-            throw Failure.badRequest("no znode can have this path");
+            throw Failure.badRequest("this is not a valid znode path");
         }
         return path;
     }
@@ -212,7 +212,7 @@ final class Exchange implements AutoCloseable {
             throw new Failure(
                     Failure.UNAVAILABLE,
                     Failure.nameOf(ErrorCode.OPERATION_TIMEOUT),
-                    "there is no reply after " + PATIENCE_S + " s; a write may still be executed");
+                    "no reply within " + PATIENCE_S + " s; a write may still be executed");
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new Failure(Failure.UNAVAILABLE, Names.CONNECTION_LOSS, "the server is stopping");
@@ -309,7 +309,7 @@ final class Exchange implements AutoCloseable {
                 new Failure(
                         Failure.UNAVAILABLE,
                         Names.CONNECTION_LOSS,
-                        "the server accepts no session for you now, because it has no leader or too many clients");
+                        "the server cannot open a session now, because it has no leader or too many clients");
             case ENDED ->
                 new Failure(
                         Failure.UNAVAILABLE,

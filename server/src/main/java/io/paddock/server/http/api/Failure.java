@@ -113,7 +113,7 @@ final class Failure extends Exception {
             case NODE_EXISTS -> "the znode exists already";
             case NOT_EMPTY -> "the znode has children; recursive=true deletes them too";
             case NO_CHILDREN_FOR_EPHEMERALS -> "the parent is ephemeral, so it cannot have children";
-            case BAD_VERSION -> "the znode has another version";
+            case BAD_VERSION -> "the znode has a different version";
             case THROTTLED_OP -> "the server has no memory for this; retry later";
             case UNIMPLEMENTED -> "the settings of the server or the format of the ensemble do not allow this";
             case SESSION_EXPIRED, SESSION_MOVED -> "the session has ended";

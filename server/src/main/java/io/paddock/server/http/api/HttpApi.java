@@ -114,10 +114,11 @@ public final class HttpApi implements HttpService, AutoCloseable {
         try (Exchange exchange = new Exchange(route.operation(), request, server, key)) {
             exchange.checkLogin();
             if (request.body().length > gate.limits().frameBytesMax() - HEADER_BYTES) {
-                throw new Failure(Failure.TOO_LONG, "RequestTooLong", "jute.maxbuffer does not allow so much data");
+                throw new Failure(
+                        Failure.TOO_LONG, "RequestTooLong", "the request is larger than jute.maxbuffer allows");
             }
             if (gate.budget().isFull()) {
-                throw unavailable("clients use all memory of this server (paddock.clientBytesMax)");
+                throw unavailable("clients have used up their memory limit on this server (paddock.clientBytesMax)");
             }
             return route.handler().answer(exchange);
         } catch (Failure failure) {
@@ -129,8 +130,8 @@ public final class HttpApi implements HttpService, AutoCloseable {
 
     /** A failure ends only this reply, not the server. */
     private static HttpReply failure(HttpRequest request, Exception fault) {
-        LOG.error("{} could not be answered", request, fault);
-        return Json.failure(new Failure(500, "SystemError", "the log of the server has the reason"));
+        LOG.error("unexpected failure while answering {}", request, fault);
+        return Json.failure(new Failure(500, "SystemError", "internal error; see the server's log"));
     }
 
     private static Failure unavailable(String message) {

@@ -27,7 +27,7 @@ final class JsonFields {
     }
 
     Optional<String> text(String name) throws Failure {
-        return value(name, String.class, "a text");
+        return value(name, String.class, "a string");
     }
 
     boolean flag(String name) throws Failure {

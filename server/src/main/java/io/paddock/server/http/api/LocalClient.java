@@ -138,7 +138,7 @@ public final class LocalClient {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable fault) {
-            LOG.error("the reply to a client in this process is malformed, its connection ends", fault);
+            LOG.error("malformed reply to a client in this process; closing its connection", fault);
             context.close();
         }
 

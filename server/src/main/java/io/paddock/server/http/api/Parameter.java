@@ -22,16 +22,17 @@ enum Parameter {
             List.of("names", "stats", "data"),
             "Adds the children, ordered by name: their names only, also their stats, or also their data."),
     LIMIT(Place.QUERY, "limit", Type.NUMBER, "The maximum length of the page, from 1 to 1000. The default is 100."),
-    AFTER(Place.QUERY, "after", Type.TEXT, "Returns only what follows after this one: next of the previous page."),
-    NAME(Place.QUERY, "name", Type.TEXT, "A part of the name, in upper or lower case."),
-    SEQUENTIAL(Place.QUERY, "sequential", Type.FLAG, "Appends a number of ten digits to the name."),
+    AFTER(Place.QUERY, "after", Type.TEXT, "Continues after this item. Pass the field next of the previous page."),
+    NAME(Place.QUERY, "name", Type.TEXT, "A part of the name, ignoring case."),
+    SEQUENTIAL(Place.QUERY, "sequential", Type.FLAG, "Appends a ten-digit sequence number to the name."),
     PARENTS(Place.QUERY, "parents", Type.FLAG, "Creates missing parents with the same ACL."),
     CONTAINER(Place.QUERY, "container", Type.FLAG, "Creates a container, which the server deletes when it is empty."),
     TTL(
             Place.QUERY,
             "ttl",
             Type.NUMBER,
-            "Creates a znode that the server deletes when it has no children and was not changed for so many ms."),
+            "Creates a znode that the server deletes when it has no children and has not"
+                    + " changed for this many ms."),
     EPHEMERAL(Place.QUERY, "ephemeral", Type.FLAG, "Creates a znode that is deleted when its lease ends."),
     TIMEOUT(
             Place.QUERY,

@@ -212,7 +212,7 @@ final class Routes {
                         "Streams all changes of a znode and its descendants, in order.",
                         List.of(Parameter.PATH, Parameter.SINCE, Parameter.HISTORY, Parameter.LAST_EVENT_ID),
                         Operation.Body.NONE,
-                        "Server-Sent Events without an end."),
+                        "An endless stream of Server-Sent Events."),
                 Changes::follow));
     }
 
@@ -234,7 +234,7 @@ final class Routes {
                 .orElseThrow(() -> new Failure(
                         405,
                         "NoOperation",
-                        "the methods are "
+                        "the allowed methods are "
                                 + String.join(
                                         ", ",
                                         here.stream()

@@ -63,14 +63,14 @@ final class Search {
 
     static HttpReply run(Exchange exchange) throws Failure {
         String root = exchange.path(false);
-        String wanted =
-                exchange.text(Parameter.NAME).orElseThrow(() -> Failure.badRequest("set name to a part of the name"));
+        String wanted = exchange.text(Parameter.NAME)
+                .orElseThrow(() -> Failure.badRequest("set the parameter name to a part of the znode's name"));
         int limit = exchange.number(Parameter.LIMIT, 1, LIMIT_MAX)
                 .map(Long::intValue)
                 .orElse(LIMIT);
         String after = Exchange.legal(exchange.text(Parameter.AFTER).orElse(root), false);
         if (!ZnodePath.isWithin(after, root)) {
-            throw Failure.badRequest("after must be below the path of the search");
+            throw Failure.badRequest("the parameter after must be below the path of the search");
         }
         return new Search(exchange, wanted, limit).from(root, after);
     }

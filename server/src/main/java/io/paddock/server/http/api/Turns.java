@@ -54,7 +54,7 @@ final class Turns implements Executor {
                 }
             });
         } catch (RejectedExecutionException stopping) {
-            LOG.debug("a request is dropped, because the server stops", stopping);
+            LOG.debug("dropping a request, because the server is stopping", stopping);
         }
     }
 

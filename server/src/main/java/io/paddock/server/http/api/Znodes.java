@@ -113,7 +113,9 @@ final class Znodes {
         Reply reply = exchange.callAll(List.of(deletion)).get(0);
         if (reply.error() == ErrorCode.NOT_EMPTY) {
             throw new Failure(
-                    Failure.CONFLICT, Failure.nameOf(reply.error()), "these are more than 10,000 znodes; delete parts");
+                    Failure.CONFLICT,
+                    Failure.nameOf(reply.error()),
+                    "the subtree has more than 10,000 znodes; delete it in parts");
         }
         if (reply.error() != ErrorCode.OK) {
             throw Failure.of(reply.error());

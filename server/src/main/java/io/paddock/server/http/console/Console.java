@@ -67,8 +67,8 @@ public final class Console implements HttpService {
                     ? HttpReply.text(404, PLAIN, "the console has no such file; reload the page\n")
                     : file.reply(request);
         } catch (UncheckedIOException unreadable) {
-            LOG.error("{} could not be answered", request.path(), unreadable);
-            return HttpReply.text(500, PLAIN, "the log of the server has the reason\n");
+            LOG.error("unexpected failure while answering {}", request.path(), unreadable);
+            return HttpReply.text(500, PLAIN, "internal error; see the server's log\n");
         }
     }
 

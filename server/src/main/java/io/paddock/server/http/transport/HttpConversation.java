@@ -42,7 +42,7 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
     static final HttpReply LATER = new HttpReply(
             503,
             Map.of("content-type", "text/plain;charset=utf-8", "retry-after", "1"),
-            "too much of other answers is not read yet: ask again, or for less\n".getBytes(StandardCharsets.UTF_8));
+            "too many replies are waiting to be read: retry later, or request less\n".getBytes(StandardCharsets.UTF_8));
 
     /** The address of a client without a socket, as in tests. */
     private static final InetSocketAddress NOWHERE = new InetSocketAddress(0);
@@ -72,7 +72,7 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
         try {
             whole = whole(context.pipeline(), request);
         } catch (IllegalArgumentException malformed) {
-            LOG.debug("not an address: {}", request.uri(), malformed);
+            LOG.debug("malformed URI: {}", request.uri(), malformed);
             send(context, SiteService.refusal(HttpResponseStatus.BAD_REQUEST));
             return;
         }
@@ -181,7 +181,7 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("a connection of an operator ends", cause);
+        LOG.debug("an HTTP connection failed", cause);
         context.close();
     }
 }

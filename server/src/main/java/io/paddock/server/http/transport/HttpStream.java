@@ -106,7 +106,7 @@ public final class HttpStream {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            LOG.debug("a stream ends", cause);
+            LOG.debug("an HTTP stream failed", cause);
             context.close();
         }
     }

@@ -37,7 +37,7 @@ public record SiteService(Executor answering, Site site) implements HttpService 
             Page page = site.page(request.path(), request.parameters());
             return HttpReply.text(page.status(), page.contentType(), page.text());
         } catch (RuntimeException fault) {
-            LOG.error("{} could not be answered", request.path(), fault);
+            LOG.error("unexpected failure while answering {}", request.path(), fault);
             return refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR);
         }
     }

@@ -213,7 +213,7 @@ public final class EntryApplier {
     private void endHere(long sessionId, Step step) {
         ConnectedClient here = state.attached().get(sessionId);
         if (here != null && !here.owner().equals(step.request().owner())) {
-            here.close("the session is over");
+            here.close("the session has ended");
         }
     }
 

@@ -213,7 +213,7 @@ public final class RequestPipeline implements ConnectedClient {
     public void openReadOnly(long session, Bytes password, int sessionTimeoutMs, boolean withReadOnly) {
         if (!isPasswordOf(session, password)) {
             tell(ReplyWriter.connected(0, 0, NO_PASSWORD, withReadOnly, true));
-            link.closeAfterFlush("not the password of its session");
+            link.closeAfterFlush("wrong password for the session");
             return;
         }
         sessionId = session;
@@ -340,7 +340,7 @@ public final class RequestPipeline implements ConnectedClient {
     /** Without this reply, no later one can be sent either. The client must reconnect and check the outcome. */
     @Override
     public void skipped(PendingRequest write, long zxid) {
-        abandon("the state jumped over its " + write);
+        abandon("this server installed a snapshot past its " + write + ", so the outcome is unknown");
     }
 
     @Override
@@ -363,7 +363,7 @@ public final class RequestPipeline implements ConnectedClient {
             return;
         }
         if (outcome.error() == ErrorCode.SESSION_EXPIRED || outcome.error() == ErrorCode.SESSION_MOVED) {
-            link.closeAfterFlush("the session is " + (outcome.error() == ErrorCode.SESSION_MOVED ? "moved" : "over"));
+            link.closeAfterFlush("the session has " + (outcome.error() == ErrorCode.SESSION_MOVED ? "moved" : "ended"));
             return;
         }
         if (write.call() instanceof Call.Reconfig reconfig && outcome.error() == ErrorCode.OK) {
@@ -410,7 +410,7 @@ public final class RequestPipeline implements ConnectedClient {
      */
     private void endReconfig(PendingRequest reconfig, Optional<Command> last) {
         if (last.isEmpty()) {
-            link.closeAfterFlush("what became of its reconfig is not known");
+            link.closeAfterFlush("the outcome of its reconfig is unknown");
             return;
         }
         take(List.of(new PendingRequest(
@@ -468,7 +468,7 @@ public final class RequestPipeline implements ConnectedClient {
         if (outcome.error() != ErrorCode.OK) {
             sessionId = 0;
             tell(ReplyWriter.connected(0, 0, NO_PASSWORD, connectsWithReadOnly, false));
-            link.closeAfterFlush("no such session, or not its password");
+            link.closeAfterFlush("the session does not exist, or the password is wrong");
             return;
         }
         Session session = ((Result.Attached) outcome.result()).session();

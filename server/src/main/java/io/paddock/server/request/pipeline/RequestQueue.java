@@ -264,8 +264,8 @@ final class RequestQueue {
         try {
             return reads.answer(read, view, count);
         } catch (RuntimeException fault) {
-            LOG.error("{} could not be answered, its connection ends", read, fault);
-            link.closeAfterFlush("an error here");
+            LOG.error("unexpected failure while answering {}; closing its connection", read, fault);
+            link.closeAfterFlush("internal error");
             return UnloadedRecords.NOTHING;
         }
     }

@@ -93,7 +93,7 @@ public final class ClientReads {
             case PING ->
                 answer(read, state.zxid(), ReplyWriter.reply(ReplyWriter.XID_PING, state.zxid(), ErrorCode.OK));
             case WRITE, SYNC, RECONFIG, OPERATE, AUTHENTICATE, SASL ->
-                throw new IllegalStateException(read.call().kind() + " is no read");
+                throw new IllegalStateException(read.call().kind() + " is not a read");
         };
     }
 
@@ -107,7 +107,7 @@ public final class ClientReads {
 
     /** The client would not notice a refusal, and wait for events that never arrive. */
     private UnloadedRecords closeForWatches() {
-        client.close("there is no memory for its watches");
+        client.close("this server has no memory for its watches");
         return UnloadedRecords.NOTHING;
     }
 
@@ -385,7 +385,7 @@ public final class ClientReads {
         long zxid = isUnknown ? -1 : state.zxid();
         answer(read, zxid, ReplyWriter.reply(read.xid(), zxid, call.error()));
         if (call.closes()) {
-            client.closeAfterFlush(call.error() + " for a request of its client");
+            client.closeAfterFlush("a request of the client failed with " + call.error());
         }
         return UnloadedRecords.NOTHING;
     }

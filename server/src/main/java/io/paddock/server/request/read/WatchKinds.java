@@ -16,7 +16,7 @@ final class WatchKinds {
             case 3 -> List.of(WatchKind.values());
             case 4 -> List.of(WatchKind.PERSISTENT);
             case 5 -> List.of(WatchKind.PERSISTENT_RECURSIVE);
-            default -> throw new IllegalArgumentException("watches of type " + type);
+            default -> throw new IllegalArgumentException("unknown watch type " + type);
         };
     }
 }

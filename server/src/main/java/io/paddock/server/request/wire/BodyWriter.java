@@ -177,7 +177,7 @@ public final class BodyWriter {
         try {
             record.serialize(out, "record");
         } catch (IOException impossible) {
-            throw new UncheckedIOException("a buffer in memory does not fail", impossible);
+            throw new UncheckedIOException("writing to memory cannot fail", impossible);
         }
     }
 }

@@ -23,12 +23,12 @@ public final class MalformedRequestException extends IOException {
 
     /** For a complete record with null instead of a text. */
     static MalformedRequestException missingText() {
-        return new MalformedRequestException("null where a text must be", Fault.MISSING_TEXT);
+        return new MalformedRequestException("a required string is null", Fault.MISSING_TEXT);
     }
 
     /** For a part of a multi that creates a znode with a null ACL. */
     static MalformedRequestException missingAcl() {
-        return new MalformedRequestException("null where the ACL of a new znode must be", Fault.MISSING_ACL);
+        return new MalformedRequestException("the ACL of a new znode is null", Fault.MISSING_ACL);
     }
 
     Fault fault() {

@@ -220,7 +220,8 @@ public final class RequestReader {
             switch (code) {
                 case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, CHECK ->
                     parts.add(part(code, in));
-                default -> throw new MalformedRequestException("type " + header.getType() + " in a multi");
+                default ->
+                    throw new MalformedRequestException("invalid operation type " + header.getType() + " in a multi");
             }
             if (parts.size() > MULTI_PARTS_MAX) {
                 throw new MalformedRequestException("more than " + MULTI_PARTS_MAX + " parts in a multi");
@@ -246,13 +247,13 @@ public final class RequestReader {
     private static void checkPart(CreateRequest request) throws MalformedRequestException {
         int flags = request.getFlags();
         if (flags < 0 || flags > FLAGS_MAX) {
-            throw new MalformedRequestException("flags " + flags + " of a creation in a multi");
+            throw new MalformedRequestException("invalid create flags " + flags + " in a multi");
         }
         if (request.getAcl() == null) {
             throw MalformedRequestException.missingAcl();
         }
         if (flags > FLAGS_CONTAINER) {
-            throw new MalformedRequestException("flags " + flags + " of a creation without a time to live in a multi");
+            throw new MalformedRequestException("invalid create flags " + flags + " without a time to live in a multi");
         }
     }
 
@@ -296,7 +297,9 @@ public final class RequestReader {
                     skipPart(code, in);
                     writes++;
                 }
-                default -> throw new MalformedRequestException("type " + header.getType() + " in a multiRead");
+                default ->
+                    throw new MalformedRequestException(
+                            "invalid operation type " + header.getType() + " in a multiRead");
             }
             boolean isMixed = writes > 0 && (isSpoiled || !parts.isEmpty());
             if (isMixed || parts.size() > MULTI_PARTS_MAX) {
@@ -353,14 +356,14 @@ public final class RequestReader {
     private static Call addWatch(RecordReader in) throws IOException {
         AddWatchRequest request = fill(new AddWatchRequest(), in);
         if (request.getMode() != 0 && request.getMode() != 1) {
-            throw new MalformedRequestException("mode " + request.getMode() + " of a watch");
+            throw new MalformedRequestException("invalid watch mode " + request.getMode());
         }
         return new Call.AddWatch(orNoPath(request.getPath()), request.getMode() == 1);
     }
 
     private static Call removeWatches(String path, int type, boolean onlyChecks) throws IOException {
         if (type < 1 || type > 5) {
-            throw new MalformedRequestException("type " + type + " of watches");
+            throw new MalformedRequestException("invalid watch type " + type);
         }
         return new Call.RemoveWatches(orNoPath(path), type, onlyChecks);
     }

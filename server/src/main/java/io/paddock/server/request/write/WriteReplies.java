@@ -49,7 +49,7 @@ public final class WriteReplies {
                 body.data(data.data());
                 body.stat(data.stat());
             }
-            case SESSION -> throw new IllegalStateException("a session is no reply to " + write);
+            case SESSION -> throw new IllegalStateException("a session is not a valid reply to " + write);
         }
     }
 
@@ -100,7 +100,7 @@ public final class WriteReplies {
                     SYNC,
                     REMOVE_UNUSED,
                     SET_ENSEMBLE,
-                    DELETE_TREE -> throw new IllegalStateException(command.kind() + " in a multi");
+                    DELETE_TREE -> throw new IllegalStateException("unexpected " + command.kind() + " in a multi");
         };
     }
 }

@@ -42,7 +42,7 @@ record DigestLogin(String user, String password) implements PeerLogin {
                 Map.of(),
                 this::answer);
         if (client == null) {
-            throw new SaslException("this Java has no " + DigestUsers.MECHANISM);
+            throw new SaslException("this JVM does not support " + DigestUsers.MECHANISM);
         }
         return new SaslClientSide(new Subject(), client);
     }

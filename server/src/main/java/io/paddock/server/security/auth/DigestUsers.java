@@ -86,13 +86,13 @@ record DigestUsers(Map<String, String> passwords) implements SaslMechanism {
         List<String> mistakes = new ArrayList<>();
         for (String superUser : settings.superUsers()) {
             if (!passwords.containsKey(superUser)) {
-                mistakes.add("has no user " + superUser + ", whom superUser names: add the option " + USER_PREFIX
+                mistakes.add("has no user " + superUser + ", which superUser names: add the option " + USER_PREFIX
                         + superUser + "=\"PASSWORD\"");
             }
         }
         if (!settings.saslSuperPassword().isEmpty() && !passwords.containsKey(SUPER)) {
             mistakes.add(
-                    "has no user " + SUPER + ", for whom SASLAuthenticationProvider.superPassword is: add the option "
+                    "has no user " + SUPER + ", which SASLAuthenticationProvider.superPassword needs: add the option "
                             + USER_PREFIX + SUPER + "=\"ANY\"");
         }
         return mistakes;
@@ -107,7 +107,7 @@ record DigestUsers(Map<String, String> passwords) implements SaslMechanism {
     SaslServer newServer(String protocol, String serverName) throws SaslException {
         SaslServer server = Sasl.createSaslServer(MECHANISM, protocol, serverName, Map.of(), new Answers());
         if (server == null) {
-            throw new SaslException("this Java has no " + MECHANISM);
+            throw new SaslException("this JVM does not support " + MECHANISM);
         }
         return server;
     }

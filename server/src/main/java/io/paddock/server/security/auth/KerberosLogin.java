@@ -71,7 +71,7 @@ final class KerberosLogin implements PeerLogin {
             throw new SaslException("this server cannot authenticate to " + service + "/" + target, failed.getCause());
         }
         if (client == null) {
-            throw new SaslException("this Java has no " + KerberosService.MECHANISM);
+            throw new SaslException("this JVM does not support " + KerberosService.MECHANISM);
         }
         return new SaslClientSide(current, client);
     }

@@ -75,7 +75,7 @@ final class KerberosNames {
             from.ifPresent(pattern -> Pattern.compile(pattern + "|").matcher("").replaceFirst(to));
         } catch (IndexOutOfBoundsException missing) {
             throw new IllegalArgumentException(
-                    "expected $ with the number of a part or group that there is but found " + rule.group(), missing);
+                    "expected $ with the number of an existing part or group but found " + rule.group(), missing);
         }
         return parts -> {
             if (parts.size() - 1 != count) {

@@ -106,10 +106,10 @@ final class KerberosService implements SaslMechanism {
         try {
             server = Subject.doAs(subject, maker);
         } catch (PrivilegedActionException failed) {
-            throw new SaslException("this server cannot speak for " + service, failed.getCause());
+            throw new SaslException("this server cannot act as the Kerberos service " + service, failed.getCause());
         }
         if (server == null) {
-            throw new SaslException("this Java has no " + MECHANISM);
+            throw new SaslException("this JVM does not support " + MECHANISM);
         }
         return server;
     }

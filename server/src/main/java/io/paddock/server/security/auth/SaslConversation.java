@@ -36,7 +36,7 @@ public final class SaslConversation {
      */
     public Bytes step(Bytes token) throws SaslException {
         if (server.isComplete()) {
-            throw new SaslException("the conversation was over");
+            throw new SaslException("the SASL exchange is already complete");
         }
         try {
             byte[] answer = server.evaluateResponse(token.array());

@@ -79,7 +79,7 @@ public final class CurrentTls implements Supplier<TlsMaterial> {
         try {
             material = TlsMaterial.load(
                     settings.withStores(withPassword(settings.keyStore()), withPassword(settings.trustStore())));
-            LOG.info("{} has changed: new connections use what it holds now", files());
+            LOG.info("{} has changed: new connections use the new content", files());
         } catch (IOException unusable) {
             LOG.warn(
                     "{} has changed but is invalid, so the previous content stays in use: {}",

@@ -23,7 +23,7 @@ final class KeyChain {
         List<X509Certificate> chain = new ArrayList<>();
         Optional<X509Certificate> next = owner(key, rest);
         if (next.isEmpty()) {
-            throw new IOException("the private key belongs to none of the certificates");
+            throw new IOException("the private key matches none of the certificates");
         }
         while (next.isPresent()) {
             X509Certificate last = next.get();

@@ -22,7 +22,7 @@ final class KeyStoreFile {
                 case PEM -> PemFile.read(settings.file(), settings.password());
             };
         } catch (NoSuchFileException e) {
-            throw new IOException(settings.file() + ": there is no such file", e);
+            throw new IOException(settings.file() + ": no such file", e);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             // Java's decoders throw the last of these for a file that is damaged or incomplete.
             throw new IOException(

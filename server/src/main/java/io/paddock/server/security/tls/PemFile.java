@@ -58,7 +58,7 @@ final class PemFile {
         String text = TextFile.readLeniently(file).replace("\\r", "").replace("\\n", "\n");
         if (ENCRYPTED_TRADITIONAL.matcher(text).find()) {
             throw new IOException(
-                    "its key is encrypted in an old form; write it anew with: openssl pkcs8 -topk8 -in OLD -out NEW");
+                    "its key is encrypted in a legacy format; convert it with: openssl pkcs8 -topk8 -in OLD -out NEW");
         }
         List<Part> parts = parts(text);
         for (Part part : parts) {

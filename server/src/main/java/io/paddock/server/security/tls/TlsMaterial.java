@@ -72,8 +72,8 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
     private static void checkAll(String what, List<String> wanted, List<String> supported) throws IOException {
         for (String name : wanted) {
             if (!supported.contains(name)) {
-                throw new IOException(
-                        "expected a TLS " + what + " of this Java, one of " + supported + ", but found " + name);
+                throw new IOException("expected a TLS " + what + " that this JVM supports, one of " + supported
+                        + ", but found " + name);
             }
         }
     }
@@ -89,7 +89,7 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
                 .filter(X509KeyManager.class::isInstance)
                 .map(X509KeyManager.class::cast)
                 .findFirst()
-                .orElseThrow(() -> new IOException("this Java has no key manager for X.509"));
+                .orElseThrow(() -> new IOException("this JVM has no key manager for X.509"));
         try {
             TrialHandshake.run(key, settings);
         } catch (SSLException e) {
@@ -97,7 +97,7 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
                     "no client could connect with the key in "
                             + settings.keyStore().file() + ", the TLS protocols "
                             + settings.protocols() + " and the cipher suites "
-                            + (settings.ciphers().isEmpty() ? "of this Java" : settings.ciphers()) + ": "
+                            + (settings.ciphers().isEmpty() ? "of this JVM" : settings.ciphers()) + ": "
                             + e.getMessage(),
                     e);
         }
@@ -113,8 +113,8 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
                     issued.checkValidity();
                 } catch (CertificateExpiredException | CertificateNotYetValidException e) {
                     LOG.warn(
-                            "the other side of TLS connections refuses the certificate of {} in {}, which is valid from {}"
-                                    + " to {}: replace it, or correct the clock",
+                            "clients and servers will refuse the certificate of {} in {}, which is valid from {} to {}:"
+                                    + " replace it, or correct the clock",
                             issued.getSubjectX500Principal(),
                             file,
                             issued.getNotBefore().toInstant(),
@@ -128,7 +128,7 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
         try {
             return store.isKeyEntry(alias);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a key store in memory was not loaded", e);
+            throw new IllegalStateException("could not create a key store in memory", e);
         }
     }
 
@@ -141,9 +141,10 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
         if (issuers.length == 0 && !settings.trustStore().isNone()) {
             Path file = settings.trustStore().file();
             throw new IOException(
-                    file + " holds no certificate that Java trusts, as `openssl pkcs12 -export -nokeys` makes"
-                            + " such files: name the PEM file of the certificates instead, or make it with: keytool -importcert"
-                            + " -noprompt -alias ca -file CA.pem -storetype PKCS12 -keystore " + file.getFileName());
+                    file + " holds no certificate that Java trusts, which is typical of files from `openssl pkcs12"
+                            + " -export -nokeys`: use the PEM file of the certificates instead, or create the store with:"
+                            + " keytool -importcert -noprompt -alias ca -file CA.pem -storetype PKCS12 -keystore "
+                            + file.getFileName());
         }
         if (issuers.length > 0) {
             factory.init(new CertPathTrustManagerParameters(parameters(issuers, settings.revocation())));
@@ -157,7 +158,7 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
                 .filter(X509ExtendedTrustManager.class::isInstance)
                 .map(X509ExtendedTrustManager.class::cast)
                 .findFirst()
-                .orElseThrow(() -> new IOException("this Java has no trust manager for X.509"));
+                .orElseThrow(() -> new IOException("this JVM has no trust manager for X.509"));
     }
 
     /** Determines whether to check certificates for revocation, regardless of com.sun.net.ssl.checkRevocation. */

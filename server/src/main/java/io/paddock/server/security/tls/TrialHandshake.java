@@ -93,7 +93,7 @@ final class TrialHandshake {
             step(client, toClient, toServer);
             step(server, toServer, toClient);
         }
-        throw new SSLException("the handshake does not end");
+        throw new SSLException("the trial handshake did not complete");
     }
 
     private static boolean isDone(SSLEngine engine) {

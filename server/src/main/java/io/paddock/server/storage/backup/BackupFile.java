@@ -65,7 +65,7 @@ final class BackupFile implements AutoCloseable {
                 BackupReader backup = new BackupReader(in, ReadingRules.ANY_SIZE)) {
             BackupCheck.run(backup, ZnodePath::isLegal, target.toAbsolutePath().getParent(), pause);
         } catch (InvalidBackupException invalid) {
-            throw new IOException("the file could not be restored: " + invalid.getMessage(), invalid);
+            throw new IOException("the backup failed its verification: " + invalid.getMessage(), invalid);
         }
         Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
         DurableFiles.forceDirectory(target.toAbsolutePath().getParent());

@@ -190,7 +190,7 @@ public final class Backups implements AutoCloseable {
             lastFailure = "";
             deleteOldest(saved);
         } catch (InterruptedIOException stopped) {
-            LOG.info("gave up a backup, because this server stops");
+            LOG.info("cancelled a backup, because this server is stopping");
         } catch (IOException | UncheckedIOException | StoreException failed) {
             lastFailure = SystemErrors.explain(failed);
             if (followsSchedule && settings.isScheduled()) {
@@ -292,11 +292,11 @@ public final class Backups implements AutoCloseable {
         void pause() throws InterruptedIOException {
             try {
                 if (stopping.await(PAUSE_FACTOR * (System.nanoTime() - resumedNanos), TimeUnit.NANOSECONDS)) {
-                    throw new InterruptedIOException("the server stops");
+                    throw new InterruptedIOException("this server is stopping");
                 }
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("the server stops");
+                throw new InterruptedIOException("this server is stopping");
             }
             resumedNanos = System.nanoTime();
         }

@@ -81,7 +81,7 @@ final class LogReader {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             InputArchive archive = Archives.unbounded(in);
             if (!Archives.begins(archive, MAGIC)) {
-                throw new IOException(file + " is no log of ZooKeeper");
+                throw new IOException(file + " is not a ZooKeeper transaction log");
             }
             while (true) {
                 long sum = archive.readLong("crcvalue");

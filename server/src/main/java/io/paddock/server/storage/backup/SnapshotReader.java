@@ -60,7 +60,7 @@ final class SnapshotReader {
                 CheckedInputStream in = new CheckedInputStream(new BufferedInputStream(raw), new Adler32())) {
             InputArchive archive = Archives.unbounded(new DataInputStream(in));
             if (!Archives.begins(archive, MAGIC)) {
-                throw new IOException("it is no snapshot");
+                throw new IOException("it is not a ZooKeeper snapshot");
             }
             for (int sessions = archive.readInt("count"); sessions > 0; sessions--) {
                 archive.readLong("id");
@@ -78,8 +78,9 @@ final class SnapshotReader {
     private static InputStream open(Path file) throws IOException {
         String name = file.getFileName().toString();
         if (name.endsWith(".snappy")) {
-            throw new IOException("it is compressed by snappy, which is not read here: have ZooKeeper write one with"
-                    + " -Dzookeeper.snapshot.compression.method=gz");
+            throw new IOException(
+                    "it is compressed with snappy, which the import does not support: have ZooKeeper write a"
+                            + " snapshot with -Dzookeeper.snapshot.compression.method=gz");
         }
         InputStream raw = Files.newInputStream(file);
         return name.endsWith(".gz") ? new GZIPInputStream(raw) : raw;
@@ -101,7 +102,7 @@ final class SnapshotReader {
             StatPersisted stat = new StatPersisted();
             stat.deserialize(archive, "statpersisted");
             if (!acls.containsKey(number)) {
-                throw new IOException("it has no ACL of " + path);
+                throw new IOException("the ACL of " + path + " is missing");
             }
             // The root has an empty path in snapshots.
             tree.restore(path.isEmpty() ? "/" : path, new TreeNode(data, acls.get(number), stat));

@@ -40,7 +40,7 @@ public final class TreeRecords {
             BackupWriter.encode(
                     new SavedZnode(path, data.isNull() ? null : data.array(), saved(znode.stat()), acl), out);
         } catch (IOException impossible) {
-            throw new UncheckedIOException("an array cannot be written", impossible);
+            throw new UncheckedIOException("writing to memory cannot fail", impossible);
         }
     }
 

@@ -71,7 +71,7 @@ public final class ZooKeeperData {
         if (!transactions.isEmpty() && FIRST_TRANSACTIONS.contains(transactions.firstKey())) {
             return replay(ZooKeeperTree.ofNewServer(), 0, transactions);
         }
-        throw new IOException("there is no snapshot of ZooKeeper that can be read in " + snapshots
+        throw new IOException("no readable ZooKeeper snapshot is in " + snapshots
                 + (transactions.isEmpty()
                         ? ""
                         : ", and the logs in " + logs

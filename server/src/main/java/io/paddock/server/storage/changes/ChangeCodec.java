@@ -81,7 +81,7 @@ final class ChangeCodec {
                 return kind;
             }
         }
-        throw in.corrupt("a change of kind " + number);
+        throw in.corrupt("unknown change kind " + number);
     }
 
     private static Acl readAcl(ByteReader in) {

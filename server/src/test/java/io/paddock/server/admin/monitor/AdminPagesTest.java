@@ -126,7 +126,7 @@ class AdminPagesTest {
         assertThat(page.status()).isEqualTo(507);
         assertThat(page.text())
                 .contains("\"command\" : \"" + command + "\"")
-                .contains("\"error\" : \"This answer would list more than 200000 things")
+                .contains("\"error\" : \"This answer would list more than 200000 items")
                 .hasSizeLessThan(1000);
     }
 

@@ -298,7 +298,7 @@ class AdmissionTest {
         try (TestPeer one = TestPeer.start(1, alone, directory)) {
             assertThatThrownBy(() -> one.channel().admit(false, false))
                     .isInstanceOf(WipedServerException.class)
-                    .hasMessageContaining("there is none");
+                    .hasMessageContaining("its log is missing");
         }
     }
 

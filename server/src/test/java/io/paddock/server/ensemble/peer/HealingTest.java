@@ -77,6 +77,6 @@ class HealingTest {
         Healing healing = new Healing(1, Set.of(1, 2, 3), false, answers);
 
         assertThat(healing.automatic()).isEmpty();
-        assertThat(healing.obstacle()).isEqualTo("servers [4, 5] do not take part");
+        assertThat(healing.obstacle()).isEqualTo("servers [4, 5] are not taking part");
     }
 }

@@ -43,7 +43,7 @@ class LeaderWaitTest {
                             "this server has no leader and does not serve clients: it waits for server 2 at 127.0.0.1:"
                                     + all.get(2).port()
                                     + " (Connection refused), server 3 at " + NOWHERE
-                                    + ":3888 (the name service does not know this host)");
+                                    + ":3888 (cannot resolve the host name)");
         }
     }
 

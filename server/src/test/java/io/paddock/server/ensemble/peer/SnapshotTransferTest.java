@@ -78,7 +78,7 @@ class SnapshotTransferTest {
         Path target = directory.resolve("received");
         SnapshotReceiver receiver = receiver(target, "../outside", 1);
 
-        assertThatThrownBy(() -> receiver.result().join()).hasMessageContaining("must not hold a file of the name");
+        assertThatThrownBy(() -> receiver.result().join()).hasMessageContaining("must not contain a file named");
         assertThat(directory.resolve("outside")).doesNotExist();
     }
 

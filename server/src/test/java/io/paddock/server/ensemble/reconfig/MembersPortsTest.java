@@ -22,7 +22,7 @@ class MembersPortsTest {
 
         assertThatThrownBy(() -> Members.raft(member))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("server 1 has the port 0");
+                .hasMessage("server 1 has the invalid port 0");
     }
 
     @Test

@@ -195,8 +195,8 @@ class FormatAgreementTest {
     void aReleaseThatIsTooOldForItsDataReportsThatToTheOtherServers() {
         List<String> reported = new ArrayList<>();
         FormatCheck check = new FormatCheck("0.7.0", reported::add);
-        String reason = "the ensemble writes format 99, and release 0.7.0 knows formats 1 to " + EnsembleFormat.CURRENT
-                + ": install a newer release";
+        String reason = "the ensemble writes format 99, but release 0.7.0 supports only formats 1 to "
+                + EnsembleFormat.CURRENT + ": install a newer release";
 
         check.require(EnsembleFormat.CURRENT);
         assertThatThrownBy(() -> check.require(99)).hasMessage(reason);

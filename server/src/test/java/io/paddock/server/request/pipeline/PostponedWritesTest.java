@@ -79,7 +79,7 @@ final class PostponedWritesTest {
         server.jumpOverNext();
         server.applyAll();
 
-        assertThat(client.closedBecause()).contains("jumped");
+        assertThat(client.closedBecause()).contains("installed a snapshot past");
         assertThat(other.frames()).extracting(Frame::error).containsExactly(0);
     }
 
@@ -102,6 +102,6 @@ final class PostponedWritesTest {
         server.applyNext();
 
         assertThat(server.batcher().outstanding()).isOne();
-        assertThat(client.closedBecause()).isEqualTo("the session is over");
+        assertThat(client.closedBecause()).isEqualTo("the session has ended");
     }
 }

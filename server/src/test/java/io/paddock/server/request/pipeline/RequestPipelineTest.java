@@ -344,7 +344,7 @@ class RequestPipelineTest {
         writer.send(OneServer.create("/b"));
         other.send(OneServer.create("/c"), new Call.Exists("/a", false));
         server.applyAll();
-        assertThat(writer.closedBecause()).contains("jumped");
+        assertThat(writer.closedBecause()).contains("installed a snapshot past");
         assertThat(writer.frames()).isEmpty();
         assertThat(other.frames()).extracting(Frame::error).containsExactly(0, 0);
     }

@@ -115,7 +115,7 @@ class JaasFileTest {
                 .startsWith("names no users");
         assertThat(new DigestUsers(Map.of("bob", "x")).mistakes(settings))
                 .satisfiesExactly(
-                        first -> assertThat(first).startsWith("has no user eve, whom superUser names"),
+                        first -> assertThat(first).startsWith("has no user eve, which superUser names"),
                         second -> assertThat(second).startsWith("has no user super"));
         assertThat(new DigestUsers(Map.of("eve", "x", "super", "x")).mistakes(settings))
                 .isEmpty();

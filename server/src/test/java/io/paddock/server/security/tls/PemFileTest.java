@@ -84,7 +84,7 @@ class PemFileTest {
         "'',it is empty",
         "'0\u0082',it is binary (DER)",
         "hello,it has no part that begins with -----BEGIN CERTIFICATE-----",
-        "'-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n',its key is encrypted in an old form",
+        "'-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n',its key is encrypted in a legacy format",
         "'-----BEGIN CERTIFICATE-----\nMIIB\n',it is incomplete: a line -----BEGIN ...----- has no line -----END ...----- after it",
         "'-----BEGIN CERTIFICATE-----\nMII\n-----END CERTIFICATE-----',its CERTIFICATE is damaged or incomplete; copy the file",
         "'-----BEGIN CERTIFICATE-----\nM%2BI\n-----END CERTIFICATE-----',its CERTIFICATE is damaged or incomplete; copy the",
@@ -104,7 +104,7 @@ class PemFileTest {
 
         assertThatThrownBy(() -> read((key + certificate).getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("the private key belongs to none of the certificates");
+                .hasMessageContaining("the private key matches none of the certificates");
     }
 
     private KeyStore read(byte[] pem) throws IOException {

@@ -60,7 +60,7 @@ class TlsMaterialTest {
             assertThat(log.texts())
                     .singleElement()
                     .satisfies(text -> assertThat(text)
-                            .contains("refuses the certificate of CN=expired in ")
+                            .contains("will refuse the certificate of CN=expired in ")
                             .contains("expired.pem, which is valid from 2020-01-01T00:00:00Z to 2021-01-01T00:00:00Z"));
         }
     }

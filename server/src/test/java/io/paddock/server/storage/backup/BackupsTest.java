@@ -224,7 +224,7 @@ final class BackupsTest {
         backups.runIfDue();
 
         assertThat(files()).hasSize(1).isEqualTo(before);
-        assertThat(backups.lastFailure()).contains("could not be restored", "/lost has children");
+        assertThat(backups.lastFailure()).contains("failed its verification", "/lost has children");
     }
 
     @Test

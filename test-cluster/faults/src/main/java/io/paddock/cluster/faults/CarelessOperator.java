@@ -86,7 +86,7 @@ final class CarelessOperator {
     private void startAndWatchWithoutMajority() throws IOException, InterruptedException {
         int logged = read(victim.log()).length();
         servers.start(id, List.of());
-        if (!logsBeforeServing(logged, "this server waits until the others have a leader without it")) {
+        if (!logsBeforeServing(logged, "this server waits until the other servers elect a leader without it")) {
             servers.add(
                     "operators", "server " + id + " did not wait with an old copy of its data, see " + victim.log());
         }

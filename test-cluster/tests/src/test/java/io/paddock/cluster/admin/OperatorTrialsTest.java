@@ -24,8 +24,9 @@ final class OperatorTrialsTest {
                     .withConfig("metricsProvider.httpPort", String.valueOf(taken.getLocalPort()));
             try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
                 assertThat(Files.readString(ensemble.server(1).log()))
-                        .contains("clients are served, but not metrics over HTTP: cannot listen on /127.0.0.1:"
-                                + taken.getLocalPort())
+                        .contains(
+                                "this server serves clients, but cannot serve metrics over HTTP: cannot listen on /127.0.0.1:"
+                                        + taken.getLocalPort())
                         .contains("Another process listens there: stop it");
 
                 assertThat(ensemble.server(1).stop()).isZero();

@@ -59,7 +59,7 @@ final class CorrectedClockTest {
         deadline.await(server + " stops at its first write", () -> acceptsWrite(server, deadline) || !server.isAlive());
 
         assertThat(server.awaitExit(soon())).isNotZero();
-        assertThat(server.log()).content().contains("an earlier start of server 3 had a clock that was ahead");
+        assertThat(server.log()).content().contains("an earlier start of server 3 ran with a clock that was ahead");
         server.start();
         awaitWrite(server);
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class LostDataTest {
 
     private static final byte[] DATA = {1, 2, 3};
-    private static final String WAITS = "this server waits until the others have a leader without it";
+    private static final String WAITS = "this server waits until the other servers elect a leader without it";
     private static final String HEALED = "it votes again";
 
     @RegisterExtension
@@ -48,7 +48,7 @@ final class LostDataTest {
         three.kill9();
         logged = logOf(three).length();
         three.start();
-        awaitLog(three, logged, WAITS + ": servers [1] do not take part");
+        awaitLog(three, logged, WAITS + ": servers [1] are not taking part");
 
         assertThat(two.words().role()).isEmpty();
         one.start();

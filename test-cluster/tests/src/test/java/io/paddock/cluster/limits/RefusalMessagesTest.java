@@ -45,7 +45,7 @@ final class RefusalMessagesTest {
                             line -> assertThat(line).contains("it sent HTTP instead of ZooKeeper's protocol. Correct"),
                             line -> assertThat(line)
                                     .contains(
-                                            "127.0.0.1: it has 2 connections already, as many as maxClientCnxns allows"));
+                                            "127.0.0.1: it already has 2 connections, the most that maxClientCnxns allows"));
         }
     }
 

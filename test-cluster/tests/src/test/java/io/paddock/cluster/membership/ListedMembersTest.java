@@ -71,7 +71,7 @@ final class ListedMembersTest {
             old.start();
 
             assertThat(old.awaitExit(Deadline.in(PATIENCE))).isEqualTo(NOT_STARTED);
-            assertThat(Files.readString(old.log())).contains("the others have begun an ensemble without it");
+            assertThat(Files.readString(old.log())).contains("the other servers have formed an ensemble without it");
             list(old, "server\\..*");
             old.start();
             old.awaitServing(Deadline.in(PATIENCE));

@@ -66,13 +66,12 @@ final class ImportTest {
 
             paddock.start();
             assertThat(paddock.awaitExit(Deadline.in(PATIENCE))).isOne();
-            assertThat(Files.readString(paddock.log())).contains("bin/import-zookeeper.sh takes it over");
+            assertThat(Files.readString(paddock.log())).contains("import it with bin/import-zookeeper.sh");
             try (ServerSocket stillRunning = new ServerSocket()) {
                 stillRunning.bind(paddock.address());
                 assertThat(ZooKeeperImport.run(paddock, 1)).contains("cannot listen on");
             }
-            assertThat(ZooKeeperImport.run(paddock, 0))
-                    .contains("1 ephemerals end with their sessions", "Paddock has it now in");
+            assertThat(ZooKeeperImport.run(paddock, 0)).contains("1 ephemerals are not imported", "Imported into");
 
             for (ServerProcess server : next.servers()) {
                 server.start();

@@ -53,7 +53,7 @@ final class RoleChange {
         CompletableFuture<Void> unused = server.changeToFollower$ratis(
                         term, isForced, isListenerAllowed, reason, isTermNew)
                 .exceptionally(failure -> {
-                    LOG.warn("{}: the former role did not end cleanly", server.getMemberId(), failure);
+                    LOG.warn("{}: the previous role did not shut down cleanly", server.getMemberId(), failure);
                     return null;
                 });
         return CompletableFuture.completedFuture(null);
@@ -67,7 +67,7 @@ final class RoleChange {
         RaftServerImpl server = state.server;
         synchronized (server) {
             if (!server.getInfo().isCandidate()) {
-                throw new IOException(server.getMemberId() + " is no candidate any more");
+                throw new IOException(server.getMemberId() + " is not a candidate any more");
             }
             return state.initElection$ratis(phase);
         }

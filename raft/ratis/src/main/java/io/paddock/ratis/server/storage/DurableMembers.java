@@ -18,7 +18,7 @@ final class DurableMembers {
                 new AtomicFileOutputStream(storage.getStorageDir().getMetaConfFile())) {
             members.writeTo(out);
         } catch (IOException e) {
-            throw new UncheckedIOException("could not write the members", e);
+            throw new UncheckedIOException("could not write the membership file", e);
         }
     }
 }

@@ -91,14 +91,14 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
             Files.createDirectories(root.toPath());
         }
         if (!Files.isWritable(root.toPath())) {
-            LOG.warn("the directory {} cannot be written", root);
+            LOG.warn("the directory {} is not writable", root);
             return StorageState.NON_EXISTENT;
         }
         if (toLock) {
             lock();
         }
         if (root.getFreeSpace() < freeBytesMin.getSize()) {
-            LOG.warn("less than {} are free in {}", freeBytesMin, root);
+            LOG.warn("less than {} of disk space is free in {}", freeBytesMin, root);
             return StorageState.NO_SPACE;
         }
         return isHealthy() ? StorageState.NORMAL : StorageState.NOT_FORMATTED;

@@ -245,7 +245,7 @@ public final class LogSegment {
         LogEntryProto entry = entryIn(loaded, wanted);
         entries = loaded;
         if (entry == null) {
-            throw new RaftLogIOException("there is no " + wanted + " any more in " + this);
+            throw new RaftLogIOException(wanted + " was removed from " + this);
         }
         return entry;
     }

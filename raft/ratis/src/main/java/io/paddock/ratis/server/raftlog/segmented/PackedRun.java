@@ -83,7 +83,7 @@ final class PackedRun implements EntryRun {
         try {
             return LogEntryProto.parser().parseFrom(bytes, begin(place), length(place));
         } catch (IOException e) {
-            throw new UncheckedIOException("the entry " + header(place) + " was not packed as it was", e);
+            throw new UncheckedIOException("cannot decode the cached entry " + header(place), e);
         }
     }
 
