@@ -23,7 +23,7 @@ final class CompletionScript {
                         "autoload -U +X compinit && compinit",
                         "autoload -U +X bashcompinit && bashcompinit",
                         picocliScript());
-            default -> throw ShellFailure.usage("There are completion scripts for bash and zsh, not for " + shell);
+            default -> throw ShellFailure.usage("Expected bash or zsh, not " + shell);
         };
     }
 

@@ -35,7 +35,7 @@ final class HistoryFile {
             }
             return Optional.of(file);
         } catch (IOException e) {
-            output.remark("The history is not kept: " + FileFailures.reason(e));
+            output.remark("Cannot save the history: " + FileFailures.reason(e));
             return Optional.empty();
         }
     }

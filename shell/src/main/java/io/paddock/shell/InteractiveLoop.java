@@ -57,7 +57,7 @@ final class InteractiveLoop {
     ExitStatus run(RunningShell shell) {
         LineReader reader = reader(shell);
         output.asideAndRemarksTo(reader::printAbove);
-        output.remark("Paddock shell. 'help' lists the commands, TAB completes, Ctrl-D leaves.");
+        output.remark("Paddock shell. 'help' lists the commands, TAB completes, Ctrl-D exits.");
         boolean isGoingOn = open(shell);
         while (isGoingOn && !shell.isQuitting()) {
             isGoingOn = readAndRun(shell, reader);

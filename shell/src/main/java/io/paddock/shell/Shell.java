@@ -129,7 +129,7 @@ public final class Shell {
     private ExitStatus fromStandardInput(ShellOptions options) {
         Iterable<String> lines = () -> readingStandardInput().lines().iterator();
         return script(options, lines, () -> {
-            throw ShellFailure.usage("The commands come from standard input: data cannot come from there too");
+            throw ShellFailure.usage("Cannot read data from standard input, because the commands come from there");
         });
     }
 

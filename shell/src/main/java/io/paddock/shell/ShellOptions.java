@@ -94,7 +94,7 @@ final class ShellOptions {
         try {
             return OutputFormat.valueOf(name.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
-            throw ShellFailure.usage("--output is json or text, not '" + name + "'");
+            throw ShellFailure.usage("--output must be json or text, not '" + name + "'");
         }
     }
 
@@ -144,8 +144,9 @@ final class ShellOptions {
 
     private String secretText(String source) {
         if (!SecretSource.isSource(source)) {
-            throw ShellFailure.usage("--auth takes @FILE or env:NAME, with lines such as digest:user:password;"
-                    + " a secret on the command line would be seen in the process list");
+            throw ShellFailure.usage(
+                    "--auth takes @FILE or env:NAME, with lines such as digest:user:password; a secret on the"
+                            + " command line would be visible in the process list");
         }
         return new SecretSource(environment).read(source);
     }
@@ -174,18 +175,18 @@ final class ShellOptions {
                 .synopsisHeading("Usage: ")
                 .footer(
                         "",
-                        "Without a command: a session at a terminal, else commands from standard input.",
+                        "Without a command, it is interactive at a terminal, or reads standard input.",
                         "Exit status: 0 done, 1 not found or refused, 2 usage, 3 no connection, 4 not authorised.",
                         "'shell.sh help' lists the commands; 'shell.sh help COMMAND' explains one.");
         option(
                 spec,
                 "HOSTS",
-                "host:port,...[/chroot] (PADDOCK_SERVERS; else " + DEFAULT_SERVERS + ")",
+                "host:port,...[/chroot] (default: PADDOCK_SERVERS or " + DEFAULT_SERVERS + ")",
                 "-s",
                 "-server",
                 "--server");
         option(spec, "COMMANDS", "run these commands, separated by ;", "-c", "--command");
-        option(spec, "FILE", "run the commands of this file, - for standard input", "-f", "--file");
+        option(spec, "FILE", "run the commands in this file; - for standard input", "-f", "--file");
         option(spec, "FORMAT", "json or text (default)", "-o", "--output");
         option(spec, "MS", "session time-out (default " + DEFAULT_TIMEOUT_MS + ")", "--timeout", "-timeout");
         option(
@@ -193,7 +194,7 @@ final class ShellOptions {
                 "MS",
                 "how long to wait for a connection (default " + DEFAULT_CONNECT_TIMEOUT_MS + ")",
                 "--connect-timeout");
-        option(spec, "SOURCE", "credentials from @FILE or env:NAME (else PADDOCK_AUTH)", "--auth");
+        option(spec, "SOURCE", "credentials from @FILE or env:NAME (default: PADDOCK_AUTH)", "--auth");
         option(
                 spec,
                 "FILE",
@@ -205,8 +206,8 @@ final class ShellOptions {
                 "wait for a connection as long as the session time-out",
                 "--wait-for-connection",
                 "-waitforconnection");
-        flag(spec, "be content with a server that serves reads alone", "-r", "--read-only");
-        flag(spec, "go on after a command that failed", "-k", "--keep-going");
+        flag(spec, "accept a read-only server", "-r", "--read-only");
+        flag(spec, "continue after a command fails", "-k", "--keep-going");
         spec.addOption(OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
                 .description("print this help")

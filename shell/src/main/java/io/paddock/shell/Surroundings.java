@@ -27,7 +27,7 @@ record Surroundings(Map<String, String> environment, Input input, Person termina
     interface Person {
         /** Nobody is at the terminal, so every question fails with a usage failure. */
         Person NOBODY = question -> {
-            throw ShellFailure.usage("There is nobody at a terminal to confirm this; --yes does");
+            throw ShellFailure.usage("Cannot ask for confirmation without a terminal; add --yes to confirm");
         };
 
         boolean isConfirming(String question);

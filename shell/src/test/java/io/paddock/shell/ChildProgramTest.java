@@ -51,7 +51,7 @@ class ChildProgramTest {
         }
 
         assertThat(end).isEqualTo(ExitStatus.REFUSED);
-        String kept = shell.transcript().text().replaceAll("(?s).*! What you wrote is kept in (\\S+)\n.*", "$1");
+        String kept = shell.transcript().text().replaceAll("(?s).*! Your changes are saved in (\\S+)\n.*", "$1");
         assertThat(Path.of(kept)).hasContent("mine");
         Files.delete(Path.of(kept));
         shell.run("get", "/text");

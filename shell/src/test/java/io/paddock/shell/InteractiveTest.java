@@ -184,12 +184,12 @@ class InteractiveTest {
         try (TerminalSession session = start()) {
             session.type("apply " + source + " --root /app --no-backup\r");
             session.awaitOutput("\u001b[32m+ /app/a \"1\"\u001b[0m");
-            session.awaitOutput("Do it? [y/N] ");
+            session.awaitOutput("Apply these changes? [y/N] ");
             session.type("n\r");
-            session.awaitOutput("Nothing is done");
+            session.awaitOutput("Cancelled; nothing was changed");
             session.awaitOutput("(CONNECTED) 1] ");
             session.type("apply " + source + " --root /app --no-backup\r");
-            session.awaitOutput("Do it? [y/N] ");
+            session.awaitOutput("Apply these changes? [y/N] ");
             session.type("y\r");
             session.awaitOutput("[##############################] 2 of 2");
             session.awaitOutput("Applied 2 changes");
@@ -204,7 +204,7 @@ class InteractiveTest {
         Path source = Files.writeString(folder.resolve("c.yaml"), "a: 1\n");
         try (TerminalSession session =
                 TerminalSession.start(environment(), "apply", source.toString(), "--root", "/app", "--no-backup")) {
-            session.awaitOutput("Do it? [y/N] ");
+            session.awaitOutput("Apply these changes? [y/N] ");
             session.type("y\r");
             session.awaitOutput("Applied 2 changes");
 
@@ -220,10 +220,10 @@ class InteractiveTest {
                 session.type("ls ");
                 session.awaitOutput("ls ");
                 relay.cut();
-                session.awaitOutput("lost; trying to re-make it");
+                session.awaitOutput("lost; reconnecting");
                 session.awaitOutput("ls ");
                 relay.mend();
-                session.awaitOutput("Connected again to " + servers);
+                session.awaitOutput("Reconnected to " + servers);
                 session.type("/\r");
                 session.awaitOutput("[]");
             }

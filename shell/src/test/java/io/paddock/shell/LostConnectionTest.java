@@ -46,7 +46,7 @@ class LostConnectionTest {
             relay.cut();
             shell.await("! Connection to " + relay.address());
             relay.mend();
-            shell.await("! Connected again to " + relay.address());
+            shell.await("! Reconnected to " + relay.address());
             other.setData("/w", "y".getBytes(StandardCharsets.UTF_8), -1);
             shell.await("type:NodeDataChanged path:/w");
 
@@ -70,7 +70,7 @@ class LostConnectionTest {
             ShellUnderTest.await(() -> isGone("/mine"), "the session expires: ", shell.transcript());
             relay.mend();
             shell.await(
-                    "! The session expired: its ephemeral znodes are gone. A new one is made; watches set again: 2.");
+                    "! The session expired, and its ephemeral znodes are gone. Starting a new session; watches set again: 2.");
 
             session.type("whoami", "digest: ann");
             other.create("/w/child", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -140,7 +140,7 @@ class ProvisionTest {
         ExitStatus status = run("apply", next.toString(), "--root", "/app", "--no-backup");
 
         assertThat(status).isEqualTo(ExitStatus.REFUSED);
-        assertThat(transcript.text()).contains("/app/b was changed by somebody else", "nothing is done");
+        assertThat(transcript.text()).contains("/app/b was changed by somebody else", "nothing was changed");
         transcript = new Transcript();
         run("-c", "get /app/a; get /app/b");
         assertThat(data()).containsExactly("1", "meanwhile");
@@ -188,7 +188,8 @@ class ProvisionTest {
         assertThat(run("rollback", applied, "--yes", "--no-backup")).isEqualTo(ExitStatus.REFUSED);
         assertThat(run("rollback", mirrored, "--yes", "--no-backup")).isEqualTo(ExitStatus.REFUSED);
 
-        assertThat(transcript.text()).contains("The backup is of " + other + ", and this shell is on " + servers);
+        assertThat(transcript.text())
+                .contains("The backup is from " + other + ", but this shell is connected to " + servers);
         assertThat(run("stat", "/app/a")).isEqualTo(ExitStatus.DONE);
         assertThat(run("-s", other, "rollback", applied, "--yes", "--no-backup"))
                 .isEqualTo(ExitStatus.DONE);
@@ -257,7 +258,7 @@ class ProvisionTest {
         run("plan", file("c.yaml", "a: {b: {$delete: no}}\n").toString(), "--root", "/app");
 
         assertThat(data()).containsExactly("Nothing to do");
-        assertThat(transcript.text()).contains("c.yaml:1:18: $delete is either true or false");
+        assertThat(transcript.text()).contains("c.yaml:1:18: $delete must be true or false");
     }
 
     @Test
@@ -296,7 +297,7 @@ class ProvisionTest {
         assertThat(apply(file("two.yaml", "a: 2\n"), "--root", "/app")).isEqualTo(ExitStatus.REFUSED);
         assertThat(transcript.text()).contains("/app is owned by the source 'one.yaml', not by 'two.yaml'");
         assertThat(apply(file("one.yaml", "deep: {x: 2}\n"), "--root", "/app")).isEqualTo(ExitStatus.REFUSED);
-        assertThat(transcript.text()).contains("/app/deep/x lies in /app/deep, which another source owns");
+        assertThat(transcript.text()).contains("/app/deep/x is inside /app/deep, which another source owns");
         assertThat(apply(file("two.yaml", "x: 1\n"), "--root", "/app/a")).isEqualTo(ExitStatus.REFUSED);
         assertThat(transcript.text()).contains("/app/a is owned by the source 'one.yaml', not by 'two.yaml'");
         assertThat(apply(file("two.yaml", "a: 2\n"), "--root", "/app", "--adopt"))
@@ -318,8 +319,8 @@ class ProvisionTest {
                 .isEqualTo(ExitStatus.DONE);
 
         assertThat(transcript.text())
-                .containsOnlyOnce("Noted that 'one.yaml' owns /app")
-                .containsOnlyOnce("Noted that 'two.yaml' owns /app")
+                .containsOnlyOnce("Recorded that 'one.yaml' owns /app")
+                .containsOnlyOnce("Recorded that 'two.yaml' owns /app")
                 .contains("- /app/password (secret)")
                 .doesNotContain("hunter2");
     }
@@ -368,7 +369,7 @@ class ProvisionTest {
         assertThat(status).isEqualTo(ExitStatus.REFUSED);
         assertThat(transcript.text())
                 .containsPattern("/app/n135 was changed by somebody else since the plan was made;"
-                        + " nothing of this transaction is done, \\d+ steps were done before it. Plan again.");
+                        + " this transaction changed nothing, but \\d+ earlier steps were applied. Plan again.");
         transcript = new Transcript();
         run("-c", "get /app/n100; get /app/n134; get /app/n135; get /app/n136");
         assertThat(data()).containsExactly("2", "1", "meanwhile", "1");
@@ -416,17 +417,17 @@ class ProvisionTest {
                 "a: 1\nb: [\n",
                 ":3:1: not YAML",
                 "a: 1\na: 2\n",
-                "bad.yaml:2:4: 'a' is there twice",
+                "bad.yaml:2:4: 'a' appears twice",
                 "a: ${UNSET}\n",
                 "UNSET is not set",
                 "'x/y': 1\n",
-                "not a name",
+                "not a valid znode name",
                 "..: 1\n",
                 "bad.yaml:1:5",
                 "a: {$acl: nonsense}\n",
                 "does not have the form",
                 "a: [1]\n",
-                "data is a text",
+                "data must be a string",
                 "zookeeper: {x: 1}\n",
                 "protected",
                 "a: \"" + "x".repeat(2000) + "\"\n",

@@ -45,7 +45,7 @@ class StartingServerTest {
         for (Socket client : clients) {
             client.close();
         }
-        assertThat(shell.transcript().text()).contains("takes connections but does not serve yet");
+        assertThat(shell.transcript().text()).contains("accepts connections but is not serving yet");
         assertThat(firstBytes).contains((int) 'r').doesNotContain(TLS_HANDSHAKE);
     }
 

@@ -85,9 +85,9 @@ class TlsServerTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                Arguments.of("", "server", "wants a certificate of the client; name a key store with"),
+                Arguments.of("", "server", "requires a client certificate; name a key store with"),
                 Arguments.of("stranger", "server", "does not accept the client's certificate in"),
-                Arguments.of("bob", "stranger", "shows a certificate that zookeeper.ssl.trustStore.location="));
+                Arguments.of("bob", "stranger", "presents a certificate that zookeeper.ssl.trustStore.location="));
     }
 
     @ParameterizedTest

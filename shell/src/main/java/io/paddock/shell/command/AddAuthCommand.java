@@ -11,8 +11,8 @@ final class AddAuthCommand implements ShellCommand {
     public Syntax syntax() {
         return Syntax.named("addauth", "Authenticates this session. The history does not keep the line.")
                 .argument("scheme", "digest, or another scheme that the server knows")
-                .optional("auth", "the secret, such as user:password; better @FILE or env:NAME")
-                .example("addauth digest ann:secret", "from now on also ann")
+                .optional("auth", "the secret, such as user:password; safer: @FILE or env:NAME")
+                .example("addauth digest ann:secret", "adds the identity ann")
                 .example("addauth digest @ann.secret", "the secret from a file");
     }
 

@@ -18,7 +18,7 @@ final class AddWatchCommand implements ShellCommand {
                         "-m")
                 .argument(Syntax.PATH, "the znode")
                 .example("addWatch /app", "report every change in the subtree")
-                .example("addWatch -m PERSISTENT /app", "of this znode and its list of children alone");
+                .example("addWatch -m PERSISTENT /app", "only this znode and its list of children");
     }
 
     @Override

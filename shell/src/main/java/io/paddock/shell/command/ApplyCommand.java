@@ -14,9 +14,9 @@ final class ApplyCommand implements ShellCommand {
     public Syntax syntax() {
         return PlanWriter.options(ProvisionOptions.scope(ProvisionOptions.source(
                         Syntax.named("apply", "Changes a subtree to match a source. Writes only the differences."))))
-                .flag("print the plan alone", "--dry-run")
-                .value("text", "the revision to note down; a digest of the source when left out", "--revision")
-                .argument("source", "a directory, a file .yaml, .json or .properties, or - for YAML on standard input")
+                .flag("only print the plan", "--dry-run")
+                .value("text", "the revision to record (default: a digest of the source)", "--revision")
+                .argument("source", "a directory, a .yaml, .json or .properties file, or - for YAML on standard input")
                 .example("apply config.yaml --root /app", "asks first, keeps a backup")
                 .example("apply base.yaml --overlay prod.yaml --prune --yes", "in CI");
     }

@@ -7,9 +7,9 @@ final class CdCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("cd", "Changes the current znode, where relative paths start.")
-                .optional(Syntax.PATH, "the znode; / when left out")
+                .optional(Syntax.PATH, "the znode (default: /)")
                 .example("cd /app/config", "then 'get port' reads /app/config/port")
-                .example("cd ..", "one up");
+                .example("cd ..", "go to the parent");
     }
 
     @Override

@@ -55,7 +55,7 @@ final class ChildProcess {
             child.begin(builder);
             return child;
         } catch (IllegalStateException shellIsEnding) {
-            throw ShellFailure.refused("The shell ends; " + program.get(0) + " was not started.");
+            throw ShellFailure.refused("The shell is exiting; " + program.get(0) + " was not started.");
         } catch (IOException e) {
             child.forgetHook();
             throw ShellFailure.refused("Cannot run " + program.get(0) + ": " + e.getMessage());
@@ -64,7 +64,7 @@ final class ChildProcess {
 
     private synchronized void begin(ProcessBuilder builder) throws IOException {
         if (isShellEnding) {
-            throw new IllegalStateException("the shell ends");
+            throw new IllegalStateException("the shell is exiting");
         }
         process = builder.start();
     }

@@ -47,7 +47,7 @@ public final class CommandHistory {
         }
         String line = lines.get(number);
         if (line.strip().startsWith("redo") || isSecret(line)) {
-            throw ShellFailure.refused("No redoing of '" + line.strip() + "'");
+            throw ShellFailure.refused("Cannot redo '" + line.strip() + "'");
         }
         lines.set(last, line);
         return line;

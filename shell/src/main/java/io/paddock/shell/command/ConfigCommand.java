@@ -14,7 +14,7 @@ final class ConfigCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("config", "Prints the configuration of the ensemble.")
-                .flag("print the version and the client addresses alone", "-c")
+                .flag("print only the version and the client addresses", "-c")
                 .flag("leave a watch for the next change", "-w")
                 .flag("also print the stat", "-s")
                 .example("config", "server.1=host:2888:3888:participant;0.0.0.0:2181 ...")

@@ -5,7 +5,7 @@ final class ConnectCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("connect", "Starts a new session with these servers, or with the current ones.")
-                .optional("host:port", "the servers, with a chroot if wanted")
+                .optional("host:port", "the servers, optionally with a chroot")
                 .example("connect zk1:2181,zk2:2181/app", "")
                 .example("connect", "a new session with the same servers");
     }

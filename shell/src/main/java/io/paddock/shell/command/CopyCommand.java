@@ -26,16 +26,16 @@ final class CopyCommand implements ShellCommand {
     public Syntax syntax() {
         String does = isMove() ? "Moves" : "Copies";
         Syntax syntax = Syntax.named(name, does + " a znode or a subtree, also to or from other servers.")
-                .flag("replace the data of znodes that are there", "-f")
-                .flag("make the znodes above the target that are missing", "-p")
-                .flag("open the new znodes to everybody, not to those of the old", "--open")
+                .flag("replace the data of existing znodes", "-f")
+                .flag("create missing parents of the target", "-p")
+                .flag("give the new znodes an open ACL instead of the original one", "--open")
                 .value("hosts", "the target is on these servers", "--to")
                 .argument(Syntax.PATH + " from", "the znode: a path, or HOST:PORT/path")
-                .argument(Syntax.PATH + " to", "the new path; with a slash at its end, the znode to put it under");
-        return (isMove() ? syntax : syntax.flag("with everything under it", "-r"))
+                .argument(Syntax.PATH + " to", "the new path; with a trailing slash, the new parent");
+        return (isMove() ? syntax : syntax.flag("include all descendants", "-r"))
                 .example(name + (isMove() ? "" : " -r") + " /app /app-old", "")
                 .example(name + (isMove() ? "" : " -r") + " /app zk2:2181/app", "to another ensemble")
-                .example(name + (isMove() ? "" : " -r") + " zk2:2181/app /", "from another, as /app");
+                .example(name + (isMove() ? "" : " -r") + " zk2:2181/app /", "from another ensemble, to /app");
     }
 
     @Override
@@ -48,7 +48,7 @@ final class CopyCommand implements ShellCommand {
                 Place named = target(call)) {
             boolean isUnder = call.argument(1).endsWith("/");
             if (isUnder && from.path().equals("/")) {
-                throw call.usage("The root has no name to keep; write the new path in full");
+                throw call.usage("The root has no name; give the full target path");
             }
             Place to = isUnder ? named.child(ZnodePaths.name(from.path())) : named;
             refuseOverlap(from, to);
@@ -86,7 +86,7 @@ final class CopyCommand implements ShellCommand {
 
     private static void refuseOverlap(Place from, Place to) throws InterruptedException {
         if (to.isWithin(from)) {
-            throw ShellFailure.refused(to.shown() + " lies in " + from.shown() + " itself");
+            throw ShellFailure.refused("The target " + to.shown() + " is inside the source " + from.shown());
         }
     }
 

@@ -23,18 +23,18 @@ final class CreateCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return DataArgument.options(Syntax.named("create", "Creates a znode.")
-                        .flag("ephemeral: goes when this session ends", "-e")
+                        .flag("ephemeral: deleted when this session ends", "-e")
                         .flag("sequential: the server adds a number to the name", "-s")
-                        .flag("container: goes some time after its last child went", "-c")
-                        .value("ttl", "goes when unchanged and childless for this many milliseconds", "-t")
-                        .flag("also make the znodes above that are missing", "-p"))
-                .argument(Syntax.PATH, "the znode to make")
-                .optional("data", "its data: text, @FILE, or - for standard input; none when left out")
-                .optional("acl", "who may do what: scheme:id:cdrwa,...")
+                        .flag("container: deleted some time after its last child", "-c")
+                        .value("ttl", "delete it once it is unchanged and childless for this many ms", "-t")
+                        .flag("create missing parents", "-p"))
+                .argument(Syntax.PATH, "the znode to create")
+                .optional("data", "its data: text, @FILE, or - for standard input (default: none)")
+                .optional("acl", "the ACL: scheme:id:cdrwa,...")
                 .example("create /app hello", "Created /app")
                 .example("create -e -s /locks/lock-", "Created /locks/lock-0000000000")
                 .example("create -p /a/b/c @config.json", "with the parents, data from a file")
-                .example("create /mine x auth::cdrwa", "for this session's identities alone");
+                .example("create /mine x auth::cdrwa", "only for this session's identities");
     }
 
     @Override
@@ -62,7 +62,7 @@ final class CreateCommand implements ShellCommand {
     /** Returns the command as a part of a transaction. */
     static Op op(Invocation call) {
         if (call.has("-p")) {
-            throw call.usage("-p makes more than one znode: in a transaction each has its line");
+            throw call.usage("-p is not allowed in a transaction: create each parent on its own line");
         }
         CreateMode mode = mode(call);
         String path = mode.isSequential() ? sequentialPath(call) : call.path(0);

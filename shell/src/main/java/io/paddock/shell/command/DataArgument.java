@@ -24,7 +24,7 @@ final class DataArgument {
     static Syntax options(Syntax syntax) {
         return syntax.flag("the data is given in base64", "-b", "--base64")
                 .flag("the data is given in hexadecimal", "-x", "--hex")
-                .flag("take the data as typed, also @ and -", "--text");
+                .flag("take the data literally, including @ and -", "--text");
     }
 
     /** Returns the bytes of an argument. */

@@ -23,7 +23,10 @@ final class DeleteAllCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named(name, "Deletes a znode and its descendants.")
-                .value("batch size", "how many znodes go in one transaction (" + BATCH + ", or all with Paddock)", "-b")
+                .value(
+                        "batch size",
+                        "how many znodes one transaction deletes (default: " + BATCH + ", or all with Paddock)",
+                        "-b")
                 .argument(Syntax.PATH, "the znode")
                 .example(name + " /app/old", "");
     }

@@ -16,7 +16,8 @@ final class DiffCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return ProvisionOptions.source(Syntax.named(
-                                "diff", "Prints the differences between two subtrees. Exits with status 0, 2 or 1.")
+                                "diff",
+                                "Prints the differences between two subtrees. Exits with status 2 if they differ.")
                         .twoIsForDifferences())
                 .argument(Syntax.PATH + " left", "a path, or HOST:PORT/path")
                 .argument(Syntax.PATH + " right", "a path, HOST:PORT/path, or @SOURCE as for plan")

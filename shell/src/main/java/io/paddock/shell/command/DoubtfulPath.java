@@ -43,7 +43,7 @@ final class DoubtfulPath {
         String meant = servers + call.absolute(path);
         if (!call.host()
                 .isConfirmed("A name may be missing in '" + typed + "'. Run " + call.name() + " on " + meant + "?")) {
-            throw ShellFailure.refused("Nothing is done");
+            throw ShellFailure.refused("Cancelled; nothing was changed");
         }
     }
 

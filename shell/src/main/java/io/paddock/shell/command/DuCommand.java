@@ -15,11 +15,11 @@ final class DuCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("du", "Prints the number of znodes and bytes below each child.")
-                .flag("print the sum alone", "-s")
-                .flag("the largest first", "-S")
-                .optional(Syntax.PATH, "the znode; where you are when left out")
-                .example("du /app", "znodes, bytes and path of each child, and of all")
-                .example("du -S /", "who fills the tree");
+                .flag("print only the total", "-s")
+                .flag("sort by size, largest first", "-S")
+                .optional(Syntax.PATH, "the znode (default: the current one)")
+                .example("du /app", "znodes and bytes per child, and in total")
+                .example("du -S /", "find the largest subtrees");
     }
 
     @Override

@@ -48,7 +48,7 @@ final class EditCommand implements ShellCommand {
         try {
             after = call.zooKeeper().setData(path, Content.of(changed).bytesOrNull(), stat.getVersion());
         } catch (KeeperException e) {
-            call.output().remark("What you wrote is kept in " + file);
+            call.output().remark("Your changes are saved in " + file);
             throw e;
         }
         delete(file);
@@ -65,7 +65,8 @@ final class EditCommand implements ShellCommand {
         String line = "trap : INT; " + editor + " \"$1\"";
         int status = call.host().runAtTerminal(List.of("sh", "-c", line, "sh", file.toString()));
         if (status != 0) {
-            throw ShellFailure.refused("The editor ended with " + status + "; nothing is changed, the file is " + file);
+            throw ShellFailure.refused(
+                    "The editor exited with status " + status + "; the znode is unchanged, and your file is " + file);
         }
     }
 

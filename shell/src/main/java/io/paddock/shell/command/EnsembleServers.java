@@ -63,7 +63,7 @@ final class EnsembleServers {
         if (hidden > 0) {
             call.output()
                     .remark(hidden + (hidden == 1 ? " server" : " servers")
-                            + " of the ensemble cannot be shown: its configuration names no port for clients of "
+                            + " of the ensemble cannot be shown: its configuration has no client port for "
                             + String.join(", ", new TreeSet<>(hosts))
                             + ". Name all servers: -s HOST:PORT,HOST:PORT,...");
         }

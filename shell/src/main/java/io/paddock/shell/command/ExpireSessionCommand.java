@@ -13,14 +13,15 @@ final class ExpireSessionCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("expire-session", "Ends a session and deletes its ephemerals. For operators only.")
-                .argument("id", "the session as 'stat' and '4lw cons' show it: hexadecimal")
+                .argument("id", "the session id in hexadecimal, as 'stat' and '4lw cons' show it")
                 .example("expire-session 0x100000a1b2c0003", "frees the lock of a client that hangs");
     }
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         if (!ID.matcher(call.argument(0)).matches()) {
-            throw call.usage("A session id is hexadecimal, such as 0x100000a1b2c0003, not '" + call.argument(0) + "'");
+            throw call.usage(
+                    "Expected a hexadecimal session id such as 0x100000a1b2c0003, not '" + call.argument(0) + "'");
         }
         String id = "0x" + ID.matcher(call.argument(0)).replaceFirst("$1");
         try (OtherSession server = call.session().openWithoutRoot()) {

@@ -24,15 +24,15 @@ final class ExportCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("export", "Exports a subtree to a source, from which 'apply' recreates it exactly.")
-                .value("format", "yaml, json, properties or directory; else by the name of the target", "--format")
-                .value("file", "a snapshot to read instead of a server; the path is that in the whole tree", "--from")
-                .flag("leave the ACLs out: all is open to everybody", "--open")
-                .argument(Syntax.PATH, "the topmost znode: a path, or HOST:PORT/path")
-                .optional("target", "a file or a directory; standard output when left out")
+                .value("format", "yaml, json, properties or directory (default: by the target's name)", "--format")
+                .value("file", "read this backup file instead of a server; the path ignores any chroot", "--from")
+                .flag("omit the ACLs, so that everybody has access", "--open")
+                .argument(Syntax.PATH, "the root of the subtree: a path, or HOST:PORT/path")
+                .optional("target", "a file or a directory (default: standard output)")
                 .example("export /app", "YAML on standard output")
                 .example("export /app app.json", "")
                 .example("export /app app/ --format directory", "a file for each znode")
-                .example("export --from a.snapshot /app", "as of one moment");
+                .example("export --from a.snapshot /app", "a consistent export from a backup");
     }
 
     @Override
@@ -50,18 +50,19 @@ final class ExportCommand implements ShellCommand {
 
     private static void export(Invocation call, String root, Collection<Znode> read) throws InterruptedException {
         Collection<Znode> znodes = call.has("--open") ? opened(read) : read;
-        HiddenAcl.refuse(znodes, ", or leave the ACLs out with --open");
+        HiddenAcl.refuse(znodes, ", or omit the ACLs with --open");
         String target = call.count() > 1 ? call.argument(1) : "";
         String name = call.value("--format").orElseGet(() -> formatOf(target));
         if (name.equals("directory")) {
             if (target.isEmpty()) {
-                throw call.usage("A directory needs a name");
+                throw call.usage("The format directory needs a target directory");
             }
             DirectoryExport.write(Path.of(target), root, znodes);
             return;
         }
         Export.Format format = Export.Format.named(name)
-                .orElseThrow(() -> call.usage("yaml, json, properties or directory, not '" + name + "'"));
+                .orElseThrow(() ->
+                        call.usage("Expected the format yaml, json, properties or directory, not '" + name + "'"));
         write(call, target, Export.text(format, root, znodes));
     }
 

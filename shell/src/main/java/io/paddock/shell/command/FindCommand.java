@@ -14,15 +14,15 @@ final class FindCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("find", "Lists the znodes of a subtree that match all conditions.")
-                .value("glob", "the name fits this: * any text, ? a character, [abc], {one,two}", "-n", "--name")
-                .value("bytes", "the data has at least so many bytes", "-b", "--bytes")
-                .value("count", "it has at least so many children", "-c", "--children")
+                .value("glob", "the name matches this: * any text, ? a character, [abc], {one,two}", "-n", "--name")
+                .value("bytes", "the data has at least this many bytes", "-b", "--bytes")
+                .value("count", "it has at least this many children", "-c", "--children")
                 .flag("it is ephemeral", "-e", "--ephemeral")
                 .flag("it has neither data nor children", "--empty")
-                .optional(Syntax.PATH, "the topmost znode; where you are when left out")
+                .optional(Syntax.PATH, "the root of the subtree (default: the current znode)")
                 .example("find /app -n '*.json'", "by name")
-                .example("find / -b 500000", "what is too large")
-                .example("find / -e", "what belongs to sessions");
+                .example("find / -b 500000", "large znodes")
+                .example("find / -e", "all ephemerals");
     }
 
     @Override
@@ -71,7 +71,7 @@ final class FindCommand implements ShellCommand {
         try {
             return Pattern.compile(regex.toString(), Pattern.DOTALL);
         } catch (PatternSyntaxException e) {
-            throw call.usage("The pattern '" + glob + "' makes no sense: " + e.getDescription());
+            throw call.usage("Invalid pattern '" + glob + "': " + e.getDescription());
         }
     }
 

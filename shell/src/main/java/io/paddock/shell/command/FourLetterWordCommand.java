@@ -13,17 +13,17 @@ final class FourLetterWordCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("4lw", "Sends a four-letter command (ruok, srvr, mntr, cons ...) to the servers.")
-                .argument("word", "the word")
-                .optional("host:port", "one server; all that this shell knows when left out")
+                .argument("word", "the four-letter command")
+                .optional("host:port", "one server (default: all that this shell knows)")
                 .example("4lw ruok", "imok")
-                .example("4lw mntr zk1:2181", "the figures of one server");
+                .example("4lw mntr zk1:2181", "the metrics of one server");
     }
 
     @Override
     public void run(Invocation call) {
         String word = call.argument(0);
         if (word.length() != 4) {
-            throw call.usage("Four letters, not '" + word + "'");
+            throw call.usage("Expected a command of four letters, not '" + word + "'");
         }
         List<InetSocketAddress> addresses = call.count() > 1
                 ? new ConnectStringParser(call.argument(1)).getServerAddresses()

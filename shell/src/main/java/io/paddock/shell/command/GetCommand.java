@@ -19,11 +19,11 @@ final class GetCommand implements ShellCommand {
                 .flag("leave a watch for the next change", "-w")
                 .flag("print the data in base64", "-b")
                 .flag("print the data as a hexadecimal table", "-x")
-                .flag("print the bytes alone, without a line end", "--raw")
+                .flag("print only the bytes, without a newline", "--raw")
                 .argument(Syntax.PATH, "the znode")
                 .optional("watch", "older spelling of -w")
                 .example("get -s /app/config", "the data and the stat")
-                .example("get --raw /app/logo", "the bytes as they are, for a pipe");
+                .example("get --raw /app/logo", "the unchanged bytes, for a pipe");
     }
 
     @Override

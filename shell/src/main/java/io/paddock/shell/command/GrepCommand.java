@@ -17,13 +17,13 @@ final class GrepCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("grep", "Searches the data of a subtree. Exits with status 1 if nothing matches.")
-                .flag("capitals make no difference", "-i")
-                .flag("print the paths alone", "-l")
+                .flag("ignore case", "-i")
+                .flag("print only the paths", "-l")
                 .flag("the pattern is plain text", "-F")
                 .argument("pattern", "a regular expression")
-                .optional(Syntax.PATH, "the topmost znode; where you are when left out")
+                .optional(Syntax.PATH, "the root of the subtree (default: the current znode)")
                 .example("grep 10.0.0.7 /app", "/app/db/host:10.0.0.7")
-                .example("grep -il password /", "the paths alone");
+                .example("grep -il password /", "only the paths");
     }
 
     @Override
@@ -45,7 +45,7 @@ final class GrepCommand implements ShellCommand {
         try {
             return Pattern.compile(call.argument(0), flags);
         } catch (PatternSyntaxException e) {
-            throw call.usage("The pattern makes no sense: " + e.getMessage());
+            throw call.usage("Invalid pattern: " + e.getMessage());
         }
     }
 

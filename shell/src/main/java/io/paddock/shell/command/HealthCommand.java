@@ -29,8 +29,8 @@ final class HealthCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("health", "Measures a write and a read through each server.")
-                .optional(Syntax.PATH, "the znode below which it writes; the current one when left out")
-                .example("health", "ends with 3 when a server cannot do it");
+                .optional(Syntax.PATH, "the znode below which it writes (default: the current one)")
+                .example("health", "exits with 3 if a server fails");
     }
 
     @Override

@@ -37,14 +37,14 @@ final class LockCommand implements ShellCommand {
                         isLock
                                 ? "Runs a program while holding a lock. Exits with its status."
                                 : "Runs a program while this machine is the leader. Exits with its status.")
-                .value("ms", "give up waiting after this time and end with 1", "--timeout")
-                .value("ms", "how long the program may take to end when the session is lost", "--grace")
-                .argument(Syntax.PATH, "the znode under which those who want it stand in a queue")
+                .value("ms", "give up after this time, and exit with status 1", "--timeout")
+                .value("ms", "how long the program may take to stop when the session is lost", "--grace")
+                .argument(Syntax.PATH, "the znode under which the contenders queue")
                 .rest("command", "after --, the program and its arguments")
                 .example(
                         isLock ? "lock /locks/backup -- ./backup.sh" : "elect /leaders/cron -- ./cron.sh",
-                        isLock ? "one at a time" : "one of many, another when it goes")
-                .example(name + " --timeout 0 /x -- true", "ends with 1 when somebody else has it");
+                        isLock ? "one at a time" : "one leader at a time, with failover")
+                .example(name + " --timeout 0 /x -- true", "exits with 1 if another client is first");
     }
 
     @Override
@@ -52,7 +52,7 @@ final class LockCommand implements ShellCommand {
         String queue = call.path(0);
         List<String> program = call.argumentsFrom(1);
         if (program.isEmpty()) {
-            throw call.usage("Nothing to run: write -- and the program");
+            throw call.usage("No program to run: add -- and the program");
         }
         boolean isOver = false;
         while (!isOver) {
@@ -95,10 +95,11 @@ final class LockCommand implements ShellCommand {
             hasStood = true;
             long timeoutMs = call.number("--timeout", Long.MAX_VALUE / 1_000_000);
             boolean isFirst = contender.awaitFirst(
-                    timeoutMs, before -> call.output().progress("Waiting for " + queue + ", " + before + " before"));
+                    timeoutMs,
+                    before -> call.output().progress("Waiting for " + queue + " (" + before + " ahead in the queue)"));
             call.output().endProgress();
             if (!isFirst) {
-                throw ShellFailure.refused("Somebody else holds " + queue);
+                throw ShellFailure.refused("Another client holds " + queue);
             }
             Map<String, String> variables = Map.of(
                     "PADDOCK_SERVERS", call.session().servers(),
@@ -113,7 +114,7 @@ final class LockCommand implements ShellCommand {
 
     private boolean finish(Invocation call, String queue, ChildProcess.End end) {
         if (end.isStopped()) {
-            String message = "The session was lost: " + queue + " may be somebody else's, the program was stopped";
+            String message = "The session was lost, so another client may hold " + queue + "; the program was stopped";
             if (isLock()) {
                 throw ShellFailure.noConnection(message);
             }

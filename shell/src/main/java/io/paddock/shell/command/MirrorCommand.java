@@ -37,9 +37,9 @@ final class MirrorCommand implements ShellCommand {
     public Syntax syntax() {
         return PlanWriter.options(ProvisionOptions.scope(Syntax.named(
                         "mirror", "Changes a subtree to match another, also on other servers. Leaves out ephemerals.")))
-                .flag("go on with each change until stopped by Ctrl-C", "--continuous")
-                .flag("print the plan alone", "--dry-run")
-                .flag("let sequential znodes go on with their numbers in the copy", "--numbers")
+                .flag("keep mirroring changes until stopped by Ctrl-C", "--continuous")
+                .flag("only print the plan", "--dry-run")
+                .flag("continue the sequence numbers of sequential znodes in the copy", "--numbers")
                 .argument(Syntax.PATH + " from", "a path, or HOST:PORT/path")
                 .argument(Syntax.PATH + " to", "a path, or HOST:PORT/path")
                 .example("mirror /app zk2:2181/app --prune --adopt --yes", "once")
@@ -61,7 +61,7 @@ final class MirrorCommand implements ShellCommand {
             return;
         }
         if (call.has("--dry-run")) {
-            throw call.usage("--continuous makes changes, --dry-run makes none");
+            throw call.usage("--continuous cannot be combined with --dry-run");
         }
         while (true) {
             followUntilLost(call, writer);
@@ -123,7 +123,7 @@ final class MirrorCommand implements ShellCommand {
 
     private static void refuseOverlap(Invocation call, Place from, Place to) throws InterruptedException {
         if (from.isWithin(to) || to.isWithin(from)) {
-            throw call.usage("One of the two lies in the other");
+            throw call.usage("The source and the target overlap");
         }
     }
 

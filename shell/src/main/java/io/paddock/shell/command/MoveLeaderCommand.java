@@ -17,7 +17,7 @@ final class MoveLeaderCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("move-leader", "Transfers the leadership to another server. For operators only.")
-                .optional("server", "its id, or its host:port; the one with the newest log when left out")
+                .optional("server", "its id or host:port (default: the server with the newest log)")
                 .example("move-leader", "before maintenance of the leader's machine")
                 .example("move-leader 2", "to server 2");
     }
@@ -26,7 +26,7 @@ final class MoveLeaderCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         List<ServerStatus> servers = EnsembleServers.ask(call);
         ServerStatus leader = leader(servers)
-                .orElseThrow(() -> ShellFailure.refused("None of these servers leads: "
+                .orElseThrow(() -> ShellFailure.refused("None of these servers is the leader: "
                         + servers.stream().map(ServerStatus::name).toList() + "; name all servers with -s"));
         String target = call.count() == 0 ? "" : id(call, servers, call.argument(0));
         try (OtherSession session = call.session().openWithoutRoot(leader.address())) {
@@ -37,7 +37,9 @@ final class MoveLeaderCommand implements ShellCommand {
             OperatorRequest.send(session, "leader", target);
         } catch (KeeperException.BadArgumentsException e) {
             throw ShellFailure.refused(
-                    target.isEmpty() ? "There is no other voter to lead" : "Server " + target + " has no vote here");
+                    target.isEmpty()
+                            ? "There is no other voter to transfer the leadership to"
+                            : "Server " + target + " is not a voter of this ensemble");
         } catch (KeeperException.OperationTimeoutException e) {
             throw ShellFailure.refused("The leadership was not transferred: " + leader.name()
                     + " still leads, see its log. The other server may be behind or unreachable");
@@ -58,7 +60,7 @@ final class MoveLeaderCommand implements ShellCommand {
         ServerStatus named = servers.stream()
                 .filter(server -> server.name().equals(given))
                 .findFirst()
-                .orElseThrow(() -> call.usage("No server '" + given + "'; there are "
+                .orElseThrow(() -> call.usage("Unknown server '" + given + "'; the servers are "
                         + servers.stream().map(ServerStatus::name).toList()));
         try (OtherSession session = call.session().openWithoutRoot(named.address())) {
             return idOf(session)
@@ -84,8 +86,9 @@ final class MoveLeaderCommand implements ShellCommand {
             }
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         }
-        throw ShellFailure.refused(before.name() + " has given up the leadership; the new leader is none of the servers"
-                + " that this shell knows. Name all servers with -s");
+        throw ShellFailure.refused(
+                before.name() + " has given up the leadership, but this shell does not know the new leader. Name"
+                        + " all servers with -s");
     }
 
     private static void print(Invocation call, ServerStatus leader) {

@@ -35,8 +35,8 @@ final class OperatorRequest {
         } catch (KeeperException.NoNodeException e) {
             throw ShellFailure.refused(
                     features(server.zooKeeper()).isEmpty()
-                            ? "This server is no Paddock: it has no such request"
-                            : "This server is of an older release, which has no such request: upgrade it first");
+                            ? "This command needs Paddock, and this server is not a Paddock server"
+                            : "This server runs an older release that does not support this command: upgrade it first");
         }
     }
 
@@ -55,9 +55,9 @@ final class OperatorRequest {
         Map<String, String> rights = rights(server);
         String message;
         if (rights.isEmpty()) {
-            message = "Only a client with all permissions on / may do this: come with --auth";
+            message = "Only a client with all permissions on / may do this: log in with --auth";
         } else if (rights.getOrDefault(kind + ".enabled", "").equals("false")) {
-            message = "The server refuses this to everybody, because it runs with admin." + kind + ".enabled=false";
+            message = "The server refuses this for everybody, because it runs with admin." + kind + ".enabled=false";
         } else if (rights.getOrDefault("operator", "").equals("true")) {
             message = "Another client has protected a znode or an upload that this request needs. " + LOG_IN;
         } else {
@@ -84,7 +84,7 @@ final class OperatorRequest {
             throw refusal(server, name);
         } catch (KeeperException.NoNodeException e) {
             if (features(server.zooKeeper()).isEmpty()) {
-                throw ShellFailure.refused("This server is no Paddock: it has no such request");
+                throw ShellFailure.refused("This command needs Paddock, and this server is not a Paddock server");
             }
             throw e;
         }

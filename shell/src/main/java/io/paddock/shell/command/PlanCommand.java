@@ -13,9 +13,9 @@ final class PlanCommand implements ShellCommand {
         return ProvisionOptions.scope(ProvisionOptions.source(Syntax.named(
                                 "plan", "Prints what 'apply' would change. Exits with status 2 if there are changes.")
                         .twoIsForDifferences()))
-                .argument("source", "a directory, a file .yaml, .json or .properties, or - for YAML on standard input")
+                .argument("source", "a directory, a .yaml, .json or .properties file, or - for YAML on standard input")
                 .example("plan config.yaml --root /app", "+ new, - removed, ~ changed")
-                .example("plan base.yaml --overlay prod.yaml --prune", "also what is too many");
+                .example("plan base.yaml --overlay prod.yaml --prune", "also lists the znodes to remove");
     }
 
     @Override

@@ -34,10 +34,13 @@ final class PlanWriter {
 
     /** Adds the options that this class supports. */
     static Syntax options(Syntax syntax) {
-        return syntax.flag("do not ask", "--yes", "-y")
-                .value("file", "where to keep what is replaced; paddock-backup-TIME.json when left out", "--backup")
+        return syntax.flag("do not ask for confirmation", "--yes", "-y")
+                .value("file", "where to back up replaced data (default: paddock-backup-TIME.json)", "--backup")
                 .flag("keep no backup", "--no-backup")
-                .value("bytes", "how large a transaction may be (" + Batches.BYTES_MAX + ")", "--batch-bytes");
+                .value(
+                        "bytes",
+                        "the maximum size of a transaction (default: " + Batches.BYTES_MAX + ")",
+                        "--batch-bytes");
     }
 
     /** Executes a plan on the shell's own servers. For an empty plan, it writes only the marker, if that changes. */
@@ -51,13 +54,13 @@ final class PlanWriter {
         if (plan.isEmpty()) {
             if (plan.isMarkerStale()) {
                 apply(zooKeeper, scope, plan, revision, done -> {});
-                call.output().remark("Noted that '" + scope.source() + "' owns " + plan.root());
+                call.output().remark("Recorded that '" + scope.source() + "' owns " + plan.root());
             }
             return;
         }
-        boolean isAgreed = call.has("--yes") || call.host().isConfirmed("Do it?");
+        boolean isAgreed = call.has("--yes") || call.host().isConfirmed("Apply these changes?");
         if (!isAgreed) {
-            throw ShellFailure.refused("Nothing is done");
+            throw ShellFailure.refused("Cancelled; nothing was changed");
         }
         if (isBackupWanted) {
             keepBackup(servers, plan);
@@ -82,7 +85,7 @@ final class PlanWriter {
         Path file = Path.of(
                 call.value("--backup").orElseGet(() -> "paddock-backup-" + STAMP.format(Instant.now()) + ".json"));
         Backup.write(file, servers, plan);
-        call.output().remark("What is replaced is kept in " + file);
+        call.output().remark("The replaced data is saved in " + file);
     }
 
     private static String bar(int done, int all) {

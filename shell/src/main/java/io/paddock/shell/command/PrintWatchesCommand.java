@@ -26,7 +26,7 @@ final class PrintWatchesCommand implements ShellCommand {
         switch (call.argument(0)) {
             case "on" -> call.session().printWatches(true);
             case "off" -> call.session().printWatches(false);
-            default -> throw call.usage("on or off, not '" + call.argument(0) + "'");
+            default -> throw call.usage("Expected on or off, not '" + call.argument(0) + "'");
         }
     }
 }

@@ -29,17 +29,17 @@ final class ProvisionOptions {
     private ProvisionOptions() {}
 
     static Syntax source(Syntax syntax) {
-        return syntax.value("path", "the znode that the source is mounted on; / when left out", "--root")
-                .values("file", "a source laid over it; may be given several times", "--overlay")
+        return syntax.value("path", "the znode that the source is mounted on (default: /)", "--root")
+                .values("file", "a source that overrides it; may be given several times", "--overlay")
                 .flag("replace ${NAME} in the files of a directory too", "--env");
     }
 
     static Syntax scope(Syntax syntax) {
-        return syntax.flag("remove what the source does not have, in a subtree that it owns", "--prune")
-                .flag("take the subtree over from another owner, or from none", "--adopt")
-                .values("path", "a subtree never to be touched; may be given several times", "--protect")
-                .value("name", "the name by which the subtree knows its owner; the file's when left out", "--source")
-                .value("bytes", "the most data a znode may have (" + DATA_BYTES_MAX + ")", "--max-bytes");
+        return syntax.flag("remove znodes that are not in the source, in a subtree that it owns", "--prune")
+                .flag("take ownership of the subtree, even from another source", "--adopt")
+                .values("path", "a subtree to leave unchanged; may be given several times", "--protect")
+                .value("name", "the owner name to record in the subtree (default: the file's name)", "--source")
+                .value("bytes", "the maximum size of a znode's data (default: " + DATA_BYTES_MAX + ")", "--max-bytes");
     }
 
     static DesiredTree read(Invocation call, String source) {

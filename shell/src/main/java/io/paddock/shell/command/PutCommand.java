@@ -16,10 +16,10 @@ final class PutCommand implements ShellCommand {
     public Syntax syntax() {
         return DataArgument.options(
                         Syntax.named("put", "Sets the data of a znode. Creates the znode if it does not exist.")
-                                .flag("also make the znodes above that are missing", "-p"))
+                                .flag("create missing parents", "-p"))
                 .argument(Syntax.PATH, "the znode")
                 .argument("data", "its data: text, @FILE, or - for standard input")
-                .example("put /app/version 7", "whether it was there or not")
+                .example("put /app/version 7", "whether or not it exists")
                 .example("put -p /app/config @config.json", "data from a file, with the parents");
     }
 

@@ -10,7 +10,7 @@ final class QuitCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return Syntax.named(name, "Closes the session and leaves the shell.").example(name, "so does Ctrl-D");
+        return Syntax.named(name, "Closes the session and leaves the shell.").example(name, "Ctrl-D does the same");
     }
 
     @Override

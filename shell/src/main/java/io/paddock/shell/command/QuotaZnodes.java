@@ -24,7 +24,7 @@ final class QuotaZnodes {
 
     QuotaZnodes(ZooKeeper zooKeeper, String path) {
         if (path.equals("/")) {
-            throw ShellFailure.refused("The root has no quota");
+            throw ShellFailure.refused("The root cannot have a quota");
         }
         this.zooKeeper = zooKeeper;
         this.path = path;

@@ -17,7 +17,7 @@ final class RedoCommand implements ShellCommand {
         String line = call.host().history().redo(call.intArgument(0, "cmdno"));
         ExitStatus status = call.host().runLine(line);
         if (!status.equals(ExitStatus.DONE)) {
-            throw new ShellFailure(status, "The line done again failed: " + line.strip());
+            throw new ShellFailure(status, "The repeated command failed: " + line.strip());
         }
     }
 }

@@ -16,12 +16,12 @@ final class RemoveCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("rm", "Deletes znodes, with -r including their descendants.")
-                .flag("with everything under it", "-r", "-R")
-                .flag("one that is not there is no failure", "-f")
+                .flag("include all descendants", "-r", "-R")
+                .flag("ignore znodes that do not exist", "-f")
                 .argument(Syntax.PATH, "the znode: a path, or HOST:PORT/path")
-                .rest(Syntax.PATH, "more of them")
+                .rest(Syntax.PATH, "more znodes")
                 .example("rm /app/old", "")
-                .example("rm -r /app/old zk2:2181/app/old", "subtrees, here and elsewhere");
+                .example("rm -r /app/old zk2:2181/app/old", "subtrees on two ensembles");
     }
 
     @Override

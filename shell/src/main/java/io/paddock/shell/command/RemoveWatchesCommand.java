@@ -10,12 +10,12 @@ final class RemoveWatchesCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("removewatches", "Removes this session's watches on a znode.")
-                .flag("those on the list of children", "-c")
-                .flag("those on the data", "-d")
-                .flag("the persistent ones", "-p")
-                .flag("the persistent recursive ones", "-r")
-                .flag("all kinds (also without any of these options)", "-a")
-                .flag("forget them here even when no server can be reached", "-l")
+                .flag("the watches on the list of children", "-c")
+                .flag("the watches on the data", "-d")
+                .flag("the persistent watches", "-p")
+                .flag("the persistent recursive watches", "-r")
+                .flag("all kinds (the default)", "-a")
+                .flag("remove them locally even if no server can be reached", "-l")
                 .argument(Syntax.PATH, "the znode")
                 .example("removewatches /app", "")
                 .example("removewatches -d /app", "keeps the one on the children");

@@ -18,10 +18,10 @@ final class RollbackCommand implements ShellCommand {
     public Syntax syntax() {
         return PlanWriter.options(Syntax.named(
                         "rollback", "Undoes an 'apply' with its backup, unless somebody has changed the znodes since."))
-                .flag("undo it also where somebody changed it since", "--force")
+                .flag("also undo changes to znodes that somebody has changed since", "--force")
                 .flag("undo it on these servers, although the backup names others", "--here")
-                .flag("print the plan alone", "--dry-run")
-                .argument("backup", "the file that the apply wrote")
+                .flag("only print the plan", "--dry-run")
+                .argument("backup", "the file that 'apply' wrote")
                 .example("rollback paddock-backup-20260101-120000-000.json", "");
     }
 
@@ -54,8 +54,9 @@ final class RollbackCommand implements ShellCommand {
      */
     private static void refuseElsewhere(Invocation call, Optional<String> servers) {
         if (servers.isPresent() && !call.session().isOn(servers.get())) {
-            throw ShellFailure.refused("The backup is of " + servers.get() + ", and this shell is on "
-                    + call.session().servers() + ": come with -s " + servers.get() + ", or undo it here with --here");
+            throw ShellFailure.refused("The backup is from " + servers.get() + ", but this shell is connected to "
+                    + call.session().servers() + ": connect with -s " + servers.get()
+                    + ", or roll back on these servers with --here");
         }
     }
 }

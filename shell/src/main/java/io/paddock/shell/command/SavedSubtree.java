@@ -38,7 +38,7 @@ final class SavedSubtree {
             throw ShellFailure.refused("Cannot read " + snapshot + ": " + FileFailures.reason(e));
         }
         if (!found.containsKey(root)) {
-            throw ShellFailure.refused("The snapshot " + snapshot + " has no znode " + root);
+            throw ShellFailure.refused("The backup " + snapshot + " has no znode " + root);
         }
         return found.values();
     }

@@ -92,7 +92,9 @@ final class SequenceNumbers {
                     passing.add(Op.create(child, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
                     passing.add(Op.delete(child, -1));
                 }
-                call.output().progress("Numbers below " + parent + ": " + (numbers - left) + " of " + numbers);
+                call.output()
+                        .progress("Advancing sequence numbers below " + parent + ": " + (numbers - left) + " of "
+                                + numbers);
                 zooKeeper.multi(passing);
             }
         } finally {

@@ -20,10 +20,10 @@ final class SetAclCommand implements ShellCommand {
         return Syntax.named("setAcl", "Sets the ACL of a znode.")
                 .flag("also print the stat", "-s")
                 .value("version", "only if the ACL has this version", "-v")
-                .flag("with the whole subtree", "-R")
+                .flag("include all descendants", "-R")
                 .argument(Syntax.PATH, "the znode")
                 .argument("acl", "scheme:id:cdrwa,...")
-                .example("setAcl /app world:anyone:r,auth::cdrwa", "all read, who has our identities does all")
+                .example("setAcl /app world:anyone:r,auth::cdrwa", "all may read; you may do anything")
                 .example("setAcl -R /app ip:10.0.0.0/8:cdrwa", "");
     }
 

@@ -18,7 +18,7 @@ final class SetQuotaCommand implements ShellCommand {
                 .value("val", "bytes, soft", "-b")
                 .value("val", "znodes, hard: the server refuses (where it enforces quotas)", "-N")
                 .value("val", "bytes, hard", "-B")
-                .argument(Syntax.PATH, "the top of the subtree, itself counted")
+                .argument(Syntax.PATH, "the root of the subtree, which counts too")
                 .example("setquota -n 1000 /app", "")
                 .example("setquota -B 10485760 /app", "");
     }

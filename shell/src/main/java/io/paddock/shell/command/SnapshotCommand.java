@@ -33,15 +33,15 @@ final class SnapshotCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return Syntax.named("snapshot", "Saves the whole tree as of one moment, or restores it.")
+        return Syntax.named("snapshot", "Saves a consistent backup of the whole tree, or restores one.")
                 .argument("action", "save, inspect, verify, restore or to-zookeeper")
-                .argument("file", "the snapshot; 'save' replaces it, and - is standard output or input")
+                .argument("file", "the backup file; 'save' replaces it, and - is standard output or input")
                 .optional("folder", "for to-zookeeper: the dataDir of the ZooKeeper server")
-                .flag("for restore: do not ask", "--yes", "-y")
+                .flag("for restore: do not ask for confirmation", "--yes", "-y")
                 .value("BYTES", "for verify: jute.maxbuffer of the servers, if it is raised", "--max-buffer")
                 .example("snapshot save a.snapshot", "for operators only")
-                .example("snapshot inspect a.snapshot", "its moment, size and largest subtrees")
-                .example("snapshot verify a.snapshot", "proves without a server that it restores")
+                .example("snapshot inspect a.snapshot", "its time, size and largest subtrees")
+                .example("snapshot verify a.snapshot", "checks it without a server")
                 .example("snapshot restore a.snapshot", "replaces the whole tree, asks first")
                 .example("snapshot to-zookeeper a.snapshot zk", "writes zk/version-2");
     }
@@ -61,7 +61,8 @@ final class SnapshotCommand implements ShellCommand {
                 case "restore" -> withFile(call, source -> new SnapshotRestore(call, source).run());
                 case "to-zookeeper" -> withFile(call, source -> convert(call, source, Path.of(call.argument(2))));
                 default ->
-                    throw call.usage("save, inspect, verify, restore or to-zookeeper, not '" + call.argument(0) + "'");
+                    throw call.usage(
+                            "Expected save, inspect, verify, restore or to-zookeeper, not '" + call.argument(0) + "'");
             }
         } catch (IOException e) {
             Path target = needsFolder ? Path.of(call.argument(2)) : file;
@@ -96,7 +97,7 @@ final class SnapshotCommand implements ShellCommand {
     private static void save(Invocation call, Path file) throws IOException, KeeperException, InterruptedException {
         boolean isPiped = TargetFile.isStandardOutput(file);
         if (isPiped && call.output().isDataDisplayed()) {
-            throw call.usage("A snapshot is not text: name a file, or redirect standard output");
+            throw call.usage("A backup is binary data: name a file, or redirect standard output");
         }
         try (OtherSession server = call.session().openWithoutRoot()) {
             Map<String, String> description = OperatorRequest.describe(server, READING);
@@ -141,7 +142,7 @@ final class SnapshotCommand implements ShellCommand {
                 | KeeperException.SystemErrorException e) {
             throw new ShellFailure(
                     ExitStatus.NO_CONNECTION,
-                    "The server that kept this moment is gone or was reset. Save the snapshot again");
+                    "The server that was sending the backup has stopped or replaced its data. Save the backup again");
         }
     }
 

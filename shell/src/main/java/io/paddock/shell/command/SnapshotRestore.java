@@ -66,7 +66,7 @@ final class SnapshotRestore {
             checkSpace(info);
             Map<String, String> current = OperatorRequest.describe(server, REQUEST);
             if (!call.has("--yes") && !isConfirmed(info, BackupDescription.of(current))) {
-                throw ShellFailure.refused("Nothing is done");
+                throw ShellFailure.refused("Cancelled; nothing was changed");
             }
             upload = upload(server);
         } finally {
@@ -86,13 +86,13 @@ final class SnapshotRestore {
     private void checkServer(OtherSession server) throws KeeperException, InterruptedException {
         Map<String, String> features = OperatorRequest.features(server.zooKeeper())
                 .orElseThrow(() -> ShellFailure.refused(
-                        "Only a running Paddock can restore a snapshot, and this server is no Paddock. For ZooKeeper, run"
-                                + " 'snapshot to-zookeeper " + file.path()
+                        "Only a running Paddock can restore a backup, and this server is not a Paddock server. For"
+                                + " ZooKeeper, run 'snapshot to-zookeeper " + file.path()
                                 + " FOLDER' and start its servers with that data"));
         if (Integer.parseInt(features.getOrDefault("format", "1")) < FORMAT) {
             throw ShellFailure.refused(
-                    "The ensemble still writes the format of an earlier release, which cannot restore a"
-                            + " snapshot: upgrade all servers, then run 'upgrade finalize'");
+                    "The ensemble still writes the format of an earlier release, which cannot restore a backup:"
+                            + " upgrade all servers, then run 'upgrade finalize'");
         }
     }
 
@@ -103,14 +103,14 @@ final class SnapshotRestore {
             String free = server.freeBytes();
             if (free.matches("\\d{1,18}") && Long.parseLong(free) < needed) {
                 throw ShellFailure.refused("Server " + server.name() + " has too little disk space: "
-                        + Sizes.readable(free) + " are free, and restoring this snapshot takes up to "
+                        + Sizes.readable(free) + " are free, and restoring this backup takes up to "
                         + Sizes.readable(String.valueOf(needed)));
             }
         }
     }
 
     private boolean isConfirmed(BackupDescription info, BackupDescription current) {
-        call.output().remark("Snapshot:  " + text(info));
+        call.output().remark("Backup:    " + text(info));
         call.output().remark("Replaces:  " + text(current));
         call.output().remark("on " + call.session().servers() + ". All sessions end, and clients connect again.");
         return call.host().isConfirmed("Replace the whole tree?");
@@ -186,7 +186,7 @@ final class SnapshotRestore {
                 return;
             } catch (KeeperException.NodeExistsException e) {
                 if (attempt == 1) {
-                    throw ShellFailure.refused("Somebody else is uploading a snapshot: " + path + " exists already");
+                    throw ShellFailure.refused("Another client is uploading a backup: " + path + " already exists");
                 }
                 return;
             } catch (KeeperException.ConnectionLossException e) {
@@ -258,7 +258,7 @@ final class SnapshotRestore {
             if (!last.get("last.upload").equals(upload)) {
                 throw e;
             }
-            call.output().remark("The tree has the ACLs of the snapshot now, which do not make you an operator");
+            call.output().remark("The tree now has the ACLs of the backup, under which you are not an operator");
             return last;
         }
     }
@@ -283,7 +283,7 @@ final class SnapshotRestore {
         try (OtherSession server = call.session().openWithoutRoot()) {
             removeUpload(server);
         }
-        return ShellFailure.refused("The servers refused the snapshot, and nothing changed"
+        return ShellFailure.refused("The servers refused the backup, and nothing changed"
                 + (reason.isEmpty() ? "; see their logs" : ": " + reason));
     }
 

@@ -17,7 +17,7 @@ final class StatusCommand implements ShellCommand {
                 .flag(
                         "also the lag, the size of the store, free disk space, version and format; always at a terminal",
                         "-l")
-                .example("status", "ends with 3 when a server does not answer")
+                .example("status", "exits with 3 if a server is silent")
                 .example("status -l", "LAG is in transactions, behind the newest server");
     }
 
@@ -35,8 +35,8 @@ final class StatusCommand implements ShellCommand {
         }
         if (isLong && servers.stream().anyMatch(ServerStatus::isHidingMetrics)) {
             call.output()
-                    .remark("STORE and FREE are figures of the word mntr: 4lw.commands.whitelist=mntr,srvr in zoo.cfg"
-                            + " allows it");
+                    .remark("STORE and FREE need the four-letter command mntr: set"
+                            + " 4lw.commands.whitelist=mntr,srvr in zoo.cfg");
         }
         if (!servers.stream().allMatch(ServerStatus::isServing)) {
             throw ShellFailure.silent(ExitStatus.NO_CONNECTION);

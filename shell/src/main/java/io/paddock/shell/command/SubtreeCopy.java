@@ -38,12 +38,12 @@ final class SubtreeCopy {
                 Detail.ALL,
                 path -> isRecursive && !ZnodePaths.isWithin("/zookeeper", path));
         if (!isRecursive && read.get(from.path()).stat().getNumChildren() > 0) {
-            throw ShellFailure.refused(from.shown() + " has children; -r takes them along");
+            throw ShellFailure.refused(from.shown() + " has children; add -r to include them");
         }
         List<Znode> lasting =
                 read.values().stream().filter(znode -> !znode.isEphemeral()).toList();
         if (!call.has("--open")) {
-            HiddenAcl.refuse(lasting, ", or open the copy with --open");
+            HiddenAcl.refuse(lasting, ", or give the copy an open ACL with --open");
         }
         if (lasting.size() < read.size()) {
             call.output().remark((read.size() - lasting.size()) + " ephemeral znodes are left out");

@@ -15,7 +15,7 @@ final class SyncCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("sync", "Waits until this server has caught up with the leader.")
-                .optional(Syntax.PATH, "a path, of which ZooKeeper makes no use; / when left out")
+                .optional(Syntax.PATH, "a path, which ZooKeeper ignores (default: /)")
                 .example("sync /", "Sync is OK");
     }
 
@@ -32,7 +32,7 @@ final class SyncCommand implements ShellCommand {
         } catch (TimeoutException e) {
             throw ShellFailure.noConnection("No answer within " + TIMEOUT_MS + " ms");
         } catch (ExecutionException e) {
-            throw new IllegalStateException("expected an answer of the client but it failed", e);
+            throw new IllegalStateException("the client failed instead of answering", e);
         }
         if (call.output().isJson()) {
             call.output().json(Json.object("synced", Json.string(path)));

@@ -18,7 +18,7 @@ final class TreeCommand implements ShellCommand {
         return Syntax.named("tree", "Draws a subtree.")
                 .value("depth", "how many levels to draw", "-L")
                 .flag("also print how many bytes each znode has, and which are ephemeral", "-s")
-                .optional(Syntax.PATH, "its topmost znode; where you are when left out")
+                .optional(Syntax.PATH, "the root of the subtree (default: the current znode)")
                 .example("tree /app", "")
                 .example("tree -L 2 -s /", "two levels with sizes");
     }

@@ -31,7 +31,7 @@ final class TxnCommand implements ShellCommand {
             ops.add(op(call, line));
         }
         if (ops.isEmpty()) {
-            throw call.usage("There is no line to do");
+            throw call.usage("The transaction is empty");
         }
         try {
             print(call, ops, call.zooKeeper().multi(ops));
@@ -48,10 +48,10 @@ final class TxnCommand implements ShellCommand {
             case "set" -> new SetCommand().syntax();
             case "delete" -> new DeleteCommand().syntax();
             case "check" ->
-                Syntax.named("check", "Makes sure of a version.")
+                Syntax.named("check", "Checks the version of a znode.")
                         .argument(Syntax.PATH, "the znode")
-                        .optional("version", "the version of its data; any when left out");
-            default -> throw call.usage("create, set, delete or check, not '" + words.get(0) + "'");
+                        .optional("version", "the version of its data (default: any)");
+            default -> throw call.usage("Expected create, set, delete or check, not '" + words.get(0) + "'");
         };
         Invocation inner = new Invocation(call.host(), syntax, syntax.parse(words.subList(1, words.size())));
         return switch (name) {
@@ -113,7 +113,7 @@ final class TxnCommand implements ShellCommand {
                             KeeperException.create(code, ops.get(at).getPath()));
                     return new ShellFailure(
                             cause.status(),
-                            "Nothing is done: line " + (at + 1) + " ("
+                            "Nothing was changed: line " + (at + 1) + " ("
                                     + lines.get(at).split("\\s+", 2)[0] + "): " + cause.getMessage());
                 }
             }

@@ -31,7 +31,9 @@ final class UpgradeCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("upgrade", "Shows the data format of each server, and finalises an upgrade.")
-                .optional(FINALIZE, "move to the newest format: servers of the previous release cannot join any more")
+                .optional(
+                        FINALIZE,
+                        "switch to the newest format; servers of the previous release can then no longer join")
                 .example("upgrade", "")
                 .example("upgrade finalize", "for operators only");
     }
@@ -54,9 +56,9 @@ final class UpgradeCommand implements ShellCommand {
         int known = all.stream().mapToInt(Formats::known).min().orElse(0);
         if (written > 0 && known > written) {
             call.output()
-                    .remark("All servers know format " + known
-                            + ". 'upgrade finalize' moves the ensemble to it; until then"
-                            + " you can return to the previous release");
+                    .remark("All servers support format " + known
+                            + ". 'upgrade finalize' switches the ensemble to it; until then you can return to"
+                            + " the previous release");
         }
     }
 
@@ -74,7 +76,7 @@ final class UpgradeCommand implements ShellCommand {
         try (OtherSession session = call.session().openWithoutRoot(server.address())) {
             Optional<Map<String, String>> features = OperatorRequest.features(session.zooKeeper());
             if (features.isEmpty()) {
-                throw ShellFailure.refused(server.name() + " is no Paddock: it has no format to show");
+                throw ShellFailure.refused(server.name() + " is not a Paddock server, so it has no format to show");
             }
             return new Formats(
                     server,
@@ -94,7 +96,7 @@ final class UpgradeCommand implements ShellCommand {
         if (newest == 0 || !older.isEmpty()) {
             throw ShellFailure.refused("Cannot finalise the upgrade to format " + newest + ": "
                     + String.join(", ", older) + (older.size() == 1 ? " does" : " do")
-                    + " not know it or not answer. Upgrade and start all servers first");
+                    + " not support it or not answer. Upgrade and start all servers first");
         }
         try (OtherSession session =
                 call.session().openWithoutRoot(all.get(0).server().address())) {
@@ -105,8 +107,8 @@ final class UpgradeCommand implements ShellCommand {
         long begin = System.nanoTime();
         while (now.stream().anyMatch(one -> one.written() < newest)) {
             if (System.nanoTime() - begin > TIMEOUT_NANOS) {
-                throw ShellFailure.refused("The ensemble has taken the request down, but does not write format "
-                        + newest + " yet: the leader's log names the servers that it waits for");
+                throw ShellFailure.refused("The ensemble has recorded the request, but does not write format " + newest
+                        + " yet: the leader's log names the servers that it waits for");
             }
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             now = formats(call, servers);

@@ -14,10 +14,10 @@ final class WaitForCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("wait-for", "Waits until a znode exists, or until it is deleted.")
-                .flag("wait until it is gone", "--gone")
-                .value("ms", "give up after this time and end with 1", "--timeout")
+                .flag("wait until it is deleted", "--gone")
+                .value("ms", "give up after this time, and exit with status 1", "--timeout")
                 .argument(Syntax.PATH, "the znode")
-                .example("wait-for /app/ready", "before a start that needs it")
+                .example("wait-for /app/ready", "before starting a program that needs it")
                 .example("wait-for --gone --timeout 60000 /maintenance", "");
     }
 
@@ -32,10 +32,10 @@ final class WaitForCommand implements ShellCommand {
         while ((call.zooKeeper().exists(path, watcher) == null) != isGoneWanted) {
             long leftMs = timeoutMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             if (leftMs <= 0) {
-                throw ShellFailure.refused(path + (isGoneWanted ? " is still there" : " is still not there") + " after "
+                throw ShellFailure.refused(path + (isGoneWanted ? " still exists" : " still does not exist") + " after "
                         + timeoutMs + " ms");
             }
-            call.output().progress("Waiting for " + path + (isGoneWanted ? " to go" : ""));
+            call.output().progress("Waiting for " + path + (isGoneWanted ? " to be deleted" : ""));
             // An expired session loses its watch, so check from time to time.
             boolean isChanged = changed.tryAcquire(Math.min(leftMs, RETRY_MS), TimeUnit.MILLISECONDS);
             if (isChanged) {

@@ -20,9 +20,9 @@ final class WatchCommand implements ShellCommand {
     public Syntax syntax() {
         return Syntax.named("watch", "Prints the next change of a znode; with -f all changes of its subtree.")
                 .flag("follow the whole subtree until stopped by Ctrl-C", "-f")
-                .value("count", "end after so many changes", "-n")
-                .argument(Syntax.PATH, "the znode, which need not be there yet")
-                .example("watch /app/config", "ends with the next change")
+                .value("count", "exit after this many changes", "-n")
+                .argument(Syntax.PATH, "the znode, which need not exist yet")
+                .example("watch /app/config", "exits after the next change")
                 .example("watch -f /app", "created /app/x, changed /app/x, deleted /app/x ...");
     }
 
@@ -37,7 +37,7 @@ final class WatchCommand implements ShellCommand {
         ZooKeeper zooKeeper = call.zooKeeper();
         zooKeeper.addWatch(path, watcher, mode);
         Optional<MissedChanges> missed = isFollowing ? MissedChanges.begin(zooKeeper, path) : Optional.empty();
-        call.output().remark("Watching " + path + (isFollowing ? " and all under it" : ""));
+        call.output().remark("Watching " + path + (isFollowing ? " and its descendants" : ""));
         try {
             while (left > 0) {
                 WatchedEvent event = events.take();
@@ -66,7 +66,7 @@ final class WatchCommand implements ShellCommand {
             Optional<List<MissedChanges.Change>> found =
                     missed.isPresent() ? missed.get().find(zooKeeper) : Optional.empty();
             if (found.isEmpty()) {
-                call.output().remark("Watching again; changes in between are not seen");
+                call.output().remark("Watching again; changes made in the meantime are not reported");
                 return 0;
             }
             found.get().stream()

@@ -36,7 +36,7 @@ public final class FalseBlanks {
     public static String advice(int c) {
         String name = String.format("U+%04X (%s)", c, Character.getName(c).toLowerCase(Locale.ROOT));
         return isControl(c)
-                ? name + ", a control character that came along with copied text; remove it"
-                : name + ", which only looks like a blank; type an ordinary one";
+                ? name + ", a control character, probably from copied text; remove it"
+                : name + ", which only looks like a space; type an ordinary space";
     }
 }

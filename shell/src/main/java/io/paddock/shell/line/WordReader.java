@@ -69,7 +69,7 @@ final class WordReader {
     /** Refuses characters outside quotes that come from word processors, web pages and terminals. */
     private void refuseSlips(int start) {
         if (slip >= start) {
-            throw ShellFailure.usage("At column " + (slip + 1) + " is " + FalseBlanks.advice(line.charAt(slip))
+            throw ShellFailure.usage("Column " + (slip + 1) + " contains " + FalseBlanks.advice(line.charAt(slip))
                     + ", or put the word in quotes if the character belongs to it");
         }
         if (OPENING_QUOTES.indexOf(line.charAt(start)) >= 0) {

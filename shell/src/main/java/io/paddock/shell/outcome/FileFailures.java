@@ -22,7 +22,7 @@ public final class FileFailures {
             return "permission denied";
         }
         if (error instanceof FileAlreadyExistsException) {
-            return "it is there already";
+            return "it already exists";
         }
         if (error instanceof NotDirectoryException) {
             return "not a directory";

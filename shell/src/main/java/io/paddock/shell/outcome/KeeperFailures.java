@@ -47,9 +47,9 @@ public final class KeeperFailures {
                 "No quorum of the new config is connected and up-to-date with the leader; "
                         + "start the new servers first, then try again";
             case QUOTAEXCEEDED -> "Quota has exceeded : " + path;
-            case CONNECTIONLOSS -> "Connection lost before the answer came" + suffix(path);
-            case SESSIONEXPIRED -> "Session expired before the answer came" + suffix(path);
-            case AUTHFAILED -> "The server refused the authentication; 'connect' starts afresh";
+            case CONNECTIONLOSS -> "Connection lost before the reply arrived" + suffix(path);
+            case SESSIONEXPIRED -> "Session expired before the reply arrived" + suffix(path);
+            case AUTHFAILED -> "The server refused the authentication; 'connect' starts a new session";
             default -> error.getMessage();
         };
     }

@@ -70,7 +70,7 @@ public final class Json {
     /** This object with one more field at its end. Only for a value made by {@link #object}. */
     public Json and(String name, Json field) {
         if (!(value instanceof Map<?, ?> fields)) {
-            throw new IllegalStateException("expected a JSON object but this is " + this);
+            throw new IllegalStateException("expected a JSON object but found " + this);
         }
         Map<Object, Object> more = new LinkedHashMap<>(fields);
         more.put(name, field.value);

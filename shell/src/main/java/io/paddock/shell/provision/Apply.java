@@ -106,16 +106,16 @@ public final class Apply {
     private static ShellFailure explain(String path, KeeperException reason, int doneBefore, Plan plan) {
         String overtaken = switch (reason.code()) {
             case BADVERSION -> path + " was changed by somebody else since the plan was made";
-            case NODEEXISTS -> path + " was made by somebody else since the plan was made";
+            case NODEEXISTS -> path + " was created by somebody else since the plan was made";
             case NONODE ->
                 (path.equals(plan.root()) ? ZnodePaths.parent(path) : path)
                         + " was removed by somebody else since the plan was made";
-            case NOTEMPTY -> path + " got children since the plan was made, or keeps some that stay";
+            case NOTEMPTY -> path + " has children that the plan does not delete";
             default -> "";
         };
         String done = doneBefore == 0
-                ? "nothing is done"
-                : "nothing of this transaction is done, " + doneBefore + " steps were done before it";
+                ? "nothing was changed"
+                : "this transaction changed nothing, but " + doneBefore + " earlier steps were applied";
         if (overtaken.isEmpty()) {
             ShellFailure failure = KeeperFailures.of(reason);
             return new ShellFailure(failure.status(), "Aborted: " + failure.getMessage() + "; " + done);

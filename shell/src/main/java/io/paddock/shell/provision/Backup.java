@@ -48,10 +48,10 @@ public final class Backup {
             // The first line contains only the format of the second one.
             PrivateFiles.create(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (FileAlreadyExistsException e) {
-            throw ShellFailure.usage("The backup " + file + " is there already");
+            throw ShellFailure.usage("The backup " + file + " already exists");
         } catch (IOException e) {
             throw ShellFailure.usage(
-                    "Cannot write the backup " + file + ": " + FileFailures.reason(e) + "; nothing is done");
+                    "Cannot write the backup " + file + ": " + FileFailures.reason(e) + "; nothing was changed");
         }
     }
 
@@ -100,7 +100,7 @@ public final class Backup {
     static SourceNode field(SourceNode node, String name) {
         SourceNode field = node.children().get(name);
         if (field == null) {
-            throw SourceNode.failure(node.where(), "not a backup: there is no " + name);
+            throw SourceNode.failure(node.where(), "not a backup: the field " + name + " is missing");
         }
         return field;
     }

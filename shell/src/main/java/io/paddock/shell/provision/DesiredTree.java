@@ -96,7 +96,7 @@ public final class DesiredTree {
         NavigableMap<String, Desired> znodes = emptyMap();
         znodes.putAll(base.znodes);
         if (root.kind() != SourceNode.Kind.CHILDREN && root.kind() != SourceNode.Kind.NOTHING) {
-            throw SourceNode.failure(root.where(), "the source must be names with what they stand for");
+            throw SourceNode.failure(root.where(), "the source must be a mapping from znode names to their content");
         }
         Builder builder = new Builder(znodes, reading);
         builder.add("", root);
@@ -133,7 +133,7 @@ public final class DesiredTree {
                     return Matcher.quoteReplacement("${");
                 }
                 if (found.group(1) == null) {
-                    throw SourceNode.failure(where, "a variable is written ${NAME}; $${ stands for ${ itself");
+                    throw SourceNode.failure(where, "write a variable as ${NAME}, and a literal ${ as $${");
                 }
                 String value = environment.getOrDefault(found.group(1), found.group(2));
                 if (value == null) {
@@ -145,7 +145,7 @@ public final class DesiredTree {
 
         Content secret(String source, String where) {
             if (!SecretSource.isSource(source)) {
-                throw SourceNode.failure(where, "a secret comes from @FILE or env:NAME");
+                throw SourceNode.failure(where, "a secret must be @FILE or env:NAME");
             }
             String resolved = source.startsWith("@") ? "@" + folder.resolve(source.substring(1)) : source;
             try {
@@ -179,7 +179,7 @@ public final class DesiredTree {
                 if (isName) {
                     String name = key.startsWith("$$") ? key.substring(1) : key;
                     if (name.isEmpty() || name.indexOf('/') >= 0) {
-                        throw SourceNode.failure(child.getValue().where(), "'" + name + "' is not a name for a znode");
+                        throw SourceNode.failure(child.getValue().where(), "'" + name + "' is not a valid znode name");
                     }
                     add(path.isEmpty() ? name : path + "/" + name, child.getValue());
                 }
@@ -194,7 +194,7 @@ public final class DesiredTree {
             return switch (text(value)) {
                 case "true" -> true;
                 case "false" -> false;
-                default -> throw SourceNode.failure(value.where(), directive + " is either true or false");
+                default -> throw SourceNode.failure(value.where(), directive + " must be true or false");
             };
         }
 
@@ -212,7 +212,7 @@ public final class DesiredTree {
                 switch (entry.getKey()) {
                     case "$data", "$base64", "$secret" -> {
                         if (isGiven) {
-                            throw SourceNode.failure(value.where(), "one of $data, $base64 and $secret is enough");
+                            throw SourceNode.failure(value.where(), "use only one of $data, $base64 and $secret");
                         }
                         isGiven = true;
                         isSecret = entry.getKey().equals("$secret");
@@ -253,7 +253,7 @@ public final class DesiredTree {
                             .map(text -> reading.content(text, value.where()))
                             .orElse(value.bytes());
                 case LIST, CHILDREN ->
-                    throw SourceNode.failure(value.where(), "data is a text; a list or names cannot be");
+                    throw SourceNode.failure(value.where(), "data must be a string, not a list or a mapping");
             };
         }
 
@@ -270,7 +270,7 @@ public final class DesiredTree {
 
         private String text(SourceNode value) {
             if (value.kind() != SourceNode.Kind.TEXT) {
-                throw SourceNode.failure(value.where(), "expected a text");
+                throw SourceNode.failure(value.where(), "expected a string");
             }
             return reading.substitute(value.text(), value.where());
         }
@@ -280,7 +280,8 @@ public final class DesiredTree {
             boolean isTop = path.isEmpty() && (key.equals("$exact") || key.equals("$base"));
             if (isDirective && !isTop) {
                 throw SourceNode.failure(
-                        value.where(), key + " is no directive here; a name with a dollar sign is written $" + key);
+                        value.where(),
+                        key + " is not a valid directive here; write a name that begins with a dollar sign as $" + key);
             }
         }
 

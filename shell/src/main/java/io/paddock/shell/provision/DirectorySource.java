@@ -72,7 +72,7 @@ final class DirectorySource {
             try {
                 boolean isAbove = file.toAbsolutePath().getParent().toRealPath().startsWith(file.toRealPath());
                 if (isAbove) {
-                    throw SourceNode.failure(file.toString(), "a link to a directory above it");
+                    throw SourceNode.failure(file.toString(), "a symbolic link to a directory above it");
                 }
             } catch (IOException e) {
                 throw SourceNode.failure(file.toString(), "cannot be read: " + FileFailures.reason(e));
@@ -86,7 +86,7 @@ final class DirectorySource {
             String name = file.getFileName().toString().replace("+", "%2B");
             return URLDecoder.decode(name, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw SourceNode.failure(file.toString(), "a percent sign in a name is written %25");
+            throw SourceNode.failure(file.toString(), "write a percent sign in a name as %25");
         }
     }
 
@@ -102,7 +102,7 @@ final class DirectorySource {
         if (!Files.isRegularFile(file)) {
             boolean isBrokenLink = Files.exists(file, LinkOption.NOFOLLOW_LINKS) && Files.notExists(file);
             throw SourceNode.failure(
-                    file.toString(), isBrokenLink ? "a link to nowhere" : "neither file nor directory");
+                    file.toString(), isBrokenLink ? "a broken symbolic link" : "neither file nor directory");
         }
         return SourceNode.bytes(Content.ofNullable(InputFiles.readBytes(file)), file.toString());
     }

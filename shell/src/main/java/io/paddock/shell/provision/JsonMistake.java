@@ -34,13 +34,12 @@ final class JsonMistake {
     private static String character(String text, int at, String otherwise) {
         int c = text.codePointAt(at);
         if (FalseBlanks.contains(c)) {
-            return "here is " + FalseBlanks.advice(c);
+            return "found " + FalseBlanks.advice(c);
         }
         return switch (c) {
             case '/', '#' -> "JSON has no comments";
-            case '`' -> "here is a code fence, as in a README; remove its lines";
-            case '\'', '\u2018', '\u2019', '\u201c', '\u201d', '\u201e' ->
-                "a text stands in straight double quotes, \"";
+            case '`' -> "found a Markdown code fence; remove its lines";
+            case '\'', '\u2018', '\u2019', '\u201c', '\u201d', '\u201e' -> "a string needs straight double quotes, \"";
             case '}', ']' ->
                 text.substring(0, at).stripTrailing().endsWith(",")
                         ? "there is a comma before the closing " + text.charAt(at)

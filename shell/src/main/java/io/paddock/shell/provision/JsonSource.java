@@ -52,7 +52,7 @@ final class JsonSource {
             parser.nextToken();
             SourceNode root = convert();
             if (parser.nextToken() != null) {
-                throw SourceNode.failure(where(), "not JSON: something follows the end");
+                throw SourceNode.failure(where(), "not JSON: unexpected text after the end");
             }
             return root;
         } catch (StreamConstraintsException e) {

@@ -56,7 +56,7 @@ public record Marker(String source, String revision, String time, String by, Lis
         } catch (ShellFailure notJson) {
             throw ShellFailure.refused("The znode " + path + " is not the marker of a source: " + notJson.getMessage());
         }
-        throw ShellFailure.refused("The znode " + path + " is not the marker of a source: it names none");
+        throw ShellFailure.refused("The znode " + path + " is not the marker of a source: it names no source");
     }
 
     private static String text(SourceNode root, String name) {

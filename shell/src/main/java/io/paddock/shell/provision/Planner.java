@@ -158,7 +158,7 @@ public final class Planner {
             throw SourceNode.failure(desired.where(), path + " is protected");
         }
         if (path.equals(scope.marker())) {
-            throw SourceNode.failure(desired.where(), path + " is the marker of the owner");
+            throw SourceNode.failure(desired.where(), path + " is reserved for the marker of the owner");
         }
         if (desired.content().size() > scope.dataBytesMax()) {
             throw SourceNode.failure(
@@ -267,6 +267,6 @@ public final class Planner {
 
     private static void refuseWithin(String root, String path) {
         throw ShellFailure.refused(
-                path + " lies in " + root + ", which another source owns; --adopt changes it all the same");
+                path + " is inside " + root + ", which another source owns; --adopt changes it anyway");
     }
 }

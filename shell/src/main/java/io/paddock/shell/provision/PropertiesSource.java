@@ -24,7 +24,7 @@ final class PropertiesSource {
             Property first = seen.putIfAbsent(property.key(), property);
             if (first != null) {
                 throw SourceNode.failure(
-                        property.where(), "'" + property.key() + "' is there twice; the first is at " + first.where());
+                        property.where(), "'" + property.key() + "' appears twice; the first is at " + first.where());
             }
             add(root, property);
         }

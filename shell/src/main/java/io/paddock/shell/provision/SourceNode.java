@@ -55,7 +55,7 @@ record SourceNode(
     void add(String name, SourceNode child) {
         SourceNode other = children.putIfAbsent(name, child);
         if (other != null) {
-            throw failure(child.where, "'" + name + "' is there twice; the first is at " + other.where);
+            throw failure(child.where, "'" + name + "' appears twice; the first is at " + other.where);
         }
     }
 

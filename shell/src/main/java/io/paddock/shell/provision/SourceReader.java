@@ -56,7 +56,7 @@ public final class SourceReader {
         List<Path> opened = new ArrayList<>(openedBy);
         opened.add(real);
         if (openedBy.contains(real)) {
-            throw ShellFailure.usage("The sources are laid over one another in a cycle: "
+            throw ShellFailure.usage("The overlays form a cycle: "
                     + String.join(" over ", opened.stream().map(Path::toString).toList()));
         }
         if (Files.isDirectory(file)) {
@@ -89,9 +89,10 @@ public final class SourceReader {
         }
         if (lower.endsWith(".snapshot")) {
             throw ShellFailure.usage(
-                    name + ": 'snapshot restore' reads a snapshot, 'export --from' turns it into a source");
+                    name
+                            + " is a backup: restore it with 'snapshot restore', or turn it into a source with 'export --from'");
         }
-        throw ShellFailure.usage(name + ": a source is a directory, or a file .yaml, .yml, .json or .properties");
+        throw ShellFailure.usage(name + ": a source must be a directory, or a .yaml, .yml, .json or .properties file");
     }
 
     /** A failed export or pipe leaves an empty text, and with {@code --prune} that would delete every znode. */

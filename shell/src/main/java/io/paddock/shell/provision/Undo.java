@@ -80,7 +80,7 @@ record Undo(Change.Kind kind, String path, State before, String afterDigest, Str
     private void refuseUnless(boolean isAsExpected) {
         if (!isAsExpected) {
             throw ShellFailure.refused(
-                    path + " was changed by somebody else since the apply; --force rolls back all the same");
+                    path + " was changed by somebody else since the apply; --force rolls back anyway");
         }
     }
 }

@@ -60,8 +60,7 @@ final class YamlMistake {
             }
         }
         if (text.startsWith("```")) {
-            return SourceNode.failure(
-                    file + ":1:1", "not YAML: here is a code fence, as in a README; remove its lines");
+            return SourceNode.failure(file + ":1:1", "not YAML: found a Markdown code fence; remove its lines");
         }
         String context = e.getContext() == null ? "" : e.getContext() + ", ";
         return SourceNode.failure(YamlSource.where(file, mark), "not YAML: " + context + e.getProblem());
@@ -90,7 +89,7 @@ final class YamlMistake {
         }
         if (isFirstInLine(scalar.getStartMark())) {
             falseBlankBeforeValue(scalar.getValue()).ifPresent(c -> {
-                throw SourceNode.failure(where, "behind the colon is " + FalseBlanks.advice(c));
+                throw SourceNode.failure(where, "the colon is followed by " + FalseBlanks.advice(c));
             });
         }
     }
@@ -99,7 +98,7 @@ final class YamlMistake {
         falseBlankBeforeValue(line).ifPresent(c -> {
             throw SourceNode.failure(
                     file + ":" + (number + 1) + ":" + (line.indexOf(c) + 1),
-                    "not YAML: here is " + FalseBlanks.advice(c));
+                    "not YAML: found " + FalseBlanks.advice(c));
         });
     }
 

@@ -68,7 +68,7 @@ final class YamlSource {
             throw SourceNode.failure(where, "more than " + NODES_MAX + " values, aliases counted each time");
         }
         if (!open.add(node)) {
-            throw SourceNode.failure(where, "this alias is part of what it stands for");
+            throw SourceNode.failure(where, "this alias refers to a value that contains it");
         }
         try {
             if (node instanceof ScalarNode scalar) {
@@ -104,7 +104,7 @@ final class YamlSource {
         for (NodeTuple entry : mapping.getValue()) {
             String whereKey = where(file, entry.getKeyNode().getStartMark());
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-                throw SourceNode.failure(whereKey, "a name must be a text");
+                throw SourceNode.failure(whereKey, "a name must be a string");
             }
             YamlMistake.refuseSlips(file, key);
             SourceNode value = convert(entry.getValueNode());

@@ -22,7 +22,7 @@ public final class Credential {
     public static Credential parse(String text) {
         int colon = text.indexOf(':');
         if (colon <= 0) {
-            throw ShellFailure.usage("A credential has the form scheme:secret, for example digest:user:password");
+            throw ShellFailure.usage("A credential must have the form scheme:secret, for example digest:user:password");
         }
         return new Credential(
                 text.substring(0, colon), text.substring(colon + 1).getBytes(StandardCharsets.UTF_8));

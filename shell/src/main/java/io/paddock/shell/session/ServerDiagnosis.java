@@ -89,7 +89,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         try (Socket encrypted = ServerSockets.encrypted(settings, plain, address)) {
             return afterHandshake(settings, encrypted);
         } catch (SocketTimeoutException e) {
-            return new ServerDiagnosis("takes connections but does not serve yet", Encryption.UNKNOWN, false);
+            return new ServerDiagnosis("accepts connections but is not serving yet", Encryption.UNKNOWN, false);
         } catch (IOException e) {
             boolean isPlain = !(e instanceof SSLException) || e.getCause() instanceof EOFException || isNoTls(e);
             return isPlain ? withoutTls(settings) : refusedByUs(settings, e);
@@ -103,8 +103,8 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
     private static ServerDiagnosis withoutTls(SessionSettings settings) {
         return settings.encryption() == Encryption.TLS
                 ? new ServerDiagnosis(
-                        "does not speak TLS on this port, but zookeeper.client.secure is true", Encryption.PLAIN, true)
-                : new ServerDiagnosis("takes connections but does not serve yet", Encryption.PLAIN, false);
+                        "does not use TLS on this port, but zookeeper.client.secure is true", Encryption.PLAIN, true)
+                : new ServerDiagnosis("accepts connections but is not serving yet", Encryption.PLAIN, false);
     }
 
     /**
@@ -117,21 +117,21 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
             encrypted.getOutputStream().flush();
             int unused = encrypted.getInputStream().read();
         } catch (SocketTimeoutException silent) {
-            return new ServerDiagnosis("takes connections but does not serve yet", Encryption.TLS, false);
+            return new ServerDiagnosis("accepts connections but is not serving yet", Encryption.TLS, false);
         } catch (IOException refused) {
             return refusedByServer(settings);
         }
         return settings.encryption() == Encryption.PLAIN
                 ? new ServerDiagnosis(
-                        "speaks TLS on this port, but zookeeper.client.secure is false", Encryption.TLS, true)
-                : new ServerDiagnosis("takes connections but does not serve yet", Encryption.TLS, false);
+                        "uses TLS on this port, but zookeeper.client.secure is false", Encryption.TLS, true)
+                : new ServerDiagnosis("accepts connections but is not serving yet", Encryption.TLS, false);
     }
 
     private static ServerDiagnosis refusedByServer(SessionSettings settings) {
         String key = new ClientX509Util().getSslKeystoreLocationProperty();
         String store = settings.clientConfig().getProperty(key);
         String reason = store == null
-                ? "wants a certificate of the client; name a key store with " + key + " in --client-configuration"
+                ? "requires a client certificate; name a key store with " + key + " in --client-configuration"
                 : "does not accept the client's certificate in " + key + "=" + store;
         return new ServerDiagnosis(reason, Encryption.TLS, true);
     }
@@ -140,14 +140,14 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         ClientX509Util tls = new ClientX509Util();
         String key = tls.getSslTruststoreLocationProperty();
         String store = settings.clientConfig().getProperty(key);
-        String reason = "cannot agree on TLS with the client (" + e.getMessage() + ")";
+        String reason = "failed the TLS handshake (" + e.getMessage() + ")";
         if (hasCause(e, CertPathBuilderException.class)) {
             reason = store == null
-                    ? "speaks TLS with a certificate that Java does not trust; name a trust store with " + key
+                    ? "presents a certificate that Java does not trust; name a trust store with " + key
                             + " in --client-configuration"
-                    : "shows a certificate that " + key + "=" + store + " does not trust";
+                    : "presents a certificate that " + key + "=" + store + " does not trust";
         } else if (hasCause(e, CertificateException.class)) {
-            reason = "shows a certificate that is not valid here (" + e.getMessage() + ")";
+            reason = "presents an invalid certificate (" + e.getMessage() + ")";
         } else if (String.valueOf(e.getMessage()).contains("certificate")) {
             return refusedByServer(settings);
         }

@@ -360,7 +360,7 @@ public final class ShellSession {
         }
         List<WatchRegistry.Entry> entries = watches.entries();
         entries.forEach(entry -> setAgain(fresh.zooKeeper(), entry));
-        output.remarkAside("The session expired: its ephemeral znodes are gone. A new one is made"
+        output.remarkAside("The session expired, and its ephemeral znodes are gone. Starting a new session"
                 + (entries.isEmpty() ? "." : "; watches set again: " + entries.size() + "."));
     }
 
@@ -408,10 +408,10 @@ public final class ShellSession {
             switch (now) {
                 case CONNECTED -> {
                     if (before == Connection.Phase.LOST) {
-                        output.remarkAside("Connected again to " + servers());
+                        output.remarkAside("Reconnected to " + servers());
                     }
                 }
-                case LOST -> output.remarkAside("Connection to " + servers() + " lost; trying to re-make it");
+                case LOST -> output.remarkAside("Connection to " + servers() + " lost; reconnecting");
                 case EXPIRED -> replaceExpired();
                 case AUTHENTICATION_FAILED, CONNECTING, CLOSED -> {
                     // The current or next command reports it.

@@ -94,8 +94,8 @@ public record SnapshotFile(Path path, String name) {
             case NOT_COMPRESSED -> cannotRead(whyNotCompressed());
             case OTHER_FORMAT -> cannotRead(invalid.getMessage());
             case LATER_FORMAT -> cannotRead(invalid.getMessage() + "; use the shell of that release");
-            case DAMAGED -> "The snapshot " + name + " is damaged: " + invalid.getMessage();
-            case IMPOSSIBLE_TREE -> "The snapshot " + name + " cannot be restored: " + invalid.getMessage();
+            case DAMAGED -> "The backup " + name + " is damaged: " + invalid.getMessage();
+            case IMPOSSIBLE_TREE -> "The backup " + name + " cannot be restored: " + invalid.getMessage();
         };
     }
 
@@ -112,7 +112,7 @@ public record SnapshotFile(Path path, String name) {
             return "another program has decompressed it; compress it again with gzip";
         }
         return begin.startsWith(SNAPSHOT_OF_ZOOKEEPER)
-                ? "it is a snapshot of ZooKeeper, which a new server takes over from its dataDir (docs/migrate.md)"
+                ? "it is a ZooKeeper snapshot; import it with bin/import-zookeeper.sh (docs/migrate.md)"
                 : "it is not a Paddock backup";
     }
 }

@@ -35,8 +35,9 @@ public final class HiddenAcl {
             if (isHidden(znode.acl())) {
                 throw new ShellFailure(
                         ExitStatus.NOT_AUTHORISED,
-                        "The ACL of " + znode.path() + " hides its digests from this session, which has no admin"
-                                + " permission: come with --auth as one who has" + wayOut);
+                        "The ACL of " + znode.path()
+                                + " hides its digests from this session, which has no admin permission: log in with --auth"
+                                + " as a user who has it" + wayOut);
             }
         }
     }

@@ -127,9 +127,9 @@ class CommandLineTextTest {
     @Test
     void aSpaceOrQuoteFromAWordProcessorIsNamed() {
         assertThatThrownBy(() -> CommandLineText.words("ls /a\u00a0"))
-                .hasMessageStartingWith("At column 6 is U+00A0 (no-break space), which only looks like a blank");
+                .hasMessageStartingWith("Column 6 contains U+00A0 (no-break space), which only looks like a space");
         assertThatThrownBy(() -> CommandLineText.words("ls\u00a0/a"))
-                .hasMessageStartingWith("At column 3 is U+00A0 (no-break space)");
+                .hasMessageStartingWith("Column 3 contains U+00A0 (no-break space)");
         assertThatThrownBy(() -> CommandLineText.words("set /a \u201ca b\u201d"))
                 .hasMessage("The quote \u201c at column 8 is a typographic one; type \" or '");
         assertThatThrownBy(() -> CommandLineText.words("set /a \u201ca\u201d"))
@@ -141,11 +141,11 @@ class CommandLineTextTest {
     @Test
     void terminalEscapesAndNullCharactersAreNamed() {
         assertThatThrownBy(() -> CommandLineText.words("\u001b[32mls /a\u001b[0m"))
-                .hasMessageStartingWith("At column 1 is U+001B (escape), a control character");
+                .hasMessageStartingWith("Column 1 contains U+001B (escape), a control character");
         assertThatThrownBy(() -> CommandLineText.words("\u001b[32m# old\u001b[0m"))
-                .hasMessageStartingWith("At column 1 is U+001B (escape)");
+                .hasMessageStartingWith("Column 1 contains U+001B (escape)");
         assertThatThrownBy(() -> CommandLineText.words("set /a \"b c\"\u0000"))
-                .hasMessageStartingWith("At column 13 is U+0000 (null)");
+                .hasMessageStartingWith("Column 13 contains U+0000 (null)");
     }
 
     @Test

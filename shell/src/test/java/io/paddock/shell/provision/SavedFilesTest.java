@@ -60,8 +60,9 @@ class SavedFilesTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                Arguments.of("c.yaml", "db:\n  host:\u00a0h1\n", ":2:3: behind the colon is U+00A0 (no-break space)"),
-                Arguments.of("c.yaml", "db:\n  host:\u00a0h1\n  port: 1\n", ":2:8: not YAML: here is U+00A0"),
+                Arguments.of(
+                        "c.yaml", "db:\n  host:\u00a0h1\n", ":2:3: the colon is followed by U+00A0 (no-break space)"),
+                Arguments.of("c.yaml", "db:\n  host:\u00a0h1\n  port: 1\n", ":2:8: not YAML: found U+00A0"),
                 Arguments.of("c.yaml", "db:\n\u00a0 host: h1\n", ":2:1: this text begins or ends with U+00A0"),
                 Arguments.of("c.yaml", "a: b\n\ufeffdb: x\n", ":2:1: this text begins or ends with U+FEFF"),
                 Arguments.of("c.yaml", "db: \u201cJ M\u201d\n", ":1:5: the quote \u201c is a typographic one; type"),
@@ -69,18 +70,18 @@ class SavedFilesTest {
                 Arguments.of("c.yaml", "db: \u2018a #b\u2019\n", ":1:5: the quote \u2018 is a typographic one; type"),
                 Arguments.of("c.yaml", "db:\n\thost: h1\n", ":2:1: not YAML: "),
                 Arguments.of("c.yaml", "db: a\u0000\n", ":1:6: not YAML: U+0000 is a control character"),
-                Arguments.of("c.json", "{\"a\":\u00a01}", ":1:6: not JSON: here is U+00A0 (no-break space)"),
+                Arguments.of("c.json", "{\"a\":\u00a01}", ":1:6: not JSON: found U+00A0 (no-break space)"),
                 Arguments.of(
                         "c.json", "{\"a\": NaN}", ":1:10: not JSON: Unrecognized token 'NaN': was expecting (JSON"),
                 Arguments.of("c.json", "{\"a\": None}", "not JSON: Unrecognized token 'None': was expecting (JSON"),
                 Arguments.of("c.json", "{\"a\": +5}", "('+') in numeric value: JSON spec does not allow"),
                 Arguments.of("c.json", "{\"a\": 1,}", "not JSON: there is a comma before the closing }"),
                 Arguments.of("c.json", "// x\n{}", "not JSON: JSON has no comments"),
-                Arguments.of("c.json", "{'a': 1}", "not JSON: a text stands in straight double quotes, \""),
+                Arguments.of("c.json", "{'a': 1}", "not JSON: a string needs straight double quotes, \""),
                 Arguments.of("c.json", "{\"a\": 1", "not JSON: it ends before the last bracket or quote is closed"),
                 Arguments.of("c.json", "{\"a\": 1]", "not JSON: Unexpected close marker ']': expected '}'"),
                 Arguments.of("c.properties", "a=1\n\n\u00a0db=x\n", ":3: the key begins or ends with U+00A0"),
-                Arguments.of("c.properties", "a=1\nb=2\na=3\n", ":3: 'a' is there twice; the first is at "));
+                Arguments.of("c.properties", "a=1\nb=2\na=3\n", ":3: 'a' appears twice; the first is at "));
     }
 
     @ParameterizedTest(name = "{0}: {2}")

@@ -129,7 +129,7 @@ class SnapshotFileTest {
 
         assertThatThrownBy(() -> read(text)).hasMessageContaining("it is not a Paddock backup");
         assertThatThrownBy(() -> read(decompressed)).hasMessageContaining("compress it again with gzip");
-        assertThatThrownBy(() -> read(zooKeepers)).hasMessageContaining("it is a snapshot of ZooKeeper");
+        assertThatThrownBy(() -> read(zooKeepers)).hasMessageContaining("it is a ZooKeeper snapshot");
         assertThatThrownBy(() -> read(later)).hasMessageContaining("a newer release wrote it");
         assertThatThrownBy(() -> read(folder.resolve("none"))).hasMessageContaining("no such file");
     }
@@ -158,7 +158,7 @@ class SnapshotFileTest {
                 .hasMessageContaining("has an invalid path");
         assertThatThrownBy(() -> withSystemZnodes("/zoom/a", 0, 0).verify(1_024))
                 .hasMessage(
-                        "The snapshot T cannot be restored: the znode /zoom has children, but is missing or ephemeral");
+                        "The backup T cannot be restored: the znode /zoom has children, but is missing or ephemeral");
     }
 
     @Test

@@ -64,7 +64,7 @@ final class Marks {
         try {
             change.run();
         } catch (IOException failed) {
-            fatal.halt("could not remember which servers took part", failed);
+            fatal.halt("could not record which servers have connected", failed);
         }
     }
 }

@@ -248,8 +248,7 @@ final class OpenTreeTest {
             }
             ShellProgram shell = new ShellProgram(fresh.connectString());
 
-            assertThat(shell.run("snapshot", "restore", file, "--yes"))
-                    .contains("do not make you an operator", "Restored");
+            assertThat(shell.run("snapshot", "restore", file, "--yes")).contains("you are not an operator", "Restored");
             assertThat(shell.run("snapshot", "restore", file, "--yes"))
                     .contains("paddock.operators")
                     .doesNotContain("Restored");

@@ -345,7 +345,7 @@ final class BesideZooKeeperTest {
 
         assertThat(status(named.connectString()))
                 .contains(named.connectString())
-                .contains("2 servers of the ensemble cannot be shown: its configuration names no port for clients of"
+                .contains("2 servers of the ensemble cannot be shown: its configuration has no client port for"
                         + " 127.0.0.1. Name all servers: -s HOST:PORT,HOST:PORT,...");
     }
 

@@ -45,7 +45,7 @@ final class OperatorCommandsTest {
         assertThat(shell("move-leader", String.valueOf(next.id()))).isEqualTo(next.connectString() + " leads\n");
         assertThat(shell("move-leader", before.connectString())).isEqualTo(before.connectString() + " leads\n");
         assertThat(shell("move-leader")).endsWith(" leads\n").doesNotContain(before.connectString());
-        assertThat(shell("move-leader", "9")).isEqualTo("Server 9 has no vote here\n");
+        assertThat(shell("move-leader", "9")).isEqualTo("Server 9 is not a voter of this ensemble\n");
     }
 
     @Test
