@@ -38,7 +38,7 @@ build_server() {
 run_maven() {
   local before=$PADDOCK_TARGET/.before
   [ -f "$PADDOCK_ROOT/pom.xml" ] || fail "$PADDOCK_TARGET is incomplete: install Paddock again."
-  command -v mvn >/dev/null || fail "Paddock is not built and there is no mvn: install Maven."
+  command -v mvn >/dev/null || fail "Paddock is not built, and mvn was not found: install Maven."
   printf 'Building Paddock, which takes half a minute, and longer while Maven downloads libraries ...\n' >&2
   mkdir -p "$PADDOCK_TARGET"
   touch "$PADDOCK_TARGET/.built.begin"

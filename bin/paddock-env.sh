@@ -52,7 +52,7 @@ find_java() {
     JAVA=$JAVA_HOME/bin/java
     [ -x "$JAVA" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no bin/java in it."
   else
-    JAVA=$(command -v java) || fail "There is no java: install a JDK $PADDOCK_JAVA_MIN or newer, or set JAVA_HOME."
+    JAVA=$(command -v java) || fail "Java was not found: install a JDK $PADDOCK_JAVA_MIN or newer, or set JAVA_HOME."
   fi
   program=$(readlink -f "$JAVA")
   version=$(sed -n 's/^JAVA_VERSION="//p' "${program%/*/*}/release" 2>/dev/null || true)

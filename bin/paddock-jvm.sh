@@ -47,7 +47,7 @@ read_heap() {
     *[!0-9]*[!0-9]* | [!0-9]* | *[!0-9kKmMgG]) ;;
     *[kKmMgG] | ???????*) return ;;
   esac
-  fail "PADDOCK_HEAP is '$PADDOCK_HEAP': expected a number with m or g behind it, as in 512m or 2g."
+  fail "PADDOCK_HEAP is '$PADDOCK_HEAP': expected a number followed by m or g, as in 512m or 2g."
 }
 
 # Prints the number of processors that Java will use with the flags $1. A container's quota counts; $2 is the folder of its
@@ -148,7 +148,7 @@ read_report() {
 # Explains why Java ended with status $1 before the server could report a reason. $2 is its output.
 death() {
   if [ "$1" -eq 137 ]; then
-    printf ', killed: if nobody did, the kernel ran out of memory (see dmesg); lower PADDOCK_HEAP'
+    printf ', killed: unless somebody killed it, the machine ran out of memory (see dmesg); lower PADDOCK_HEAP'
   elif grep -q -F -e 'Could not reserve enough space' -e 'Cannot allocate memory' -e 'insufficient memory' "$2"; then
     printf ': no memory for a heap of %s; lower PADDOCK_HEAP' "${PADDOCK_HEAP:-1g}"
   elif grep -q -F OutOfMemoryError "$2"; then

@@ -14,10 +14,10 @@ known=$(find "$home" -mindepth 2 -maxdepth 2 -path "*/server*/zoo.cfg" | wc -l)
 count=${1:-}
 case $count in
   '') [ "$known" -gt 0 ] && count=$known || count=3 ;;
-  *[!0-9]* | 0) fail "The number of servers must be a number from 1 on, not '$count'." ;;
+  *[!0-9]* | 0) fail "The number of servers must be 1 or more, not '$count'." ;;
 esac
 if [ "$known" -gt 0 ] && [ "$known" -ne "$count" ]; then
-  fail "There is an ensemble of $known in $home already: start it without a number, or remove the directory."
+  fail "An ensemble of $known servers already exists in $home: start it without a number, or remove the directory."
 fi
 
 first_port=${PADDOCK_CLIENT_PORT:-2181}
@@ -66,7 +66,7 @@ for i in $(seq "$count"); do
   pids+=($!)
   started+=("$i")
 done
-[ "${#pids[@]}" -gt 0 ] || fail "There was no server to start."
+[ "${#pids[@]}" -gt 0 ] || fail "All servers are already running."
 failed=0
 for pid in "${pids[@]}"; do
   wait "$pid" || failed=$((failed + 1))
@@ -76,7 +76,7 @@ done
 deadline=$((SECONDS + 10))
 for i in "${started[@]}"; do
   until serves "$home/server$i"; do
-    server_process "$home/server$i/data" >/dev/null || fail "Server $i ended: see its log."
+    server_process "$home/server$i/data" >/dev/null || fail "Server $i exited: see its log."
     if [ "$SECONDS" -ge "$deadline" ]; then
       printf 'Server %s runs but does not serve: it waits for its peers, or was removed from the ensemble.\n' "$i" >&2
       continue 2

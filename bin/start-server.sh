@@ -3,11 +3,11 @@
 #   start-server.sh [--daemon] [CONFIG]
 #   start-server.sh --prepare | --version
 # CONFIG is a zoo.cfg; without it, one server on 127.0.0.1:2181 with its data under ./data.
-# --daemon: in the background; returns once it serves, or waits for its peers, or failed, and prints its warnings. Its pid is
+# --daemon: runs in the background; returns once it serves, waits for its peers or fails, and prints its warnings. Its pid is
 #   in dataDir/paddock.pid, its log in dataDir/paddock.log (or in PADDOCK_LOG_DIR).
 # --prepare: starts no server, but archives its classes, which makes later starts faster. The first start does so by itself
 #   if it may write to the folder of the installation.
-# PADDOCK_HEAP (1g) is the largest heap. SERVER_JVMFLAGS are further flags of Java, -Dzookeeper.* among them; they win over
+# PADDOCK_HEAP (1g) is the maximum heap. SERVER_JVMFLAGS are more JVM options, such as -Dzookeeper.*; they override
 # those in conf/jvm.options, or in conf/jvm-small.options with fewer than 4 processors.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
@@ -28,7 +28,7 @@ for argument in "$@"; do
     --prepare) is_preparation=yes ;;
     --version) is_version=yes ;;
     --help | -h) usage; exit 0 ;;
-    -*) printf 'There is no option %s.\n' "$argument" >&2; usage >&2; exit 2 ;;
+    -*) printf 'Unknown option %s.\n' "$argument" >&2; usage >&2; exit 2 ;;
     *) arguments+=("$argument") ;;
   esac
 done
@@ -47,7 +47,7 @@ log_dir=$(cd "${PADDOCK_LOG_DIR:-$data_dir}" && pwd)
 # Two starts at once must not both find that no server runs.
 if command -v flock >/dev/null; then
   exec 8>"$data_dir/paddock.lock"
-  flock -n 8 || { printf 'Waiting for another start with its data in %s.\n' "$data_dir" >&2; flock 8; }
+  flock -n 8 || { printf 'Waiting for another start-server.sh that uses %s.\n' "$data_dir" >&2; flock 8; }
 fi
 if running=$(server_process "$data_dir"); then
   printf 'A server runs already, as process %s, with its data in %s.\n' "$running" "$data_dir" >&2
@@ -74,7 +74,7 @@ $(command -v setsid || true) "${SERVER_COMMAND[@]}" -Dpaddock.startPipe=/dev/fd/
   io.paddock.server.Main ${arguments[@]+"${arguments[@]}"} </dev/null >"$log_dir/paddock.out" 2>&1 8>&- &
 pid=$!
 trap - HUP
-trap 'fail "Process $pid goes on starting, see $log_dir/paddock.log; stop-server.sh stops it."' INT
+trap 'fail "Process $pid is still starting, see $log_dir/paddock.log; stop-server.sh stops it."' INT
 printf '%s\n' "$pid" >"$data_dir/paddock.pid"
 
 status=

@@ -19,5 +19,5 @@ for config in "$home"/server*/zoo.cfg; do
   if server_process "${config%/*}/data" >/dev/null; then left=$((left + 1)); fi
 done
 # A server that is already down is no error.
-[ "$left" -eq 0 ] || fail "$left of ${#pids[@]} servers still run."
-[ "$stopped" -gt 0 ] || fail "No server of the ensemble ran."
+[ "$left" -eq 0 ] || fail "$left of ${#pids[@]} servers are still running."
+[ "$stopped" -gt 0 ] || fail "No server of the ensemble was running."

@@ -223,7 +223,7 @@ class StartScriptsTest {
     @ParameterizedTest
     @CsvSource({
         "PADDOCK_HEAP=512 MB,-Xmx512M",
-        "PADDOCK_HEAP=1000,PADDOCK_HEAP is '1000': expected a number with m or g behind it",
+        "PADDOCK_HEAP=1000,PADDOCK_HEAP is '1000': expected a number followed by m or g",
         "JMXPORT=9010,-Dcom.sun.management.jmxremote.port=9010",
         "JMXLOCALONLY=yes,JMXLOCALONLY is 'yes': expected true or false.",
         "PADDOCK_LOG_LEVEL=verbose,PADDOCK_LOG_LEVEL is 'verbose': expected error",
@@ -395,7 +395,7 @@ class StartScriptsTest {
         assertThat(status).as("when the script is done").isEqualTo("serving stand-in:2\n");
         assertThat(stopped.status()).as(stopped.text()).isZero();
         assertThat(other.status()).isEqualTo(1);
-        assertThat(other.text()).startsWith("There is an ensemble of 2 in ");
+        assertThat(other.text()).startsWith("An ensemble of 2 servers already exists in ");
         assertThat(again.status()).as(again.text()).isZero();
         assertThat(kept).isEqualTo(written).contains("clientPort=2182\n").contains("server.1=127.0.0.1:2888:3888\n");
         assertThat(Files.readString(second.resolve("data/myid"))).isEqualTo("2\n");
@@ -424,7 +424,7 @@ class StartScriptsTest {
                 .contains("Connect with 127.0.0.1:2181,127.0.0.1:2182;");
         assertThat(kept).isEqualTo(second);
         assertThat(needless.status()).isEqualTo(1);
-        assertThat(needless.text()).contains("There was no server to start.");
+        assertThat(needless.text()).contains("All servers are already running.");
         assertThat(stopped.status()).as(stopped.text()).isZero();
     }
 
@@ -440,6 +440,6 @@ class StartScriptsTest {
         assertThat(started.status()).as(started.text()).isZero();
         assertThat(stopped.status()).as(stopped.text()).isZero();
         assertThat(again.status()).isEqualTo(1);
-        assertThat(again.text()).contains("No server of the ensemble ran.");
+        assertThat(again.text()).contains("No server of the ensemble was running.");
     }
 }

@@ -93,7 +93,7 @@ export function openDeletion({path, stat}, done) {
     style: 'danger',
     async submit(form) {
       if (hasChildren && form.elements.confirmation.value !== nameOf(path)) {
-        throw new Error('This is not its name.');
+        throw new Error('The name does not match the znode.');
       }
       await (hasChildren
         ? write('DELETE', znode(path, {recursive: true}))

@@ -82,7 +82,7 @@ function card(server, self) {
 function electionRows(elections) {
   return [
     element('h2', {}, 'Elections'),
-    element('p.hint', {}, 'Since this server has started. The pause is the time without a leader.'),
+    element('p.hint', {}, 'Since this server started. The pause is the time without a leader.'),
     element('table', {},
       element('thead', {}, element('tr', {}, ...['Time', 'Leader', 'Term', 'Pause'].map(title => element('th', {scope: 'col'}, title)))),
       element('tbody', {}, ...elections.slice(0, 10).map(({time, leader, term, pauseMs}) => element('tr', {},

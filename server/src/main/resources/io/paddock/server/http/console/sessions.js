@@ -106,7 +106,7 @@ function sessionDetails(found, ended) {
     element('p', {}, client(answers, address, server), ` The session expires after ${duration(timeout)} of silence.`),
     actions(end),
     paths('Ephemerals', ephemerals, ephemeralCount, 'None'),
-    paths('Watches', watches, watchCount, answers ? 'None' : `Only server ${server} knows them.`),
+    paths('Watches', watches, watchCount, answers ? 'None' : `Unknown, because server ${server} does not answer.`),
   ];
 }
 

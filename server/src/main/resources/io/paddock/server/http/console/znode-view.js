@@ -166,7 +166,7 @@ function kind(stat) {
 }
 
 function watches({sessions, sessionCount, silentServers}) {
-  const silent = silentServers.length > 0 && element('div.hint', {}, `Without server ${silentServers.join(', ')}, which does not answer`);
+  const silent = silentServers.length > 0 && element('div.hint', {}, `Incomplete: no answer from server ${silentServers.join(', ')}`);
   if (sessionCount === 0) {
     return ['None', silent];
   }

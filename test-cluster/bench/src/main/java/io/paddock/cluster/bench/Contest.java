@@ -83,7 +83,7 @@ final class Contest {
                     round,
                     options.rounds(),
                     servers.name(),
-                    servers.isOwn() ? ", " + stage.get(0).servers() + " server(s) being started" : "");
+                    servers.isOwn() ? ", starting " + stage.get(0).servers() + " server(s)" : "");
             servers.start();
             String root = "/paddock-bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
             RowRunner runner = new RowRunner(servers, root, options.span(), options.watchers());

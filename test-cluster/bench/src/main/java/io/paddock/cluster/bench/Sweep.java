@@ -35,7 +35,7 @@ final class Sweep {
                 }
             }
         } catch (IOException | KeeperException | DeadlinePassedException e) {
-            progress.println("what is left at " + beginning + "* could not be deleted: " + e.getMessage());
+            progress.println("could not delete the leftover znodes at " + beginning + "*: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchFailure("interrupted", e);

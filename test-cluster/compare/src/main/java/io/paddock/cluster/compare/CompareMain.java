@@ -156,7 +156,7 @@ public final class CompareMain {
     private void lookInto(Script script, Difference found, Arena arena) throws IOException, InterruptedException {
         Optional<Difference> again = difference(script, arena);
         if (again.isEmpty()) {
-            out.print("  which did not come again when it was tried again\n");
+            out.print("  the difference did not recur on a second run\n");
         } else if (options.isShrinking()) {
             shrink(script, found, arena);
         }
@@ -170,7 +170,7 @@ public final class CompareMain {
                 Locale.ROOT,
                 "smallest script (repeat it with --script FILE):%n%s%s%n",
                 smallest.text(),
-                again.map(Difference::text).orElse("which does not show it every time\n"));
+                again.map(Difference::text).orElse("the difference does not appear on every run\n"));
     }
 
     private String repetition(Script script) {

@@ -50,7 +50,7 @@ public sealed interface Contestant extends AutoCloseable {
     /** Returns a contestant of servers that are already running. */
     static Contestant running(String name, List<InetSocketAddress> servers) {
         return new Running(new Target(name, servers, (role, before) -> {
-            throw new IllegalStateException("expected servers of this process's own to kill but got " + name);
+            throw new IllegalStateException("can only kill servers that this process started, but got " + name);
         }));
     }
 

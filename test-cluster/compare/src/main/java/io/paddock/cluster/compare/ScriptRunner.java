@@ -122,7 +122,7 @@ public final class ScriptRunner {
                 yield seen;
             }
             case REQUESTS -> actor.ask(((Step.Requests) step).operations());
-            case FAILOVER -> throw new IllegalArgumentException("expected what a session does but got " + step);
+            case FAILOVER -> throw new IllegalArgumentException("expected an action of a session but got " + step);
         };
     }
 

@@ -63,7 +63,7 @@ final class Stage implements AutoCloseable {
     private void makeRoot() throws IOException, InterruptedException {
         Received.Reply made = call("create path=$ data= acl=" + OPEN_ACL + " flags=0");
         if (made.error() != 0) {
-            throw new IOException("expected to make " + root + " but got error " + made.error());
+            throw new IOException("expected to create " + root + " but got error " + made.error());
         }
         firstZxid = made.zxid();
     }

@@ -38,7 +38,7 @@ public sealed interface Step {
     static Step parse(String line) {
         String[] words = line.trim().split("\\s+");
         if (words.length < 2) {
-            throw new IllegalArgumentException("expected a session and what it does but got: " + line);
+            throw new IllegalArgumentException("expected a session and its action but got: " + line);
         }
         String session = words[0];
         Map<String, String> arguments = new TreeMap<>();

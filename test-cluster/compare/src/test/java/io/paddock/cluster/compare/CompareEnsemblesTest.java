@@ -151,7 +151,7 @@ final class CompareEnsemblesTest {
         assertThatThrownBy(() -> ScriptRunner.run(notOurs, script, "stuck"))
                 .isInstanceOf(UnfinishedRunException.class)
                 .hasMessageContaining("on somebody's, at step 1 (all failover of=leader)")
-                .hasMessageContaining("expected servers of this process's own");
+                .hasMessageContaining("can only kill servers that this process started");
         runNothing(zookeeper, "stuck");
     }
 

@@ -75,8 +75,9 @@ public final class SoakMain {
             return false;
         }
         Optional<String> obstacle = Namespaces.obstacle();
-        progress.println(obstacle.map(reason -> "the servers share this machine's network and disk; hosts of their own"
-                        + " need root, iproute2, nftables, e2fsprogs and cc (" + reason + ")")
+        progress.println(obstacle.map(reason ->
+                        "the servers share this machine's network and disk; separate hosts need root, iproute2,"
+                                + " nftables, e2fsprogs and cc (" + reason + ")")
                 .orElse("each server gets its own network namespace and disk"));
         return obstacle.isEmpty();
     }
@@ -90,9 +91,9 @@ public final class SoakMain {
             return options;
         }
         if (others.isEmpty()) {
-            throw new UsageException("faults of disks and clocks need Linux and a C compiler (cc)");
+            throw new UsageException("disk and clock faults need Linux and a C compiler (cc)");
         }
-        progress.println("without faults of disks and clocks, which need Linux and a C compiler (cc)");
+        progress.println("skipping disk and clock faults, which need Linux and a C compiler (cc)");
         return options.withFaults(others);
     }
 

@@ -60,7 +60,7 @@ public final class HistoryChecker {
             }
             Attempt before = last.put(attempt.client(), attempt);
             if (before != null && before.outcome().zxid() >= attempt.outcome().zxid()) {
-                broken.add("took effect out of the client's order: " + before + " and then " + attempt);
+                broken.add("writes took effect out of the client's order: " + before + " and then " + attempt);
             }
         }
     }
@@ -88,7 +88,8 @@ public final class HistoryChecker {
             }
             if (latest.isPresent()
                     && latest.get().outcome().zxid() >= attempt.outcome().zxid()) {
-                broken.add("took effect before what was answered earlier: " + attempt + " before " + latest.get());
+                broken.add("a write took effect before one that was acknowledged earlier: " + attempt + " before "
+                        + latest.get());
             }
             pending.add(attempt);
         }
@@ -107,7 +108,7 @@ public final class HistoryChecker {
     private void checkVersions(String path, List<Attempt> writes) {
         Optional<FinalNode> found = state.node(path);
         if (found.isEmpty()) {
-            broken.add("is gone: " + path);
+            broken.add("a znode is missing: " + path);
             return;
         }
         Map<Integer, Attempt> makers = new HashMap<>();
@@ -122,7 +123,7 @@ public final class HistoryChecker {
                 .collect(Collectors.toSet());
         for (int version = 1; version <= found.get().version(); version++) {
             if (!expectedVersions.contains(version - 1)) {
-                broken.add("was written by nobody: version " + version + " of " + path);
+                broken.add("no client wrote version " + version + " of " + path);
             }
         }
         checkLastVersion(
@@ -132,14 +133,14 @@ public final class HistoryChecker {
     private void checkAcknowledgedVersion(Attempt write, FinalNode node, Map<Integer, Attempt> makers) {
         int version = write.expectedVersion() + 1;
         if (write.outcome().version() != version) {
-            broken.add("took effect on another version than the expected one: " + write);
+            broken.add("a write took effect on another version than it expected: " + write);
         }
         Attempt other = makers.put(version, write);
         if (other != null) {
-            broken.add("one version was made twice: " + other + " and " + write);
+            broken.add("two writes produced the same version: " + other + " and " + write);
         }
         if (version > node.version()) {
-            broken.add("was acknowledged and is lost: " + write + ", left is " + node);
+            broken.add("an acknowledged write is lost: " + write + ", found " + node);
         }
     }
 
@@ -150,12 +151,13 @@ public final class HistoryChecker {
                                 && write.expectedVersion() == node.version() - 1
                                 && write.value().equals(node.value()));
         if (!isAnyOnes) {
-            broken.add("nobody wrote the value that is left: " + node);
+            broken.add("no client wrote the final value: " + node);
         }
         if (acknowledged.isPresent()
                 && (!acknowledged.get().value().equals(node.value())
                         || acknowledged.get().outcome().zxid() != node.mzxid())) {
-            broken.add("was acknowledged but something else is left: " + acknowledged.get() + ", left is " + node);
+            broken.add(
+                    "the final value differs from the acknowledged write: " + acknowledged.get() + ", found " + node);
         }
     }
 
@@ -166,11 +168,11 @@ public final class HistoryChecker {
         for (FinalNode node : children) {
             FinalNode same = byValue.put(node.value(), node);
             if (same != null) {
-                broken.add("one create was done twice: " + same + " and " + node);
+                broken.add("one create took effect twice: " + same + " and " + node);
             }
             FinalNode sameNumber = byNumber.put(number(node.path()), node);
             if (sameNumber != null) {
-                broken.add("one sequence number was given twice: " + sameNumber + " and " + node);
+                broken.add("one sequence number was assigned twice: " + sameNumber + " and " + node);
             }
         }
         for (long number = 0; number < children.size(); number++) {
@@ -191,7 +193,7 @@ public final class HistoryChecker {
             FinalNode node = byValue.get(attempt.value());
             if (node == null) {
                 if (attempt.isAcknowledged()) {
-                    broken.add("was acknowledged and is lost: " + attempt);
+                    broken.add("an acknowledged write is lost: " + attempt);
                 }
                 continue;
             }
@@ -199,20 +201,20 @@ public final class HistoryChecker {
             checkSequenceNode(attempt, node);
             FinalNode before = last.put(attempt.client(), node);
             if (before != null && (before.czxid() >= node.czxid() || number(before.path()) >= number(node.path()))) {
-                broken.add("was made out of the client's order: " + before + " and then " + node);
+                broken.add("znodes were created out of the client's order: " + before + " and then " + node);
             }
         }
-        unclaimed.values().forEach(node -> broken.add("nobody asked for this node: " + node));
+        unclaimed.values().forEach(node -> broken.add("no client created this znode: " + node));
     }
 
     private void checkSequenceNode(Attempt attempt, FinalNode node) {
         if (!attempt.mayBeDone()) {
-            broken.add("was refused and done all the same: " + attempt + ", left is " + node);
+            broken.add("a refused write took effect: " + attempt + ", found " + node);
         }
         boolean isAsAnswered = node.path().equals(attempt.outcome().path())
                 && node.czxid() == attempt.outcome().zxid();
         if (attempt.isAcknowledged() && !isAsAnswered) {
-            broken.add("was answered with another node: " + attempt + ", left is " + node);
+            broken.add("the reply named another znode: " + attempt + ", found " + node);
         }
     }
 
@@ -238,16 +240,16 @@ public final class HistoryChecker {
         Optional<Long> session = Optional.ofNullable(state.sessions().get(attempt.client()));
         boolean isMissing = attempt.isAcknowledged() && removal.isEmpty() && session.isPresent() && node.isEmpty();
         if (isMissing) {
-            broken.add("was acknowledged and is lost although its session lives: " + attempt);
+            broken.add("an acknowledged ephemeral is lost although its session is alive: " + attempt);
         }
         if (node.isPresent() && removal.filter(Attempt::isAcknowledged).isPresent()) {
-            broken.add("was deleted and is there: " + node.get() + " after " + removal.get());
+            broken.add("a deleted znode still exists: " + node.get() + " after " + removal.get());
         }
         if (node.isPresent() && attempt.outcome().fate() == Fate.REFUSED) {
-            broken.add("was refused and done all the same: " + attempt);
+            broken.add("a refused write took effect: " + attempt);
         }
         if (node.isPresent() && !Optional.of(node.get().ephemeralOwner()).equals(session)) {
-            broken.add("belongs to another session than that of its client, " + session + ": " + node.get());
+            broken.add("an ephemeral does not belong to its client's session " + session + ": " + node.get());
         }
     }
 }

@@ -76,7 +76,7 @@ final class ClassArchive {
             }
             return Optional.of(archive);
         } catch (IOException | IllegalStateException e) {
-            LOG.log(System.Logger.Level.WARNING, "servers start without an archive of their classes", e);
+            LOG.log(System.Logger.Level.WARNING, "servers start without a class archive", e);
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -129,7 +129,7 @@ final class ClassArchive {
             try {
                 Files.move(beside, archive, StandardCopyOption.ATOMIC_MOVE);
             } catch (AtomicMoveNotSupportedException e) {
-                throw new IOException("expected a file system that moves within a folder at once", e);
+                throw new IOException("expected a file system with atomic renames", e);
             }
         } finally {
             Files.deleteIfExists(beside);

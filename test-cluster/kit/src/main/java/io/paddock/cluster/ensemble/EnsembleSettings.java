@@ -38,7 +38,8 @@ public record EnsembleSettings(
                     "expected a size and a tick above 0 but got " + size + " and " + tickTimeMs);
         }
         if (observers < 0 || observers >= size) {
-            throw new IllegalArgumentException("expected a voter at least but got " + observers + " of " + size);
+            throw new IllegalArgumentException(
+                    "expected at least one voter but got " + observers + " observers among " + size + " servers");
         }
         config = Map.copyOf(config);
         jvmArguments = List.copyOf(jvmArguments);

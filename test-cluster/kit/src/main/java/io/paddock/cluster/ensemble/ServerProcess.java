@@ -166,7 +166,7 @@ public final class ServerProcess {
             return isServing || !isAlive();
         });
         if (!isAlive()) {
-            throw new IllegalStateException("expected server " + id + " to serve but it ended: " + files.logTail());
+            throw new IllegalStateException("expected server " + id + " to serve but it exited: " + files.logTail());
         }
     }
 
@@ -223,7 +223,7 @@ public final class ServerProcess {
      */
     public int awaitExit(Deadline deadline) throws InterruptedException {
         if (!running().waitFor(deadline.remaining().toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new IllegalStateException("expected server " + id + " to end by itself, its log is " + log());
+            throw new IllegalStateException("expected server " + id + " to exit by itself, its log is " + log());
         }
         return running().exitValue();
     }
@@ -294,7 +294,7 @@ public final class ServerProcess {
                 .start();
         int status = kill.waitFor();
         if (status != 0) {
-            throw new IOException("kill -" + name + " of server " + id + " ended with status " + status);
+            throw new IOException("kill -" + name + " of server " + id + " exited with status " + status);
         }
     }
 

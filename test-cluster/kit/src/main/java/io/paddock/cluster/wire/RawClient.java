@@ -177,7 +177,7 @@ public final class RawClient implements AutoCloseable {
                     return received.get(taken - 1);
                 }
                 if (deadline.hasPassed()) {
-                    throw new DeadlinePassedException("expected something from " + socket + " but nothing came");
+                    throw new DeadlinePassedException("expected data from " + socket + " but received none");
                 }
                 received.wait(Math.max(1, deadline.remaining().toMillis()));
             }

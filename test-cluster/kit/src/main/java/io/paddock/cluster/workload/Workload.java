@@ -83,7 +83,7 @@ public final class Workload implements AutoCloseable {
 
     private static void failOnFailure(WritingClient client) {
         client.failure().ifPresent(failure -> {
-            throw new IllegalStateException("expected " + client + " to go on", failure);
+            throw new IllegalStateException("expected " + client + " to keep running", failure);
         });
     }
 

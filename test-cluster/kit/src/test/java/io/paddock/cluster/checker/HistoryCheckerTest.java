@@ -31,19 +31,19 @@ final class HistoryCheckerTest {
     @Test
     void anAcknowledgedSetThatIsLostIsFound() {
         assertThat(check(List.of(set(0, 0, "a", 10, 1), set(1, 1, "b", 11, 2)), node("/r", "a", 1, 1, 10)))
-                .anyMatch(rule -> rule.startsWith("was acknowledged and is lost"));
+                .anyMatch(rule -> rule.startsWith("an acknowledged write is lost"));
     }
 
     @Test
     void anAcknowledgedSetThatSomethingElseReplacedIsFound() {
         assertThat(check(List.of(set(0, 0, "a", 10, 1)), node("/r", "b", 1, 1, 10)))
-                .anyMatch(rule -> rule.startsWith("was acknowledged but something else is left"));
+                .anyMatch(rule -> rule.startsWith("the final value differs from the acknowledged write"));
     }
 
     @Test
     void aSetDoneTwiceIsFound() {
         assertThat(check(List.of(set(0, 0, "a", 10, 1)), node("/r", "a", 2, 1, 12)))
-                .anyMatch(rule -> rule.startsWith("was written by nobody: version 2"));
+                .anyMatch(rule -> rule.startsWith("no client wrote version 2"));
     }
 
     @Test
@@ -51,13 +51,13 @@ final class HistoryCheckerTest {
         List<Attempt> attempts = List.of(made(0, "x", 12, 0), made(1, "y", 13, 1));
 
         assertThat(check(attempts, node("/s/n0000000000", "x", 0, 12, 12)))
-                .anyMatch(rule -> rule.startsWith("was acknowledged and is lost"));
+                .anyMatch(rule -> rule.startsWith("an acknowledged write is lost"));
         assertThat(check(
                         attempts,
                         node("/s/n0000000000", "x", 0, 12, 12),
                         node("/s/n0000000001", "y", 0, 13, 13),
                         node("/s/n0000000002", "y", 0, 14, 14)))
-                .anyMatch(rule -> rule.startsWith("one create was done twice"));
+                .anyMatch(rule -> rule.startsWith("one create took effect twice"));
     }
 
     @Test
@@ -65,7 +65,7 @@ final class HistoryCheckerTest {
         List<Attempt> attempts = List.of(made(0, "x", 12, 0), unknownCreate(1, "y"));
 
         assertThat(check(attempts, node("/s/n0000000000", "x", 0, 12, 12), node("/s/m0000000000", "y", 0, 13, 13)))
-                .anyMatch(rule -> rule.startsWith("one sequence number was given twice"));
+                .anyMatch(rule -> rule.startsWith("one sequence number was assigned twice"));
     }
 
     @Test
@@ -73,23 +73,23 @@ final class HistoryCheckerTest {
         List<Attempt> attempts = List.of(unknownCreate(0, "x"), made(1, "y", 12, 0));
 
         assertThat(check(attempts, node("/s/n0000000001", "x", 0, 13, 13), node("/s/n0000000000", "y", 0, 12, 12)))
-                .anyMatch(rule -> rule.startsWith("was made out of the client's order"));
+                .anyMatch(rule -> rule.startsWith("znodes were created out of the client's order"));
     }
 
     @Test
     void anAnswerWithAnEarlierTransactionThanTheOneBeforeIsFound() {
         assertThat(check(List.of(set(0, 0, "a", 12, 1), set(1, 1, "b", 11, 2)), node("/r", "b", 2, 1, 11)))
                 .anyMatch(rule -> rule.startsWith("took effect out of the client's order"))
-                .anyMatch(rule -> rule.startsWith("took effect before what was answered earlier"));
+                .anyMatch(rule -> rule.startsWith("a write took effect before one that was acknowledged earlier"));
     }
 
     @Test
     void aLostEphemeralAndOneOfAnotherSessionAreFound() {
         Attempt ephemeral = attempt(0, WriteKind.EPHEMERAL, "/e", "x", -1, done("/e", 12, 0));
 
-        assertThat(check(List.of(ephemeral))).anyMatch(rule -> rule.contains("although its session lives"));
+        assertThat(check(List.of(ephemeral))).anyMatch(rule -> rule.contains("although its session is alive"));
         assertThat(check(List.of(ephemeral), new FinalNode("/e", "x", 0, 12, 12, SESSION + 1)))
-                .anyMatch(rule -> rule.startsWith("belongs to another session"));
+                .anyMatch(rule -> rule.startsWith("an ephemeral does not belong to its client's session"));
         assertThat(check(List.of(ephemeral), new FinalNode("/e", "x", 0, 12, 12, SESSION)))
                 .isEmpty();
     }

@@ -35,7 +35,7 @@ public final class BulkRun {
         try (LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT)) {
             loop.open(SESSIONS, OPEN_PATIENCE);
             loop.perform(
-                    "making " + root, session -> session == 0 ? CreateWork.one(root) : Work.NONE, 1, OPEN_PATIENCE);
+                    "creating " + root, session -> session == 0 ? CreateWork.one(root) : Work.NONE, 1, OPEN_PATIENCE);
             return work(loop, "loading " + znodes + " znodes", false);
         }
     }
@@ -63,7 +63,7 @@ public final class BulkRun {
         long took = System.nanoTime() - start;
         long wrong = shares.stream().mapToLong(BulkWork::wrongLengths).sum();
         if (wrong > 0) {
-            throw new BenchFailure(what + ": " + wrong + " replies are not as long as what was written");
+            throw new BenchFailure(what + ": " + wrong + " replies differ in length from the written data");
         }
         return Duration.ofNanos(took);
     }

@@ -55,7 +55,7 @@ final class LargeReader implements AutoCloseable {
             reader.thread.start();
             return reader;
         } catch (IOException failed) {
-            throw new BenchFailure("cannot make znodes of " + ZNODE_BYTES + " bytes: " + failed.getMessage(), failed);
+            throw new BenchFailure("cannot create znodes of " + ZNODE_BYTES + " bytes: " + failed.getMessage(), failed);
         }
     }
 

@@ -75,8 +75,8 @@ final class LoadLoop implements AutoCloseable {
             }
             turn(TICK_NANOS);
             if (System.nanoTime() - end > 0) {
-                throw new BenchFailure("only " + open + " of " + wanted + " sessions were to be had within "
-                        + patience.toSeconds() + " s from " + ground.servers() + ": " + tally().errorText());
+                throw new BenchFailure("only " + open + " of " + wanted + " sessions could be opened within "
+                        + patience.toSeconds() + " s on " + ground.servers() + ": " + tally().errorText());
             }
         }
     }
@@ -177,7 +177,7 @@ final class LoadLoop implements AutoCloseable {
     public void close() {
         try {
             sessions.forEach(LoadSession::end);
-            runUntil("the end of the sessions", () -> sessions.stream().allMatch(LoadSession::isClosed), END_PATIENCE);
+            runUntil("closing the sessions", () -> sessions.stream().allMatch(LoadSession::isClosed), END_PATIENCE);
         } catch (BenchFailure unanswered) {
             tally().lost(0, String.valueOf(unanswered.getMessage()));
         } finally {

@@ -53,15 +53,15 @@ public final class LoadRun implements AutoCloseable {
         byte[] value = keyspace.value();
         long fitting = PREPARE_BYTES_MAX / ((long) Math.max(1, value.length) * spec.sessions());
         int depth = (int) Math.max(1, Math.min(PREPARE_DEPTH, fitting));
-        prepare("making " + root, session -> session == 0 ? CreateWork.one(root) : Work.NONE, 1);
+        prepare("creating " + root, session -> session == 0 ? CreateWork.one(root) : Work.NONE, 1);
         prepare(
-                "making the parents below " + root,
+                "creating the parents below " + root,
                 session -> session == 0 || !keyspace.isShared()
                         ? CreateWork.one(keyspace.folder(root, session))
                         : Work.NONE,
                 1);
         prepare(
-                "making the znodes below " + root,
+                "creating the znodes below " + root,
                 session -> {
                     long first = keyspace.isShared() ? share(session) : 0;
                     long end = keyspace.isShared() ? share(session + 1) : keyspace.keys();

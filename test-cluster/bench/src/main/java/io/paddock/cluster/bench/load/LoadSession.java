@@ -232,7 +232,7 @@ final class LoadSession implements FrameParser.Listener {
             return;
         }
         if (tail == head || xid != xid(tail)) {
-            throw new IOException("expected the reply to " + xid(tail) + " but got that to " + xid);
+            throw new IOException("expected the reply to " + xid(tail) + " but got the reply to " + xid);
         }
         int place = tail & mask;
         tail++;

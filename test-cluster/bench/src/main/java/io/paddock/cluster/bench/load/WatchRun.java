@@ -49,7 +49,7 @@ final class WatchRun {
         try (LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT)) {
             loop.open(watchers + 1, PATIENCE);
             loop.perform(
-                    "making the watched znode",
+                    "creating the watched znode",
                     session -> session == 0 ? Work.once(this::create) : Work.NONE,
                     1,
                     PATIENCE);
@@ -73,7 +73,7 @@ final class WatchRun {
 
     private double fire(LoadLoop loop, Duration quiet) {
         told = 0;
-        loop.perform("leaving the watches", session -> session == 0 ? Work.NONE : new Watcher(), 1, PATIENCE);
+        loop.perform("setting the watches", session -> session == 0 ? Work.NONE : new Watcher(), 1, PATIENCE);
         loop.runFor(quiet);
         long start = System.nanoTime();
         loop.sessions().get(0).perform(Work.once(this::change), 1);

@@ -61,7 +61,7 @@ public final class Figures {
         List<Double> list = new ArrayList<>();
         values.forEach(list::add);
         if (list.isEmpty()) {
-            throw new IllegalArgumentException("expected values to take the median of");
+            throw new IllegalArgumentException("cannot take the median of no values");
         }
         double[] sorted = list.stream().mapToDouble(Double::doubleValue).toArray();
         Arrays.sort(sorted);

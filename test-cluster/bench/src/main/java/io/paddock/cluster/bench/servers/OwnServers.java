@@ -89,7 +89,7 @@ public sealed interface OwnServers extends Contender permits PaddockServers, Zoo
             throw new BenchFailure("interrupted", e);
         }
         if (!process(server).isAlive()) {
-            throw new BenchFailure(name() + " server " + (server + 1) + " ended instead of serving");
+            throw new BenchFailure(name() + " server " + (server + 1) + " exited before it served");
         }
     }
 

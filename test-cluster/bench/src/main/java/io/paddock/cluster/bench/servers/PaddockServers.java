@@ -160,14 +160,14 @@ public final class PaddockServers implements OwnServers {
     private void awaitScript(Process script, Place place) throws IOException {
         try {
             if (!script.waitFor(SCRIPT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new BenchFailure("a script of Paddock took longer than " + SCRIPT_PATIENCE);
+                throw new BenchFailure("a Paddock script took longer than " + SCRIPT_PATIENCE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchFailure("interrupted", e);
         }
         if (script.exitValue() != 0) {
-            throw new BenchFailure("a script of Paddock ended with status " + script.exitValue() + ": "
+            throw new BenchFailure("a Paddock script exited with status " + script.exitValue() + ": "
                     + Files.readString(place.scriptLog()).strip());
         }
     }
@@ -222,7 +222,7 @@ public final class PaddockServers implements OwnServers {
     public ProcessHandle process(int server) {
         Path data = places.get(server).data();
         return DaemonFolder.processOf(data)
-                .orElseThrow(() -> new BenchFailure("the server with its data in " + data + " has ended"));
+                .orElseThrow(() -> new BenchFailure("the server with its data in " + data + " has exited"));
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class RunningServers implements Contender {
     public void start() {
         for (InetSocketAddress address : addresses) {
             if (address.isUnresolved()) {
-                throw new BenchFailure("the host " + address.getHostString() + " is not known");
+                throw new BenchFailure("cannot resolve the host " + address.getHostString());
             }
             try (Socket socket = new Socket()) {
                 socket.connect(address, CONNECT_TIMEOUT_MS);

@@ -118,7 +118,7 @@ public final class ZooKeeperServers implements OwnServers {
     @Override
     public ProcessHandle process(int server) {
         long pid = started().servers().get(server).pid();
-        return ProcessHandle.of(pid).orElseThrow(() -> new BenchFailure("ZooKeeper's process " + pid + " has ended"));
+        return ProcessHandle.of(pid).orElseThrow(() -> new BenchFailure("ZooKeeper's process " + pid + " has exited"));
     }
 
     @Override

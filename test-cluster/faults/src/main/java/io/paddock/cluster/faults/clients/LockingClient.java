@@ -96,7 +96,7 @@ final class LockingClient implements AutoCloseable {
                 stat = zookeeper.setData(PROTECTED, Registers.bytes(lock.getCzxid() + PADDING), expected.getVersion());
                 writes.incrementAndGet();
             } catch (KeeperException.BadVersionException changed) {
-                report("somebody else wrote after", own, lock, expected);
+                report("another client wrote after", own, lock, expected);
             }
         }
         if (before >= lock.getCzxid()) {
