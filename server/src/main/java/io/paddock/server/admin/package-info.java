@@ -1,5 +1,5 @@
 /**
- * What operators see and do. This package creates their services; {@code monitor} formats reports, {@code status}
+ * Monitoring and operator requests. This package creates their services; {@code monitor} formats reports, {@code status}
  * collects their contents, and {@code operations} runs requests such as a restore.
  */
 package io.paddock.server.admin;

@@ -1,4 +1,4 @@
 /**
- * Who a client or another server is: {@code auth} has the schemes for logins, {@code tls} keys and certificates.
+ * Identifies clients and other servers: {@code auth} has the schemes for logins, {@code tls} keys and certificates.
  */
 package io.paddock.server.security;

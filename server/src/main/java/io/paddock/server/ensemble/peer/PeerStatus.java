@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a server reports about itself when another one asks. Earlier releases, and servers that are starting, leave parts
+ * The status that a server reports when another one asks. Earlier releases, and servers that are starting, leave parts
  * out. {@link PeerStatusCodec} has the encoding.
  *
  * @param release what it runs; earlier releases report none while they start

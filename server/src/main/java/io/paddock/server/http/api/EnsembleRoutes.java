@@ -49,8 +49,7 @@ final class EnsembleRoutes {
                         "listWatchers",
                         "Returns the sessions that watch a znode. Requires the permission r on it.",
                         List.of(Parameter.PATH),
-                        "The number of sessions, and up to 1000 of each server. The servers that have not answered are in"
-                                + " silentServers.",
+                        "The number of sessions, and up to 1000 per server. silentServers lists servers that did not answer.",
                         Ensemble::watchers),
                 read(
                         BACKUPS,

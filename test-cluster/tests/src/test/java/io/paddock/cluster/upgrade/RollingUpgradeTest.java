@@ -54,7 +54,7 @@ final class RollingUpgradeTest {
                 ReleasedBuild.FIRST,
                 1,
                 "version 4, this software knows 1",
-                "knows only format 1 and this ensemble writes format 4"));
+                "supports only format 1 and this ensemble writes format 4"));
     }
 
     @Test
