@@ -79,7 +79,7 @@ final class HistoryCheckerTest {
     @Test
     void anAnswerWithAnEarlierTransactionThanTheOneBeforeIsFound() {
         assertThat(check(List.of(set(0, 0, "a", 12, 1), set(1, 1, "b", 11, 2)), node("/r", "b", 2, 1, 11)))
-                .anyMatch(rule -> rule.startsWith("took effect out of the client's order"))
+                .anyMatch(rule -> rule.startsWith("writes took effect out of the client's order"))
                 .anyMatch(rule -> rule.startsWith("a write took effect before one that was acknowledged earlier"));
     }
 
