@@ -23,7 +23,7 @@ final class AppendDuringElectionTest {
     @TempDir
     private Path directory;
 
-    private static PlayedEnsemble afterHandOver(Path directory, RaftTimeouts timeouts) throws Exception {
+    private static PlayedEnsemble afterTransfer(Path directory, RaftTimeouts timeouts) throws Exception {
         PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, timeouts);
         ensemble.peer(1)
                 .append(1, null, -1, ensemble.members(1, 0), write(1, 1, "a"), write(1, 2, "b"))
@@ -39,7 +39,7 @@ final class AppendDuringElectionTest {
 
     @Test
     void aServerThatStoodForElectionAcceptsEntriesWhileAVoterIsSilent() throws Exception {
-        try (PlayedEnsemble ensemble = afterHandOver(directory, PlayedEnsemble.PATIENT)) {
+        try (PlayedEnsemble ensemble = afterTransfer(directory, PlayedEnsemble.PATIENT)) {
             TermIndex last = LAST;
             long quickestMs = Long.MAX_VALUE;
             // A slow machine gets several attempts. No server answers the vote requests, for which the candidate waits
@@ -62,7 +62,7 @@ final class AppendDuringElectionTest {
     @Test
     void anEntryIsNotAcceptedAfterAVoteInANewerTerm() throws Exception {
         RaftTimeouts timeouts = new RaftTimeouts(2_000, 3_000, 30_000, 40_000);
-        try (PlayedEnsemble ensemble = afterHandOver(directory, timeouts)) {
+        try (PlayedEnsemble ensemble = afterTransfer(directory, timeouts)) {
             CompletableFuture<AppendEntriesReplyProto> reply = ensemble.peer(2).append(2, LAST, 2, write(2, 3, "c"));
             Wait.until(
                     "the append to be taken",

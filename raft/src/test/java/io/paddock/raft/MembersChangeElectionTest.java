@@ -72,7 +72,7 @@ final class MembersChangeElectionTest {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
             List<RaftMember> old = ensemble.members();
             append(ensemble, membersEntry(1, 2, old.subList(0, 2), old));
-            ensemble.node().setSaidToBeRemoved(true);
+            ensemble.node().setReportedAsRemoved(true);
 
             assertThat(ensemble.peer(1).handOver(LAST)).isTrue();
             ensemble.peer(1).next(Frame.Kind.VOTE).sendAway();

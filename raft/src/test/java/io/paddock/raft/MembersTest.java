@@ -78,7 +78,7 @@ class MembersTest {
             written.addAll(RaftNodeTest.writeMany(ensemble.leader(), "y", 20));
             ensemble.awaitEverywhere(written);
             assertThat(added.raft().members()).isEqualTo(more);
-            Wait.until("the state to be told", () -> added.state().members().equals(more));
+            Wait.until("the state to be notified", () -> added.state().members().equals(more));
 
             TestNode removed = ensemble.follower();
             List<RaftMember> fewer =
@@ -215,10 +215,11 @@ class MembersTest {
             List<RaftMember> fewer = without(ensemble.members(), removed);
             removed.stop();
             change(ensemble, ensemble.members(), fewer);
-            removed.setSaidToBeRemoved(true);
+            removed.setReportedAsRemoved(true);
 
             removed.start(StartMode.FOUNDING);
-            Wait.until("the removed server to be told", () -> !removed.raft().isMember());
+            Wait.until(
+                    "the removed server to be notified", () -> !removed.raft().isMember());
             written.addAll(RaftNodeTest.writeMany(ensemble.leading(), "y", 5));
             change(ensemble, fewer, ensemble.members());
 
@@ -301,7 +302,7 @@ class MembersTest {
                     () -> only.raft().isLeaderReady() && only.raft().term() > term);
             assertThat(only.write("a")).isEqualTo(SubmitOutcome.APPLIED);
             Wait.until(
-                    "the state to be told",
+                    "the state to be notified",
                     () -> only.state().events().stream().filter("ready"::equals).count() == 2);
             assertThat(only.state().events()).containsSubsequence("ready", "lost", "ready");
         }

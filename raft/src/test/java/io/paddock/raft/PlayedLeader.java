@@ -130,7 +130,7 @@ final class PlayedLeader implements Closeable {
                 .getSuccess();
     }
 
-    /** Sends a pre-vote request. Returns whether the reply tells the candidate to shut down. */
+    /** Sends a pre-vote request. Returns whether the reply orders the candidate to shut down. */
     boolean isSentAway(long last) throws IOException {
         RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
                 .setServerRequest(request())

@@ -30,7 +30,7 @@ class RaftNodeTest {
             assertThat(only.write("b")).isEqualTo(SubmitOutcome.APPLIED);
 
             assertThat(only.state().entries()).containsExactly("a", "b");
-            Wait.until("the state to be told", () -> only.state().events().contains("ready"));
+            Wait.until("the state to be notified", () -> only.state().events().contains("ready"));
             assertThat(only.state().events()).containsSubsequence("leader 1", "ready");
             assertThat(only.halts()).isEmpty();
         }

@@ -21,7 +21,7 @@ public final class TestNode implements MembersWitness, AutoCloseable {
     private SnapshotFiles snapshots;
     private RaftNode raft;
     private boolean running;
-    private volatile boolean isSaidToBeRemoved;
+    private volatile boolean isReportedAsRemoved;
 
     public TestNode(RaftSettings settings, Path directory, CheckpointSource source) {
         this.settings = settings;
@@ -55,7 +55,7 @@ public final class TestNode implements MembersWitness, AutoCloseable {
 
     @Override
     public boolean saysRemoved() {
-        return isSaidToBeRemoved;
+        return isReportedAsRemoved;
     }
 
     @Override
@@ -69,8 +69,8 @@ public final class TestNode implements MembersWitness, AutoCloseable {
     }
 
     /** Sets whether the other servers report that this one was removed. */
-    void setSaidToBeRemoved(boolean isRemoved) {
-        isSaidToBeRemoved = isRemoved;
+    void setReportedAsRemoved(boolean isRemoved) {
+        isReportedAsRemoved = isRemoved;
     }
 
     /** The id of the server. */

@@ -42,7 +42,7 @@ class DataDirectoryMainTest {
     /** Else a server could not be stopped once somebody has made a mistake in its file. */
     @Test
     void theDataDirectoryIsPrintedAlthoughAnotherSettingIsInvalid() throws IOException {
-        Path config = Files.writeString(folder.resolve("zoo.cfg"), "dataDir=/d\nclientPort=lots\n");
+        Path config = Files.writeString(folder.resolve("zoo.cfg"), "dataDir=/d\nclientPort=many\n");
 
         assertThat(run(config.toString())).isZero();
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What golden files cannot show: commands that wait, programs run under them, other servers. */
+/** Tests the commands that golden files cannot cover: those that wait, run programs or use other servers. */
 @OnAServer
 class BeyondZkCliTest {
     private static final long TIMEOUT_S = 60;
@@ -82,8 +82,9 @@ class BeyondZkCliTest {
     @Test
     void aProgramUnderALockIsStoppedWhenTheSessionIsLost(ServerUnderTest.Server server) throws Exception {
         Path started = folder.resolve("started");
-        Path told = folder.resolve("told");
-        String script = "trap 'touch " + told + "; exit 9' TERM; touch " + started + "; while :; do sleep 0.05; done";
+        Path terminated = folder.resolve("terminated");
+        String script =
+                "trap 'touch " + terminated + "; exit 9' TERM; touch " + started + "; while :; do sleep 0.05; done";
         Relay relay = new Relay(server.address());
         environment.put("PADDOCK_SERVERS", relay.address());
         CompletableFuture<ExitStatus> locking = CompletableFuture.supplyAsync(
@@ -102,7 +103,7 @@ class BeyondZkCliTest {
         relay.cut();
 
         assertThat(join(locking)).isEqualTo(ExitStatus.NO_CONNECTION);
-        assertThat(told).exists();
+        assertThat(terminated).exists();
         assertThat(transcript.text()).contains("the program was stopped");
     }
 

@@ -73,7 +73,7 @@ class ChildProgramTest {
                 relay.cut();
                 shell.await("the program was stopped; standing for election again");
                 shell.await("! No connection to ");
-                relay.mend();
+                relay.reconnect();
 
                 assertThat(leading.join()).isEqualTo(ExitStatus.DONE);
             }
@@ -84,8 +84,8 @@ class ChildProgramTest {
     @Test
     void aTerminatedShellStopsItsScriptWithItsChildrenAndFreesTheLockAtOnce() throws Exception {
         Path begun = folder.resolve("begun");
-        Path told = folder.resolve("told");
-        String step = script("trap 'touch " + told + "; exit 9' TERM; touch " + begun + "; while [ -e " + begun
+        Path terminated = folder.resolve("terminated");
+        String step = script("trap 'touch " + terminated + "; exit 9' TERM; touch " + begun + "; while [ -e " + begun
                 + " ]; do sleep 0.05; done");
         Process process = start("lock", "/lock", "--", "sh", "-c", step + "; touch " + folder.resolve("next"));
         ShellUnderTest shell = new ShellUnderTest(environment);
@@ -94,7 +94,7 @@ class ChildProgramTest {
         process.destroy();
         assertThat(process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
 
-        assertThat(told).exists();
+        assertThat(terminated).exists();
         assertThat(folder.resolve("next")).doesNotExist();
         assertThat(shell.run("ls", "/lock")).isEqualTo(ExitStatus.DONE);
         assertThat(shell.transcript().text()).isEqualTo("[]\n");

@@ -72,7 +72,7 @@ class CompletionScriptTest {
         }
     }
 
-    /** What bash offers after these words: its own function for the program is called as bash calls it. */
+    /** Calls the completion function as bash does, and returns its suggestions after these words. */
     private List<String> completedByBash(String... words) throws Exception {
         String asked = String.join(
                 "\n",

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each line that the pages tell to type into a command line shell ends as they say, in their order. */
+/** Runs the commands of the pages in their order, and checks their exit statuses. */
 @OnAServer
 class DocumentationTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```$");
@@ -38,8 +38,8 @@ class DocumentationTest {
 
         assertThat(lines).hasSizeGreaterThan(10);
         for (String line : lines) {
-            Matcher told = STATUS.matcher(line);
-            int expected = told.find() ? Integer.parseInt(told.group(1)) : 0;
+            Matcher documented = STATUS.matcher(line);
+            int expected = documented.find() ? Integer.parseInt(documented.group(1)) : 0;
             assertThat(run(line, servers))
                     .as(line + "\n" + Files.readString(log()))
                     .isEqualTo(expected);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every command against a real server, in both forms: each {@code golden/NAME.commands} is typed line by line and what is
- * printed must be {@code NAME.text} and {@code NAME.json}. What changes from run to run is masked.
+ * printed must be {@code NAME.text} and {@code NAME.json}. Values that change from run to run are masked.
  */
 @OnAServer
 @Tag("short")

@@ -148,11 +148,11 @@ class InteractiveTest {
             session.awaitOutput("Stopped");
             session.awaitOutput("(CONNECTED) 3] ");
             session.type(
-                    "lock /lock -- sh -c 'trap \"echo told; exit 9\" TERM; trap : INT; echo begun; while :; do sleep"
+                    "lock /lock -- sh -c 'trap \"echo terminated; exit 9\" TERM; trap : INT; echo begun; while :; do sleep"
                             + " 0.05; done'\r");
             session.awaitOutput("begun\r\n");
             session.type(CTRL_C);
-            session.awaitOutput("told");
+            session.awaitOutput("terminated");
             session.awaitOutput("Stopped");
             session.awaitOutput("(CONNECTED) 4] ");
             session.type("ls /lock\r");
@@ -222,7 +222,7 @@ class InteractiveTest {
                 relay.cut();
                 session.awaitOutput("lost; reconnecting");
                 session.awaitOutput("ls ");
-                relay.mend();
+                relay.reconnect();
                 session.awaitOutput("Reconnected to " + servers);
                 session.type("/\r");
                 session.awaitOutput("[]");

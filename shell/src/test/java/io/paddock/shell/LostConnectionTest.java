@@ -45,7 +45,7 @@ class LostConnectionTest {
 
             relay.cut();
             shell.await("! Connection to " + relay.address());
-            relay.mend();
+            relay.reconnect();
             shell.await("! Reconnected to " + relay.address());
             other.setData("/w", "y".getBytes(StandardCharsets.UTF_8), -1);
             shell.await("type:NodeDataChanged path:/w");
@@ -68,7 +68,7 @@ class LostConnectionTest {
 
             relay.cut();
             ShellUnderTest.await(() -> isGone("/mine"), "the session expires: ", shell.transcript());
-            relay.mend();
+            relay.reconnect();
             shell.await(
                     "! The session expired, and its ephemeral znodes are gone. Starting a new session; watches set again: 2.");
 

@@ -99,7 +99,7 @@ class MirrorTest {
                 relay.cut();
                 create("/from/new", "2");
                 shell.await("; trying again");
-                relay.mend();
+                relay.reconnect();
 
                 ShellUnderTest.await(() -> data("/to/new").equals("2"), "a copy: ", shell.transcript());
                 mirror.interrupt();

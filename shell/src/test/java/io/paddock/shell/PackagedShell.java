@@ -40,7 +40,7 @@ final class PackagedShell {
         this.classPath = classPath;
     }
 
-    /** None where the build did not get as far as to make the jar, or where it is not of the classes that lie beside it. */
+    /** Returns nothing if the build has made no jar, or if the jar differs from the compiled classes. */
     static Optional<PackagedShell> ofThisBuild() {
         return OF_THIS_BUILD;
     }
@@ -77,7 +77,7 @@ final class PackagedShell {
         }
     }
 
-    /** Whether the jar has each of these classes as it is. Times do not tell: a build leaves a jar alone that it would not change. */
+    /** Returns whether the jar has these classes unchanged. Timestamps do not help, because a build does not rewrite an equal jar. */
     private static boolean isOf(Path jar, Path classes) throws IOException {
         if (!Files.isDirectory(classes)) {
             return false;
@@ -110,7 +110,7 @@ final class PackagedShell {
     }
 
     /**
-     * JVM arguments that start from the archive. The first call makes it, with these arguments besides, if nobody did yet; none
+     * JVM arguments that start from the archive. The first call creates it if necessary, with these additional arguments. Returns none
      * if that fails: then a start takes longer, and that is all.
      */
     synchronized List<String> archiveOptions(List<String> options) {
@@ -165,9 +165,9 @@ final class PackagedShell {
     }
 
     private void make(Path file, List<String> options) throws IOException, InterruptedException {
-        Path beside = file.resolveSibling(
+        Path unfinished = file.resolveSibling(
                 file.getFileName() + "." + ProcessHandle.current().pid());
-        List<String> recording = Stream.concat(options.stream(), Stream.of("-XX:ArchiveClassesAtExit=" + beside))
+        List<String> recording = Stream.concat(options.stream(), Stream.of("-XX:ArchiveClassesAtExit=" + unfinished))
                 .toList();
         int status = new ProcessBuilder(
                         JavaCommand.withClassPath(classPath, recording, "io.paddock.shell.StartUpRehearsal"))
@@ -175,10 +175,10 @@ final class PackagedShell {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start()
                 .waitFor();
-        if (status == 0 && Files.exists(beside)) {
-            Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
+        if (status == 0 && Files.exists(unfinished)) {
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         } else {
-            Files.deleteIfExists(beside);
+            Files.deleteIfExists(unfinished);
         }
     }
 }

@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A port that passes on to a server until it is cut, and again when mended: what a lost network looks like to a client. */
+/** A port that forwards to a server unless it is cut. To a client, the cut looks like a lost network. */
 final class Relay implements AutoCloseable {
     private final int ownPort;
     private final String host;
@@ -37,7 +37,7 @@ final class Relay implements AutoCloseable {
     }
 
     /** Passes on again, at the same port. */
-    void mend() throws IOException {
+    void reconnect() throws IOException {
         listening = new ServerSocket(ownPort, 50, InetAddress.getLoopbackAddress());
         accept(listening);
     }

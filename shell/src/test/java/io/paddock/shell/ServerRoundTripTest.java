@@ -20,7 +20,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What is applied to a server is exported from it to the byte, whatever the tree. */
+/** Every tree that is applied to a server is exported byte for byte. */
 @OnAServer
 class ServerRoundTripTest {
     private static final long SEED = Long.getLong("paddock.seed", 1);

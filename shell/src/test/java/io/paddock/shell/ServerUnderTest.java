@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * else that of the module that runs the tests, else a real ZooKeeper, started as a process of its own on a free port.
  */
 public final class ServerUnderTest implements ParameterResolver {
-    /** What the tests count on: short time-outs, every word, every type of znode, quotas that count. */
+    /** The settings that the tests need: short time-outs, all four-letter commands, all types of znodes, enforced quotas. */
     private static final Map<String, String> CONFIG = Map.of(
             "tickTime", "500",
             "4lw.commands.whitelist", "*",

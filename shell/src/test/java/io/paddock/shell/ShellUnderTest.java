@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** The shell in this process: run to its end, or run beside the test, which types into it and waits for what it prints. */
+/** The shell in this process: run to its end, or run in the background while the test types into it and waits for its output. */
 final class ShellUnderTest {
     private static final long TIMEOUT_S = 60;
     private static final long LOOK_NANOS = 10_000_000;
@@ -66,7 +66,7 @@ final class ShellUnderTest {
         return new Shell(environment, input, transcript.data(), transcript.remarks()).run(words);
     }
 
-    /** A shell that runs beside the test. */
+    /** A shell that runs in the background. */
     final class Running implements AutoCloseable {
         private final PipedOutputStream keyboard;
         private final CompletableFuture<ExitStatus> end = new CompletableFuture<>();

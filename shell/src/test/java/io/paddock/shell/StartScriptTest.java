@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script {@code bin/shell.sh}, installed beside an empty jar, with a small program in the place of Java. */
+/** The script {@code bin/shell.sh}, installed next to an empty jar, with a small program in the place of Java. */
 @EnabledOnOs(OS.LINUX)
 class StartScriptTest {
     @TempDir

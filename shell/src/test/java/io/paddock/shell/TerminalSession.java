@@ -40,11 +40,11 @@ final class TerminalSession implements AutoCloseable {
         reader.start();
     }
 
-    /** A session, or with words one command, with these variables beside those of this process. */
+    /** Starts a session, or one command if words are given, with these additional environment variables. */
     static TerminalSession start(Map<String, String> environment, String... words) throws IOException {
         TemporaryFolder folder = TemporaryFolder.make();
         List<String> command = new ArrayList<>(JavaCommand.ofShell(words));
-        // What a shell unpacks stays behind when it is killed.
+        // A killed shell leaves its unpacked files behind.
         command.add(1, "-Djava.io.tmpdir=" + folder.path());
         return run(environment, command, folder);
     }

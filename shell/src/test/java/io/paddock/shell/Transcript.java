@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a shell printed, line by line in its order: data as it is, remarks behind an exclamation mark. */
+/** The lines that a shell printed, in order: data unchanged, remarks after an exclamation mark. */
 final class Transcript {
     private final List<String> lines = new ArrayList<>();
     private final PrintStream data = new PrintStream(new LineStream(""), true, StandardCharsets.UTF_8);

@@ -50,7 +50,7 @@ class ZkCliComparisonTest {
 
     /**
      * The events of watches. They come in a thread of their own, so between which lines they are printed differs from run to run; the last line,
-     * a sync, is answered in that thread, after all of them. Of the connection the shell tells in its own words.
+     * a sync, is answered in that thread, after all of them. The shell reports the connection in its own words.
      */
     private static List<String> events(String printed) {
         return EVENT.matcher(printed)
@@ -82,7 +82,7 @@ class ZkCliComparisonTest {
         return line.startsWith("! ") ? line.substring(2) : line;
     }
 
-    /** What stands between two of the words that each line is followed by, without what changes from run to run. */
+    /** Returns the output between the markers that follow each line, without the values that change from run to run. */
     private static List<String> answers(String printed) {
         List<String> answers = new ArrayList<>(Arrays.asList((printed + "\n").split(BETWEEN + "\n", -1)));
         return answers.subList(1, answers.size() - 1).stream()

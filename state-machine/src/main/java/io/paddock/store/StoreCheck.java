@@ -49,7 +49,7 @@ public record StoreCheck(Depth depth, Pace pace) {
     }
 
     /**
-     * Returns the damage that has caused a failure. Failures of the system, such as too many open files, say nothing
+     * Returns the damage that has caused a failure. Failures of the system, such as too many open files, prove nothing
      * about the store.
      */
     public static Optional<String> damageIn(Throwable failure) {

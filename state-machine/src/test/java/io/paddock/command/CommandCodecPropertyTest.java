@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is encoded comes back, whatever it is. */
+/** Random batches and entries survive encoding and decoding. */
 class CommandCodecPropertyTest {
 
     private static final long SEED = Long.getLong("paddock.seed", 1);

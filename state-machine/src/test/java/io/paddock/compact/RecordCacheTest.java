@@ -18,7 +18,7 @@ class RecordCacheTest {
             text(bytes, head, headLength) + '|' + text(bytes, tail, tailLength);
     private static final String NOTHING = "nothing";
 
-    /** What is found is what was put last, whatever was dropped meanwhile. */
+    /** A lookup returns the newest record, whichever records were evicted meanwhile. */
     @ParameterizedTest
     @ValueSource(longs = {0, 511, 512, 5_000, 70_000, 3_000_000})
     void aLookupReturnsTheNewestRecordOrNone(long bytesMax) {
@@ -94,7 +94,7 @@ class RecordCacheTest {
         assertThat(holds(cache, "key")).isTrue();
     }
 
-    /** The memory besides the heap has a bound of its own, which others share. */
+    /** Off-heap memory has its own limit, which the cache shares with other users. */
     @Test
     void theCacheStaysSmallerWhenMemoryRunsOut() {
         AtomicInteger left = new AtomicInteger(3);

@@ -55,8 +55,8 @@ class SlotTableTest {
 
     private static Set<Integer> expected(Map<Integer, Integer> hashOf, int hash) {
         Set<Integer> places = new HashSet<>();
-        hashOf.forEach((place, itsHash) -> {
-            if (itsHash == hash) {
+        hashOf.forEach((place, hashOfPlace) -> {
+            if (hashOfPlace == hash) {
                 places.add(place);
             }
         });

@@ -14,7 +14,7 @@ final class ModelTree {
     /** Something to do; what a kind does not need is ignored. */
     record Op(String kind, String path, String data, int flags, long ttlMs, int version, String acl, List<Op> parts) {}
 
-    /** What came of it: an error's name or OK, an answer, and the events, all as text. */
+    /** The outcome of an operation as text: the name of an error or OK, the answer, and the events. */
     record Answer(String error, String result, List<String> events) {}
 
     private static final class Refusal extends RuntimeException {

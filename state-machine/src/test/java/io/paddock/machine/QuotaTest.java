@@ -131,7 +131,7 @@ class QuotaTest {
                 .containsExactly(new QuotaExcess("/a", Measure.COUNT, 4, 2, false));
     }
 
-    /** What is told of an entry of these. */
+    /** Applies the commands as one entry, and returns the exceeded limits. */
     private List<QuotaExcess> excesses(Command... commands) {
         return fixture.decided(commands).excesses();
     }

@@ -93,7 +93,7 @@ class RandomOperationsTest {
         StateChecker.check(replica, replicaStore);
     }
 
-    /** One entry of one batch, with what the model says of it; now and then also batches that must not be applied. */
+    /** One entry of one batch, with the model's outcome; now and then also batches that must not be applied. */
     private void runEntry() {
         timeMs += random.nextInt(20) - 3;
         if (random.nextInt(50) == 0) {

@@ -14,7 +14,7 @@ final class CrashCopy {
 
     private CrashCopy() {}
 
-    /** Copies what tells of tables first, then the tables: one that is gone meanwhile makes it begin anew. */
+    /** Copies the files that list the tables, then the tables. Starts again if a table disappears meanwhile. */
     static void of(Path live, Path copy) {
         try {
             while (!copied(live, copy)) {

@@ -53,11 +53,11 @@ final class FailingDiskTest {
         breakWrites();
 
         publishUntil(1000);
-        Throwable told = failures.poll(1, TimeUnit.MINUTES);
+        Throwable reported = failures.poll(1, TimeUnit.MINUTES);
         publishUntil(2000);
         store.close();
 
-        assertThat(told).isInstanceOf(StoreException.class).hasMessage("broken");
+        assertThat(reported).isInstanceOf(StoreException.class).hasMessage("broken");
         assertThat(failures).isEmpty();
         assertThat(disk.writes).hasValue(0);
     }

@@ -64,7 +64,7 @@ public final class InMemoryStateStore implements StateStore {
         disk = new Disk(new HashMap<>(znodes), new HashMap<>(sessions), new HashMap<>(origins), published);
     }
 
-    /** What a server finds that starts after a crash of this one. */
+    /** Returns the store as a server finds it after a crash. */
     public InMemoryStateStore reopened() {
         return new InMemoryStateStore(disk);
     }

@@ -67,7 +67,7 @@ final class KilledProcessTest {
         }
     }
 
-    /** What the seed's entries lead to, up to an index. */
+    /** Returns the state after the seed's entries up to an index. */
     private static StoreModel modelAt(long seed, long index, Path directory) {
         try (WriteBehindStore store = open(directory)) {
             StoreDriver driver = new StoreDriver(seed, store, NODES);

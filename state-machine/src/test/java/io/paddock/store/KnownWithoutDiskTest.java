@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What memory answers by itself. */
+/** Tests the reads that the store answers from memory. */
 final class KnownWithoutDiskTest {
 
     private static final StoreSettings SETTINGS = StoreSettings.DEFAULT.withGenerations(1 << 20, 60_000, 1 << 22);

@@ -22,7 +22,7 @@ final class MergePaceTest {
 
     @Test
     void compactionGetsFasterWithTheRateOfWrites() {
-        assertThat(afterWriting(5 * MIB, 3, 500)).as("too early to tell").isEqualTo(MergePace.SLOWEST);
+        assertThat(afterWriting(5 * MIB, 3, 500)).as("too early to measure").isEqualTo(MergePace.SLOWEST);
         assertThat(afterWriting(5 * MIB, 3, 1000)).isEqualTo(160 * MIB);
         assertThat(afterWriting(MIB, 3, 1500)).as("as before").isEqualTo(160 * MIB);
         assertThat(afterWriting(11 * MIB, 3, 3000)).isEqualTo(96 * MIB);

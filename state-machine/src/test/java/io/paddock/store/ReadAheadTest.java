@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a load reads along. */
+/** Tests which znodes a load reads ahead. */
 final class ReadAheadTest {
 
     private static final StoreSettings SETTINGS = StoreSettings.DEFAULT;

@@ -23,7 +23,7 @@ final class StoreComparison {
         Set<ColdKey> cold = new HashSet<>();
         Set<ColdKey> missing = compare(store.view(), model, path);
         while (!missing.isEmpty()) {
-            // What was here a moment ago may be evicted, so all that was ever missed is loaded again.
+            // Any record may be evicted again, so load all that were ever missing.
             cold.addAll(missing);
             ReadView view = store.view(store.load(cold)).orElseGet(store::view);
             missing = compare(view, model, path);

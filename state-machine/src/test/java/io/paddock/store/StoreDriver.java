@@ -202,7 +202,7 @@ final class StoreDriver {
         return (3L << 32) | Math.max(0, model.position.index() + 1);
     }
 
-    /** A path that there is. */
+    /** Returns an existing path. */
     String anyPath() {
         List<String> after = new ArrayList<>(1);
         String from = "/n" + random.nextInt(5) + "/n" + random.nextInt(6);

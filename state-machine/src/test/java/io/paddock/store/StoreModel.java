@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a store must hold, as plain sorted maps. A copy is cheap enough to keep one for each entry. */
+/** The expected content of a store, as plain sorted maps. A copy is cheap enough to keep one for each entry. */
 final class StoreModel {
 
     /** A znode with its data. */

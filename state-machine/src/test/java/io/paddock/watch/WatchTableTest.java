@@ -35,9 +35,10 @@ class WatchTableTest {
     private final WatchTable<String> table = new WatchTable<>(budget);
 
     private List<String> take(Kind kind, String path) {
-        List<String> told = new ArrayList<>();
-        assertThat(table.tell(new Change(kind, path, 1, Acl.OPEN), told::add)).isEqualTo(told.size());
-        return told;
+        List<String> notified = new ArrayList<>();
+        assertThat(table.tell(new Change(kind, path, 1, Acl.OPEN), notified::add))
+                .isEqualTo(notified.size());
+        return notified;
     }
 
     @Test

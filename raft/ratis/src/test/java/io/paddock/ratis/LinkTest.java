@@ -85,7 +85,7 @@ class LinkTest {
         }
     }
 
-    /** Notes the calls of a class that lead nowhere. */
+    /** Collects the calls of missing methods in a class. */
     private final class Calls extends ClassVisitor {
         private final Set<String> missing;
         private String caller = "";

@@ -15,7 +15,7 @@ class LeaderLossVoteTest {
     private static final LogPosition LAST = new LogPosition(5, 100);
     private static final View FOLLOWER = new View(true, OptionalInt.of(9), TERM, LAST);
 
-    private final LeaderLossVote succession = new LeaderLossVote(SELF);
+    private final LeaderLossVote vote = new LeaderLossVote(SELF);
 
     private static Claim claim(int candidate, LogPosition last) {
         return new Claim(candidate, TERM, last);
@@ -56,25 +56,23 @@ class LeaderLossVoteTest {
 
     @Test
     void aVoterSupportsOneCandidateAtATimeUntilItsPromiseExpires() {
-        assertThat(succession.promise(claim(3, LAST), 0)).isTrue();
-        assertThat(succession.promise(claim(3, LAST), 1))
-                .as("the same one, again")
-                .isTrue();
-        assertThat(succession.promise(claim(1, LAST), 1 + LeaderLossVote.PROMISE_MS))
+        assertThat(vote.promise(claim(3, LAST), 0)).isTrue();
+        assertThat(vote.promise(claim(3, LAST), 1)).as("the same one, again").isTrue();
+        assertThat(vote.promise(claim(1, LAST), 1 + LeaderLossVote.PROMISE_MS))
                 .as("another one")
                 .isFalse();
-        assertThat(succession.promise(claim(SELF, LAST), 1 + LeaderLossVote.PROMISE_MS))
+        assertThat(vote.promise(claim(SELF, LAST), 1 + LeaderLossVote.PROMISE_MS))
                 .as("this server")
                 .isFalse();
-        assertThat(succession.promise(claim(1, LAST), 2 + LeaderLossVote.PROMISE_MS))
+        assertThat(vote.promise(claim(1, LAST), 2 + LeaderLossVote.PROMISE_MS))
                 .as("later")
                 .isTrue();
     }
 
     @Test
     void aPromiseOfAnEarlierTermDoesNotBind() {
-        assertThat(succession.promise(new Claim(3, TERM - 1, LAST), 0)).isTrue();
-        assertThat(succession.promise(claim(1, LAST), 0)).isTrue();
+        assertThat(vote.promise(new Claim(3, TERM - 1, LAST), 0)).isTrue();
+        assertThat(vote.promise(claim(1, LAST), 0)).isTrue();
     }
 
     @Test
@@ -83,29 +81,29 @@ class LeaderLossVoteTest {
         Claim ofLower = claim(1, LAST);
         Claim own = claim(SELF, LAST);
         assertThat(lower.promise(ofLower, 0)).isTrue();
-        assertThat(succession.promise(own, 0)).isTrue();
+        assertThat(vote.promise(own, 0)).isTrue();
 
         assertThat(lower.promise(own, 0)).isFalse();
-        assertThat(succession.promise(ofLower, 0)).isTrue();
+        assertThat(vote.promise(ofLower, 0)).isTrue();
 
         assertThat(lower.holds(ofLower, 0)).isTrue();
-        assertThat(succession.holds(own, 0)).isFalse();
+        assertThat(vote.holds(own, 0)).isFalse();
     }
 
     @Test
     void theLongerLogCountsMoreThanTheLowerId() {
         Claim own = claim(SELF, new LogPosition(5, 101));
-        assertThat(succession.promise(own, 0)).isTrue();
+        assertThat(vote.promise(own, 0)).isTrue();
 
-        assertThat(succession.promise(claim(1, LAST), 0)).isFalse();
-        assertThat(succession.holds(own, 0)).isTrue();
+        assertThat(vote.promise(claim(1, LAST), 0)).isFalse();
+        assertThat(vote.holds(own, 0)).isTrue();
     }
 
     @Test
     void aCandidacyExpiresWithItsPromise() {
         Claim own = claim(SELF, LAST);
-        assertThat(succession.promise(own, 0)).isTrue();
-        assertThat(succession.holds(own, LeaderLossVote.PROMISE_MS)).isTrue();
-        assertThat(succession.holds(own, LeaderLossVote.PROMISE_MS + 1)).isFalse();
+        assertThat(vote.promise(own, 0)).isTrue();
+        assertThat(vote.holds(own, LeaderLossVote.PROMISE_MS)).isTrue();
+        assertThat(vote.holds(own, LeaderLossVote.PROMISE_MS + 1)).isFalse();
     }
 }

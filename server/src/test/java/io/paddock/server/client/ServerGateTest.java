@@ -230,6 +230,6 @@ class ServerGateTest {
         silent.runPendingTasks();
 
         assertThat(silent.isOpen()).isTrue();
-        assertThat(silent.finish()).as("anything was said").isFalse();
+        assertThat(silent.finish()).as("the server sent something").isFalse();
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each setting of ZooKeeper 3.9.5 is honoured, named as one without effect, or refused; and docs/settings.md says which. */
+/** Each setting of ZooKeeper 3.9.5 is honoured, ignored with a notice, or refused, as docs/settings.md documents. */
 class SettingsPageTest {
     private static final Path PAGE = Path.of("..", "docs", "settings.md");
     private static final String INTRODUCTION = """
@@ -147,7 +147,7 @@ class SettingsPageTest {
         }
     }
 
-    /** What is configured; where it needs the setting in question, why it is none. */
+    /** Returns the resulting configuration, or the error if it is invalid. */
     private static String configuration(Known known, String line) {
         try {
             return fixture().parse(text(known, line)).config().toString();

@@ -32,7 +32,7 @@ public final class LogRecorder extends AbstractAppender implements AutoCloseable
         texts.add(event.getMessage().getFormattedMessage());
     }
 
-    /** What was logged, oldest first. */
+    /** Returns the logged messages, oldest first. */
     public List<String> texts() {
         return texts;
     }

@@ -20,7 +20,7 @@ class MonitorPageTest {
             Path.of("src/main/java"), Path.of("../raft/src/main/java"), Path.of("../state-machine/src/main/java"));
 
     private static final Pattern JOINED = Pattern.compile("\"\\s*\\+\\s*\"");
-    /** What a class logs for operators, if it is a text: the others pass on what was made elsewhere. */
+    /** Matches a warning or error with a literal text. Other calls log a text that was built elsewhere. */
     private static final Pattern LOGGED =
             Pattern.compile("(?:LOG|log|log\\(\\))\\s*\\.(?:warn|error)\\(\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
 

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
- * A copy of the scripts with built jars beside them, in which a stand-in takes the server's place: it reads the
- * configuration, says what the real one would, opens no port, and does what {@code paddock.clusterName} tells it to.
+ * A copy of the scripts with built jars next to them, in which a stand-in takes the server's place: it reads the
+ * configuration, reports like the real server and opens no port. {@code paddock.clusterName} selects its behaviour.
  */
 final class Installation implements AutoCloseable {
     private static final int SECONDS_MAX = 60;
@@ -49,7 +49,7 @@ final class Installation implements AutoCloseable {
                             return;
                         }
                         case "failing" -> {
-                            report.failed("as told");
+                            report.failed("on request");
                             System.exit(3);
                         }
                         case "dying" -> {
@@ -63,7 +63,7 @@ final class Installation implements AutoCloseable {
                     if (config.ensemble().isStandalone()) {
                         report.serving("stand-in:1");
                     } else {
-                        // Its peers come when the script that started it has told that it waits for them.
+                        // The peers appear once the script has reported that the server waits for them.
                         Optional<ProcessHandle> script = ProcessHandle.current().parent();
                         report.waitingForPeers();
                         script.orElseThrow().onExit().join();
@@ -77,7 +77,7 @@ final class Installation implements AutoCloseable {
     private final Path root;
     private final Path workingDirectory;
 
-    /** What a script printed, on both outputs, and its exit status. */
+    /** The output and errors of a script, and its exit status. */
     record Outcome(int status, String text) {}
 
     Installation(Path workingDirectory) throws IOException {
@@ -141,7 +141,7 @@ final class Installation implements AutoCloseable {
         return runProgram(script(script), arguments);
     }
 
-    /** What a function of the files that the scripts read prints. */
+    /** Calls a function of the files that the scripts include, and returns its output. */
     Outcome call(String function, String... arguments) throws IOException, InterruptedException {
         String text = Stream.of("env", "build", "jvm")
                         .map(name -> ". '" + script("paddock-" + name + ".sh") + "'; ")

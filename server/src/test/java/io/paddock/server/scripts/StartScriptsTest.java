@@ -78,14 +78,14 @@ class StartScriptsTest {
         Installation.Outcome stopped = installation.run("stop-server.sh", config.toString());
         boolean isAlive = ProcessHandle.of(pid).isPresent();
         Files.copy(folder.resolve("other/paddock.pid"), folder.resolve("data/paddock.pid"));
-        Installation.Outcome startedBeside = installation.run("start-server.sh", "--daemon", config.toString());
+        Installation.Outcome startedSecond = installation.run("start-server.sh", "--daemon", config.toString());
 
         assertThat(started.status()).as(started.text()).isZero();
         assertThat(stopped)
                 .isEqualTo(new Installation.Outcome(
                         1, "No server runs with its data in " + folder.resolve("data") + ".\n"));
         assertThat(isAlive).isTrue();
-        assertThat(startedBeside.status()).as(startedBeside.text()).isZero();
+        assertThat(startedSecond.status()).as(startedSecond.text()).isZero();
     }
 
     @Test
@@ -121,7 +121,7 @@ class StartScriptsTest {
         Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
 
         assertThat(started.status()).isEqualTo(3);
-        assertThat(started.text()).isEqualTo("Paddock did not start: as told\n");
+        assertThat(started.text()).isEqualTo("Paddock did not start: on request\n");
         assertThat(folder.resolve("data/paddock.pid")).doesNotExist();
     }
 

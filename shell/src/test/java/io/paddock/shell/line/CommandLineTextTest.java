@@ -30,8 +30,8 @@ class CommandLineTextTest {
 
     @Test
     void aQuotedWordKeepsItsBlanksAndTheOtherQuotes() {
-        assertThat(CommandLineText.words("set /a \"it's here\" 'say \"hi\"' ''"))
-                .containsExactly("set", "/a", "it's here", "say \"hi\"", "");
+        assertThat(CommandLineText.words("set /a \"it's here\" 'yes \"hi\"' ''"))
+                .containsExactly("set", "/a", "it's here", "yes \"hi\"", "");
     }
 
     @Test

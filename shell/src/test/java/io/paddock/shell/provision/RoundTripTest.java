@@ -21,7 +21,7 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is exported is read back to the byte, whatever the tree. */
+/** Every exported tree is read back byte for byte. */
 public class RoundTripTest {
     private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final List<Export.Format> FORMATS = List.of(Export.Format.values());

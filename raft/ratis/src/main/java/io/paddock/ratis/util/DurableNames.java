@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Has the new name of a file on disk before anybody relies on it. Ratis flushes the file only: after a loss of power a server could have forgotten its
+ * Flushes the new name of a file before Raft relies on it. Ratis flushes the file only: after a loss of power a server could have forgotten its
  * vote, and a closed segment of its log could be missing.
  */
 public final class DurableNames {
@@ -18,7 +18,7 @@ public final class DurableNames {
         force(to);
     }
 
-    /** Has the name of a new or renamed file on disk. */
+    /** Flushes the name of a new or renamed file. */
     public static void force(Path file) throws IOException {
         try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
             directory.force(true);

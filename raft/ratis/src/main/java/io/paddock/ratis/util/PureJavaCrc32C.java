@@ -8,7 +8,7 @@ import java.util.zip.Checksum;
 public class PureJavaCrc32C implements Checksum {
     private final CRC32C sum = new CRC32C();
 
-    /** The sum of no bytes so far. */
+    /** Creates the checksum of no bytes. */
     public PureJavaCrc32C() {}
 
     @Override

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** That the fields are ZooKeeper's is tested beside one, in test-cluster. */
+/** A test in test-cluster compares the fields with those of a real ZooKeeper. */
 class AdminPagesTest {
     private static final String EXCUSE = "This ZooKeeper instance is not currently serving requests";
 

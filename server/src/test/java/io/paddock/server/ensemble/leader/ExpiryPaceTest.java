@@ -14,7 +14,7 @@ final class ExpiryPaceTest {
 
     private final ExpiryPace pace = new ExpiryPace(100);
 
-    /** The sessions that are over, each with as many ephemerals as its id says. */
+    /** The expired sessions. The id of each is its number of ephemerals. */
     private final List<Session> over = new ArrayList<>();
 
     private final List<Session> ending = new ArrayList<>();

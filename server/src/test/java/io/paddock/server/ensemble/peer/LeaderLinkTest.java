@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The link over a dialler that only writes down what it is asked, on a loop whose time stands still. */
+/** Tests the link with a dialler that only records its calls, on an event loop with a manual clock. */
 class LeaderLinkTest {
 
     private static final int LEADER = 2;

@@ -37,7 +37,7 @@ class PeerTransportTest {
     private static final int STRANGERS = 30;
     private static final int HANDSHAKES_AT_ONCE = 8;
 
-    /** Has no key, but says so late. */
+    /** Has no key, and reports that late. */
     private static final class SlowKeys extends X509ExtendedKeyManager {
         private final Set<String> threads = ConcurrentHashMap.newKeySet();
         private final CountDownLatch answer = new CountDownLatch(1);
@@ -84,7 +84,7 @@ class PeerTransportTest {
         }
     }
 
-    /** Is told why, and keeps it to itself. */
+    /** Receives the reason and ignores it. */
     private static final class Refused extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {

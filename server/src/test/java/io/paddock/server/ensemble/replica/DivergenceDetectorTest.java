@@ -23,7 +23,7 @@ class DivergenceDetectorTest {
     private final ServerStatistics statistics = new ServerStatistics();
     private final List<String> withdrawals = new ArrayList<>();
     private final List<Integer> asked = new ArrayList<>();
-    /** What the servers answer; no answer if there is none. */
+    /** The answer of each server. A server without one is silent. */
     private final Map<Integer, PeerStatus> answers = new HashMap<>();
 
     private List<Sample> own = List.of(new Sample(10, 1, 7));

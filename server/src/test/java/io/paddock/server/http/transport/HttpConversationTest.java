@@ -83,7 +83,7 @@ class HttpConversationTest {
         assertThat(client.isOpen()).isFalse();
     }
 
-    /** Its time passes only when it is told to. */
+    /** A client whose clock only the test advances. */
     private final class Client extends EmbeddedChannel {
         private final Queue<Runnable> making = new ArrayDeque<>();
         private boolean reads = true;

@@ -53,14 +53,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * The request path of one server without sockets and without Raft: its log is a queue of entries, applied when the test says so, and its
+ * The request path of one server without sockets and without Raft: its log is a queue of entries, applied when the test requests it, and its
  * event loops run in the test's thread.
  */
 public final class OneServer {
 
     private static final int SERVER = 1;
     private static final long INCARNATION = 1;
-    /** What clients may make it hold. */
+    /** The memory budget for clients. */
     static final long BUDGET_BYTES = 8 << 20;
     /** Of the sessions that the batches in flight end. */
     static final int EPHEMERALS_MAX = 100;
@@ -142,17 +142,17 @@ public final class OneServer {
                 });
     }
 
-    /** What its connections give their requests to. */
+    /** Returns the parts that process the requests of connections. */
     public RequestPath path() {
         return path;
     }
 
-    /** What bounds the memory that its clients make it hold. */
+    /** Returns the memory budget for clients. */
     MemoryBudget budget() {
         return budget;
     }
 
-    /** What it has counted. */
+    /** Returns the server's counters. */
     public ServerStatistics statistics() {
         return statistics;
     }

@@ -349,7 +349,7 @@ class RequestPipelineTest {
         assertThat(other.frames()).extracting(Frame::error).containsExactly(0, 0);
     }
 
-    /** What an entry removes is in memory until all of it is done, and everybody waits for that. */
+    /** The znodes that an entry removes stay in memory until it is finished, and all clients wait for that. */
     @Test
     void sessionsWithManyEphemeralsEndInEntriesOfTheirOwn() {
         Client closing = clientWithEphemerals("/a", OneServer.EPHEMERALS_MAX);

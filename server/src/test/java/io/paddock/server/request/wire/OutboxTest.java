@@ -92,7 +92,7 @@ class OutboxTest {
         assertThat(got).as("seed %d", seed).isEqualTo(expected);
     }
 
-    /** Whatever is long, the client sees one frame after the other, and memory is held for as long as it is there. */
+    /** The client gets the frames in order whichever part is long, and a part holds memory until it is sent. */
     @Test
     void longPartsLeaveInPortionsAndInOrder() {
         byte[] data = new byte[100_000];

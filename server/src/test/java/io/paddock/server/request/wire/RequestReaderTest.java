@@ -26,7 +26,7 @@ import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.SetWatches;
 import org.junit.jupiter.api.Test;
 
-/** What the official records write is the other side here. */
+/** Decodes requests that ZooKeeper's own record classes have encoded. */
 final class RequestReaderTest {
 
     private static final Call MALFORMED = new Call.Refused(ErrorCode.MARSHALLING_ERROR, false);

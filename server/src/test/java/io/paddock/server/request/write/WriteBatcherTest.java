@@ -49,7 +49,7 @@ class WriteBatcherTest {
     private ExecutorService timer;
     private final AtomicLong nowMs = new AtomicLong(TIME_MS);
 
-    /** A log of which nothing is ever applied unless the test says so. */
+    /** A log that applies entries only when the test requests it. */
     private static final class WrittenLog implements EntryLog {
         private final List<io.paddock.command.Entry> entries = new CopyOnWriteArrayList<>();
         private final List<Done> waiting = new CopyOnWriteArrayList<>();
@@ -505,7 +505,7 @@ class WriteBatcherTest {
         assertThat(log.batches()).allMatch(batch -> batch.sequence() == 1);
     }
 
-    /** What the server itself writes came over no wire, and what a client has proven goes along with each of its writes. */
+    /** The server's own writes have no length on the wire, and each write of a client carries its identities. */
     @Test
     void aBatchIsLimitedByItsEncodedLengthAndNotByThatOfItsRequests() {
         String halfOfABatch = "x".repeat(BATCH_BYTES / 4);

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each line was tried with ZooKeeper 3.9.5, whose class says the same. */
+/** Each line was tried with ZooKeeper 3.9.5, which gives the same results. */
 class KerberosNamesTest {
     private static final String REALM = "HERE";
 

@@ -158,10 +158,10 @@ class SaslConversationTest {
                         answer(question, user, password);
                     }
                 });
-        Bytes said = conversation.step(Bytes.EMPTY);
-        said = conversation.step(Bytes.of(client.evaluateChallenge(said.array())));
-        client.evaluateChallenge(said.array());
-        return said;
+        Bytes challenge = conversation.step(Bytes.EMPTY);
+        challenge = conversation.step(Bytes.of(client.evaluateChallenge(challenge.array())));
+        client.evaluateChallenge(challenge.array());
+        return challenge;
     }
 
     private static void answer(Callback question, String user, String password) {

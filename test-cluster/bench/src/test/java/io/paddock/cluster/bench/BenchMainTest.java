@@ -33,7 +33,7 @@ final class BenchMainTest {
                 new PrintStream(progress, true, StandardCharsets.UTF_8));
     }
 
-    private String said() {
+    private String printed() {
         return progress.toString(StandardCharsets.UTF_8);
     }
 
@@ -41,7 +41,7 @@ final class BenchMainTest {
     void anInvalidCommandLineExitsWithStatusTwoAndTheReason() {
         assertThat(run("--rows", "w17")).isEqualTo(2);
 
-        assertThat(said()).contains("there is no row 'w17'").contains("--help");
+        assertThat(printed()).contains("there is no row 'w17'").contains("--help");
         assertThat(out.size()).isZero();
     }
 
@@ -49,7 +49,7 @@ final class BenchMainTest {
     void aMissingOutputFolderIsReportedBeforeTheRun() {
         assertThat(run("--svg", folder.resolve("no/such.svg").toString())).isEqualTo(2);
 
-        assertThat(said()).contains("there is no folder for");
+        assertThat(printed()).contains("there is no folder for");
     }
 
     @Test
@@ -66,7 +66,7 @@ final class BenchMainTest {
 
         assertThat(run("--servers", "127.0.0.1:" + port)).isEqualTo(1);
 
-        assertThat(said()).contains("no server at 127.0.0.1:" + port);
+        assertThat(printed()).contains("no server at 127.0.0.1:" + port);
     }
 
     @Test
@@ -84,7 +84,7 @@ final class BenchMainTest {
 
             int status = run(arguments.toArray(String[]::new));
 
-            assertThat(status).as(said()).isZero();
+            assertThat(status).as(printed()).isZero();
             assertThat(out.toString(StandardCharsets.UTF_8))
                     .contains("ops/s")
                     .contains("c16")

@@ -116,7 +116,7 @@ final class OptionsTest {
         --rows w16,w17                     | there is no row 'w17'; there are w1, w16
         --servers localhost                | --servers needs HOST:PORT, not 'localhost'
         --servers a:99999                  | --servers needs HOST:PORT
-        --heap lots                        | --heap needs a size
+        --heap much                        | --heap needs a size
         --config novalue                   | --config needs KEY=VALUE
         --series disks=1,2                 | a series is one of
         --series servers                   | needs values

@@ -37,10 +37,10 @@ final class CompareEnsemblesTest {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException, ExecutionException {
-        FutureTask<Contestant> beside = new FutureTask<>(() -> Contestant.fresh(ServerKind.ZOOKEEPER, 3, List.of()));
-        new Thread(beside, "start-zookeeper").start();
+        FutureTask<Contestant> starting = new FutureTask<>(() -> Contestant.fresh(ServerKind.ZOOKEEPER, 3, List.of()));
+        new Thread(starting, "start-zookeeper").start();
         paddock = Contestant.fresh(ServerKind.PADDOCK, 3, List.of());
-        zookeeper = beside.get();
+        zookeeper = starting.get();
         arena = new Arena(zookeeper, paddock, KnownDifferences.all());
     }
 

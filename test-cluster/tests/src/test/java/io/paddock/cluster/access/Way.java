@@ -8,7 +8,7 @@ package io.paddock.cluster.access;
  */
 record Way(String name, Gate gate, Who who, boolean showsSecret, Attempt attempt) {
 
-    /** What a caller must pass before {@link Who} counts. */
+    /** The check that a caller must pass before {@link Who} counts. */
     enum Gate {
         NONE,
         /** The certificate that {@code admin.needClientAuth} requires. */
@@ -17,7 +17,7 @@ record Way(String name, Gate gate, Who who, boolean showsSecret, Attempt attempt
         HTTP_LOGIN
     }
 
-    /** What a caller got: whether the server did what it asked for, and every byte of the replies. */
+    /** The outcome for a caller: whether the server executed its request, and every byte of the replies. */
     record Seen(boolean isAllowed, String text) {}
 
     /** Tries the way in. Fails if the outcome is neither a success nor a refusal. */

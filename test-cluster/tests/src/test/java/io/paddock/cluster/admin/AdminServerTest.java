@@ -108,7 +108,7 @@ final class AdminServerTest {
             startWithPorts(kind, 3);
             startWithPorts(kind, 1);
             if (kind == ServerKind.PADDOCK) {
-                Deadline.in(PATIENCE).await("metrics are told", AdminServerTest::areMetricsTold);
+                Deadline.in(PATIENCE).await("metrics are available", AdminServerTest::hasMetrics);
             }
         }
         for (LocalEnsemble ensemble : ENSEMBLES) {
@@ -149,7 +149,7 @@ final class AdminServerTest {
         return METRICS_PORTS.get(METRICS_PORTS.size() - 1);
     }
 
-    private static boolean areMetricsTold() {
+    private static boolean hasMetrics() {
         try {
             METRICS_AT_START.add(ask(metricsPort(), "/metrics").statusCode());
         } catch (IOException notYet) {

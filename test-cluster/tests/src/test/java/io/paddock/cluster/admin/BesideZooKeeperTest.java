@@ -283,13 +283,15 @@ final class BesideZooKeeperTest {
             ServerProcess server = part.of(kind);
             server.words().answer("srst");
             work(server);
-            Map<String, String> told = server.words().monitor();
+            Map<String, String> reported = server.words().monitor();
             for (String key : COUNTED) {
-                softly.assertThat(number(told, key)).as("%s on %s", key, server).isPositive();
+                softly.assertThat(number(reported, key))
+                        .as("%s on %s", key, server)
+                        .isPositive();
             }
             if (part == Part.LEADER) {
                 for (String key : COUNTED_BY_THE_LEADER) {
-                    softly.assertThat(number(told, key))
+                    softly.assertThat(number(reported, key))
                             .as("%s on %s", key, server)
                             .isPositive();
                 }
@@ -300,20 +302,21 @@ final class BesideZooKeeperTest {
 
     @Test
     void theStateOfRaftIsReported() throws IOException {
-        Map<String, String> told = Part.LEADER.of(ServerKind.PADDOCK).words().monitor();
+        Map<String, String> reported =
+                Part.LEADER.of(ServerKind.PADDOCK).words().monitor();
 
-        assertThat(number(told, "raft_term")).isPositive();
-        assertThat(number(told, "raft_applied_index")).isPositive();
-        assertThat(number(told, "raft_log_bytes")).isPositive();
-        assertThat(number(told, "cnt_proposal_latency"))
+        assertThat(number(reported, "raft_term")).isPositive();
+        assertThat(number(reported, "raft_applied_index")).isPositive();
+        assertThat(number(reported, "raft_log_bytes")).isPositive();
+        assertThat(number(reported, "cnt_proposal_latency"))
                 .as("not so in ZooKeeper, which counts a part of them only")
                 .isPositive();
-        assertThat(number(told, "raft_leader_id"))
+        assertThat(number(reported, "raft_leader_id"))
                 .isEqualTo(Part.LEADER.of(ServerKind.PADDOCK).id());
     }
 
-    private static double number(Map<String, String> told, String key) {
-        return Double.parseDouble(told.getOrDefault("zk_" + key, "-1"));
+    private static double number(Map<String, String> reported, String key) {
+        return Double.parseDouble(reported.getOrDefault("zk_" + key, "-1"));
     }
 
     @ParameterizedTest

@@ -46,7 +46,7 @@ final class FirstServerTest {
             first.start();
             Deadline.in(PATIENCE)
                     .await(
-                            "it says imok, its log is " + first.log(),
+                            "the server answers imok; its log is " + first.log(),
                             () -> answer(first, "ruok").equals("imok"));
 
             for (String word : List.of("srvr", "stat", "mntr", "conf", "cons", "crst", "dirs", "dump", "wchs")) {

@@ -245,7 +245,7 @@ final class KerberosTest {
         try (RawClient client = RawClient.openSession(ensemble.server(1).address(), TIMEOUT_MS)) {
             byte[] lastWord = talk.lastWord(client);
 
-            assertThat(say(client, lastWord).error()).isEqualTo(AUTH_FAILED);
+            assertThat(sendToken(client, lastWord).error()).isEqualTo(AUTH_FAILED);
 
             assertThat(client.take(soon())).isInstanceOf(Received.End.class);
         }
@@ -264,10 +264,10 @@ final class KerberosTest {
     /** Wraps an empty message instead of the client's choice of security layer. */
     private static byte[] emptyLastWord(RawClient client) throws Exception {
         GSSContext context = contextFor(SERVER);
-        Received.Reply welcome = say(client, context.initSecContext(NOTHING, 0, 0));
+        Received.Reply welcome = sendToken(client, context.initSecContext(NOTHING, 0, 0));
         byte[] token = new WireReader(welcome.body()).buffer().orElseThrow().toArray();
         context.initSecContext(token, 0, token.length);
-        say(client, NOTHING);
+        sendToken(client, NOTHING);
         return context.wrap(NOTHING, 0, 0, new MessageProp(false));
     }
 
@@ -277,7 +277,7 @@ final class KerberosTest {
         return manager.createContext(name, new Oid("1.2.840.113554.1.2.2"), null, GSSContext.DEFAULT_LIFETIME);
     }
 
-    private static Received.Reply say(RawClient client, byte[] token) throws Exception {
+    private static Received.Reply sendToken(RawClient client, byte[] token) throws Exception {
         Bytes body = new WireWriter().buffer(Optional.of(Bytes.copyOf(token))).toBytes();
         return client.call(new Request(1, OpCode.SASL, body), soon());
     }

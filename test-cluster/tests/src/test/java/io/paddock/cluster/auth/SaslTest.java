@@ -148,7 +148,7 @@ final class SaslTest {
                 try (ToldClient client = user(server, user)) {
                     client.await(KeeperState.AuthFailed, soon());
 
-                    assertThat(client.wasTold(KeeperState.SaslAuthenticated)).isFalse();
+                    assertThat(client.hasSeen(KeeperState.SaslAuthenticated)).isFalse();
                     assertThatThrownBy(() -> client.zookeeper().exists("/", false))
                             .isInstanceOf(KeeperException.AuthFailedException.class);
                 }

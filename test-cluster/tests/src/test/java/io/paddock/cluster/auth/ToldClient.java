@@ -25,12 +25,12 @@ public final class ToldClient implements AutoCloseable {
 
     /** Waits until the client has reported this state, which may be long ago. */
     public ToldClient await(KeeperState state, Deadline deadline) throws InterruptedException {
-        deadline.await("the client is told " + state + ", not only " + states, () -> states.contains(state));
+        deadline.await("the client reaches the state " + state + ", not only " + states, () -> states.contains(state));
         return this;
     }
 
     /** Whether the client has reported this state. */
-    public boolean wasTold(KeeperState state) {
+    public boolean hasSeen(KeeperState state) {
         return states.contains(state);
     }
 

@@ -52,7 +52,7 @@ final class LinearizableReadsTest {
             clients.add(RawClient.openSession(server.address(), TIMEOUT_MS));
         }
         assertThat(clients.get(0)
-                        .call(Requests.create(1, "/told", "0", 0), soon())
+                        .call(Requests.create(1, "/acknowledged", "0", 0), soon())
                         .error())
                 .isZero();
 
@@ -61,11 +61,11 @@ final class LinearizableReadsTest {
             RawClient reader = clients.get((round + 1) % clients.size());
             int xid = 10 + round;
             String value = "value " + round;
-            assertThat(writer.call(Requests.setData(xid, "/told", value), soon())
+            assertThat(writer.call(Requests.setData(xid, "/acknowledged", value), soon())
                             .error())
                     .isZero();
 
-            assertThat(DataReply.of(reader.call(Requests.getData(xid, "/told"), soon()))
+            assertThat(DataReply.of(reader.call(Requests.getData(xid, "/acknowledged"), soon()))
                             .data())
                     .isEqualTo(value);
         }

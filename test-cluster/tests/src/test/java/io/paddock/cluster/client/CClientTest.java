@@ -55,39 +55,39 @@ final class CClientTest {
             shell.hear("SESSION_EVENT state = CONNECTED_STATE", "Got a new session id: 0x");
             other.hear("SESSION_EVENT state = CONNECTED_STATE");
 
-            tell(shell, "create /cli", "[/cli]: rc = 0", "name = /cli");
-            tell(shell, "create /cli", "[/cli]: rc = -110");
-            tell(shell, "get /cli", "/cli: rc = 0", "value_len = 3", "version=0");
-            tell(other, "sync /cli", "[/cli]: rc = 0");
-            tell(other, "set /cli hello", "/cli: rc = 0", "version=1");
+            type(shell, "create /cli", "[/cli]: rc = 0", "name = /cli");
+            type(shell, "create /cli", "[/cli]: rc = -110");
+            type(shell, "get /cli", "/cli: rc = 0", "value_len = 3", "version=0");
+            type(other, "sync /cli", "[/cli]: rc = 0");
+            type(other, "set /cli hello", "/cli: rc = 0", "version=1");
             shell.hear("Watcher CHANGED_EVENT state = CONNECTED_STATE for path /cli");
-            tell(shell, "get /cli", "value_len = 5", "hello", "version=1");
-            tell(shell, "ls /cli", "/cli: rc = 0");
-            tell(other, "create +s /cli/n-", "name = /cli/n-0000000000");
+            type(shell, "get /cli", "value_len = 5", "hello", "version=1");
+            type(shell, "ls /cli", "/cli: rc = 0");
+            type(other, "create +s /cli/n-", "name = /cli/n-0000000000");
             shell.hear("Watcher CHILD_EVENT state = CONNECTED_STATE for path /cli");
-            tell(shell, "create2 +e /cli/mine", "[/cli/mine]: rc = 0", "version=0");
-            tell(shell, "ls2 /cli", "mine", "n-0000000000", "czxid=");
-            tell(shell, "exists /none", "Error -101 for /none");
-            tell(shell, "delete /cli", "/cli: rc = -111");
-            tell(shell, "wexists /late", "Error -101 for /late");
-            tell(other, "create +c /late", "[/late]: rc = 0");
+            type(shell, "create2 +e /cli/mine", "[/cli/mine]: rc = 0", "version=0");
+            type(shell, "ls2 /cli", "mine", "n-0000000000", "czxid=");
+            type(shell, "exists /none", "Error -101 for /none");
+            type(shell, "delete /cli", "/cli: rc = -111");
+            type(shell, "wexists /late", "Error -101 for /late");
+            type(other, "create +c /late", "[/late]: rc = 0");
             shell.hear("Watcher CREATED_EVENT state = CONNECTED_STATE for path /late");
-            tell(shell, "create +t=600000 /timed", "[/timed]: rc = 0");
-            tell(shell, "delete /timed", "/timed: rc = 0");
-            tell(shell, "config", "/zookeeper/config: rc = 0", "server.3=", "version=");
+            type(shell, "create +t=600000 /timed", "[/timed]: rc = 0");
+            type(shell, "delete /timed", "/timed: rc = 0");
+            type(shell, "config", "/zookeeper/config: rc = 0", "server.3=", "version=");
 
-            tell(shell, "quit", "Quitting...");
+            type(shell, "quit", "Quitting...");
             assertThat(shell.end()).isZero();
-            tell(other, "sync /cli", "[/cli]: rc = 0");
-            tell(other, "get /cli/mine", "rc = -101");
-            tell(other, "quit", "Quitting...");
+            type(other, "sync /cli", "[/cli]: rc = 0");
+            type(other, "get /cli/mine", "rc = -101");
+            type(other, "quit", "Quitting...");
             assertThat(other.end()).isZero();
         }
     }
 
-    private static void tell(ChildDialogue shell, String line, String... answers)
+    private static void type(ChildDialogue shell, String line, String... answers)
             throws IOException, InterruptedException {
-        shell.say(line);
+        shell.send(line);
         shell.hear(answers);
     }
 

@@ -70,7 +70,7 @@ interface CacheRecipes {
                             () -> shown(cache.stream().toList()).equals(wanted));
             String last = parent + "/" + (NODES - 1);
             soon().await(
-                            "the deletion is told, or the node never seen",
+                            "the cache reports the deletion, or never saw the node",
                             () -> events.contains("-" + last) == events.contains("+" + last));
             assertThat(events).doesNotHaveDuplicates().contains("+" + parent, "+" + parent + "/0");
         }

@@ -34,7 +34,7 @@ final class ChildDialogue implements AutoCloseable {
     }
 
     /** Sends a line and skips everything printed before. */
-    void say(String line) throws IOException {
+    void send(String line) throws IOException {
         heard = text().length();
         process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().flush();
@@ -43,12 +43,13 @@ final class ChildDialogue implements AutoCloseable {
     /** Waits until the program has printed all of these texts since the last line was sent, in any order. */
     void hear(String... answers) throws InterruptedException {
         for (String answer : answers) {
-            Deadline.in(PATIENCE).await("'" + answer + "' in the answer of\n" + text(), () -> news().contains(answer));
+            Deadline.in(PATIENCE)
+                    .await("'" + answer + "' in the answer of\n" + text(), () -> unread().contains(answer));
         }
     }
 
     /** Returns everything printed since the last line was sent. */
-    String news() {
+    String unread() {
         return text().substring(heard);
     }
 

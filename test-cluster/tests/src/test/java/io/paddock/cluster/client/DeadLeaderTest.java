@@ -128,7 +128,7 @@ final class DeadLeaderTest {
 
             leader.kill9();
 
-            client.say("");
+            client.send("");
             client.hear("served");
             assertThat(client.end()).isZero();
         }

@@ -65,9 +65,9 @@ interface MemberRecipes {
         LeaderLatch first = new LeaderLatch(mortal, CREW.root(), "first");
         first.start();
         assertThat(first.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
-        CountDownLatch told = new CountDownLatch(1);
+        CountDownLatch notified = new CountDownLatch(1);
         try (LeaderLatch second = new LeaderLatch(CREW.client(1), CREW.root(), "second")) {
-            second.addListener(new Told(told));
+            second.addListener(new Notified(notified));
             second.start();
             soon().await("both are known", () -> participants(second).size() == 2);
             assertThat(second.getLeader()).isEqualTo(new Participant("first", true));
@@ -75,7 +75,7 @@ interface MemberRecipes {
 
             mortal.close();
 
-            assertThat(told.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(notified.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(second.getLeader()).isEqualTo(new Participant("second", true));
             assertThat(second.getParticipants()).hasSize(1);
         }
@@ -89,7 +89,7 @@ interface MemberRecipes {
         }
     }
 
-    record Told(CountDownLatch leads) implements LeaderLatchListener {
+    record Notified(CountDownLatch leads) implements LeaderLatchListener {
         @Override
         public void isLeader() {
             leads.countDown();
@@ -178,9 +178,9 @@ interface MemberRecipes {
             try (GroupMember third = new GroupMember(CREW.client(2), CREW.root(), "third")) {
                 third.start();
                 soon().await("three members", () -> second.getCurrentMembers().size() == CuratorCrew.SIZE);
-                soon().await("the first one's data", () -> isTold(second, "one"));
+                soon().await("the first one's data", () -> seesData(second, "one"));
                 soon().await("its own word that it is in", () -> isSet(first, "other"));
-                soon().await("the new data", () -> isTold(third, "other"));
+                soon().await("the new data", () -> seesData(third, "other"));
             }
             soon().await("two members", () -> first.getCurrentMembers().size() == 2);
             assertThat(first.getCurrentMembers()).containsOnlyKeys("first", "second");
@@ -188,7 +188,7 @@ interface MemberRecipes {
     }
 
     /** A member may be visible before its data, which is null until then. */
-    private static boolean isTold(GroupMember member, String data) {
+    private static boolean seesData(GroupMember member, String data) {
         return Arrays.equals(member.getCurrentMembers().get("first"), bytes(data));
     }
 

@@ -43,7 +43,7 @@ final class FailingDiskTest {
             int status = server.awaitExit(soon());
 
             assertThat(status).isEqualTo(STOPPED_AT_ONCE);
-            assertThatItSaysWhy(server);
+            assertThatTheReasonIsLogged(server);
             server.start();
             server.awaitServing(soon());
             try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
@@ -107,7 +107,7 @@ final class FailingDiskTest {
                 workload.awaitRounds(ROUNDS, soon());
 
                 assertThat(status).isEqualTo(STOPPED_AT_ONCE);
-                assertThatItSaysWhy(leader);
+                assertThatTheReasonIsLogged(leader);
                 leader.start();
                 leader.awaitServing(soon());
                 workload.awaitRounds(ROUNDS, soon());
@@ -125,7 +125,7 @@ final class FailingDiskTest {
         assertThat(status).as(String.join(" ", command)).isZero();
     }
 
-    private static void assertThatItSaysWhy(ServerProcess server) {
+    private static void assertThatTheReasonIsLogged(ServerProcess server) {
         assertThat(textOf(server))
                 .contains("this server stops at once: could not write or flush the log")
                 .contains("File too large");

@@ -126,7 +126,7 @@ final class BackPressureTest {
     /** Retries when a slow machine delays the answer. */
     private static long metric(ServerProcess server, String key) throws InterruptedException {
         Map<String, String> answer = new HashMap<>();
-        soon().await(server + " tells " + key, () -> {
+        soon().await(server + " reports " + key, () -> {
             try {
                 answer.putAll(server.words().monitor());
             } catch (IOException late) {

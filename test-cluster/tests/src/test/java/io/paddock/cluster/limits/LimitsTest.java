@@ -128,7 +128,7 @@ final class LimitsTest {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1).withJvmArgument("-Djute.maxbuffer=3000");
         on(settings, server -> {
             try (RawClient client = RawClient.openSession(server, TIMEOUT_MS)) {
-                String longest = "x".repeat(3000 - bodyBytesBesidesData());
+                String longest = "x".repeat(3000 - bodyBytesWithoutData());
                 assertThat(client.call(Requests.create(1, "/a", longest, 0), soon())
                                 .error())
                         .isZero();
@@ -140,7 +140,7 @@ final class LimitsTest {
         });
     }
 
-    private static int bodyBytesBesidesData() {
+    private static int bodyBytesWithoutData() {
         return Requests.create(1, "/a", "", 0).frame().length() - Integer.BYTES;
     }
 

@@ -44,7 +44,7 @@ final class InternalRequestsTest {
     @ValueSource(ints = {OpCode.DELETE_CONTAINER, OpCode.CREATE_SESSION})
     void aClientCannotSendInternalRequests(int opCode) throws IOException, InterruptedException {
         try (RawClient client = open();
-                RawClient bystander = open()) {
+                RawClient otherClient = open()) {
             String path = "/kept-from-" + opCode;
             assertThat(client.call(Requests.create(1, path, "", 0), soon()).error())
                     .isZero();
@@ -54,7 +54,8 @@ final class InternalRequestsTest {
 
             assertThat(refused.error()).isEqualTo(UNIMPLEMENTED);
             assertThat(client.take(soon())).isInstanceOf(Received.End.class);
-            assertThat(bystander.call(Requests.exists(0, path), soon()).error()).isZero();
+            assertThat(otherClient.call(Requests.exists(0, path), soon()).error())
+                    .isZero();
         }
     }
 

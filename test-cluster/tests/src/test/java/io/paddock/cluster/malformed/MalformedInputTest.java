@@ -56,7 +56,7 @@ final class MalformedInputTest {
     @Parameter
     ServerKind kind;
 
-    private RawClient bystander;
+    private RawClient otherClient;
     private RawClient client;
 
     @BeforeParameterizedClassInvocation
@@ -71,7 +71,7 @@ final class MalformedInputTest {
 
     @BeforeEach
     void connect() throws IOException, InterruptedException {
-        bystander = RawClient.openSession(server(), TIMEOUT_MS);
+        otherClient = RawClient.openSession(server(), TIMEOUT_MS);
         client = RawClient.openSession(server(), TIMEOUT_MS);
     }
 
@@ -98,7 +98,7 @@ final class MalformedInputTest {
     @AfterEach
     void theOtherConnectionIsUndisturbed() throws IOException, InterruptedException {
         client.close();
-        try (RawClient other = bystander) {
+        try (RawClient other = otherClient) {
             assertThat(other.call(Requests.exists(1, "/"), soon()).error()).isZero();
             assertThat(other.call(Requests.setData(2, "/missing", ""), soon()).error())
                     .isEqualTo(NO_NODE);

@@ -139,19 +139,21 @@ final class ReconfigTest {
     void theConfigurationListsTheMembersAndItsVersionIsTheZxidOfTheChange(LocalEnsemble ensemble) throws Exception {
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
             Stat stat = new Stat();
-            String told = new String(admin.client().reconfigure(null, "9", null, -1, stat), StandardCharsets.UTF_8);
+            String returned = new String(admin.client().reconfigure(null, "9", null, -1, stat), StandardCharsets.UTF_8);
 
             Stat read = new Stat();
             admin.client().getConfig(false, read);
-            assertThat(told).startsWith("server.1=127.0.0.1:").endsWith("version=" + Long.toHexString(stat.getMzxid()));
-            assertThat(told.lines().toList())
+            assertThat(returned)
+                    .startsWith("server.1=127.0.0.1:")
+                    .endsWith("version=" + Long.toHexString(stat.getMzxid()));
+            assertThat(returned.lines().toList())
                     .hasSize(4)
                     .allMatch(line -> line.startsWith("version=") || line.contains(":participant"));
-            assertThat(admin.config()).isEqualTo(told);
+            assertThat(admin.config()).isEqualTo(returned);
             assertThat(read).isEqualTo(stat);
             assertThat(stat.getVersion()).isEqualTo(-1);
             assertThat(stat.getAversion()).isEqualTo(-1);
-            assertThat(stat.getDataLength()).isEqualTo(told.length());
+            assertThat(stat.getDataLength()).isEqualTo(returned.length());
         }
     }
 
@@ -213,9 +215,9 @@ final class ReconfigTest {
                                             .toList())));
 
             Stat stat = new Stat();
-            byte[] told = client.reconfig().leaving("9").storingStatIn(stat).forEnsemble();
+            byte[] returned = client.reconfig().leaving("9").storingStatIn(stat).forEnsemble();
 
-            assertThat(client.getConfig().forEnsemble()).isEqualTo(told);
+            assertThat(client.getConfig().forEnsemble()).isEqualTo(returned);
             Deadline.in(PATIENCE)
                     .await(
                             "it hears of the change",
@@ -249,7 +251,7 @@ final class ReconfigTest {
             Deadline.in(PATIENCE)
                     .await(
                             "the leader to write down its new ensemble",
-                            () -> !told(admin).isEmpty());
+                            () -> !returned(admin).isEmpty());
             List<String> servers = servers(admin);
             for (String wrong : List.of(
                     "server.1=127.0.0.1:0:1:participant;2181\nversion=1",
@@ -257,7 +259,7 @@ final class ReconfigTest {
                     "no configuration")) {
                 admin.client().setData("/zookeeper/config", wrong.getBytes(StandardCharsets.UTF_8), -1);
 
-                Deadline.in(PATIENCE).await("the configuration is right again", () -> isTold(admin, servers));
+                Deadline.in(PATIENCE).await("the configuration is right again", () -> listsServers(admin, servers));
                 assertThat(error(admin.client(), new Wrong(null, "9", null, -1, 0)))
                         .isZero();
             }
@@ -265,11 +267,11 @@ final class ReconfigTest {
         }
     }
 
-    private static boolean isTold(Administrator admin, List<String> servers) {
-        return told(admin).equals(servers);
+    private static boolean listsServers(Administrator admin, List<String> servers) {
+        return returned(admin).equals(servers);
     }
 
-    private static List<String> told(Administrator admin) {
+    private static List<String> returned(Administrator admin) {
         try {
             return servers(admin);
         } catch (KeeperException | InterruptedException e) {
@@ -304,9 +306,9 @@ final class ReconfigTest {
                     .mapToObj(id -> ensemble.line(id, "participant"))
                     .collect(Collectors.joining(","));
             try (Administrator admin = Administrator.connect(ensemble.connectString())) {
-                String told = admin.replace(lines);
+                String returned = admin.replace(lines);
 
-                assertThat(told.lines()
+                assertThat(returned.lines()
                                 .filter(line -> line.startsWith("server."))
                                 .toList())
                         .containsExactlyElementsOf(List.of(lines.split(",", -1)));

@@ -51,7 +51,7 @@ final class ShellReconfigTest {
             String withObserver = three + "\n" + ensemble.line(FURTHER, "observer");
             String four = lines(ensemble, 1, 2, 3, FURTHER);
             String others = lines(ensemble, others(leaving));
-            tellClientAddresses(ensemble, withObserver);
+            publishClientAddresses(ensemble, withObserver);
             Path file = Files.writeString(folder.resolve("members.cfg"), four + "\n");
 
             List<Exchange> exchanges = List.of(
@@ -88,7 +88,7 @@ final class ShellReconfigTest {
     /**
      * Makes the configuration include each server's client address, and checks that the additional server is running.
      */
-    private static void tellClientAddresses(LocalEnsemble ensemble, String lines) throws Exception {
+    private static void publishClientAddresses(LocalEnsemble ensemble, String lines) throws Exception {
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
             admin.replace(lines.replace('\n', ','));
             admin.remove(FURTHER);

@@ -51,9 +51,10 @@ final class NewServersTest {
             Deadline.in(PATIENCE).await("the new server writes the newest format", () -> hasNewestFormat(server));
             assertThat(resume(httpPort, seen)).as("before the restore").isEqualTo(GONE);
 
-            String said = new ShellProgram(next.connectString()).run("snapshot", "restore", file.toString(), "--yes");
+            String printed =
+                    new ShellProgram(next.connectString()).run("snapshot", "restore", file.toString(), "--yes");
 
-            assertThat(said).contains("Restored ");
+            assertThat(printed).contains("Restored ");
             assertThat(resume(httpPort, seen)).as("after the restore").isEqualTo(GONE);
             Handshake old = Handshake.forSession(seen.session(), TIMEOUT_MS, seen.zxid());
             assertThat(isAccepted(server, old)).as("the old session").contains(false);

@@ -75,11 +75,11 @@ final class SnapshotTest {
                 CompletableFuture<Void> isSaved = new CompletableFuture<>();
                 CompletableFuture<Void> load =
                         CompletableFuture.runAsync(() -> transfer(client.zookeeper(), transfers, isSaved));
-                String said = shell.run("snapshot", "save", file.toString());
+                String printed = shell.run("snapshot", "save", file.toString());
                 isSaved.complete(null);
                 load.join();
 
-                assertThat(said).contains("Saved ", " znodes as of zxid 0x");
+                assertThat(printed).contains("Saved ", " znodes as of zxid 0x");
                 assertThat(transfers).hasValueGreaterThanOrEqualTo(TRANSFERS_MIN);
             }
             assertThat(shell.run("snapshot", "inspect", file.toString())).contains("ephemerals  1", "/first/many");
@@ -87,9 +87,9 @@ final class SnapshotTest {
         }
         assertThat(sumOfExport(file)).isZero();
         Path converted = folder.resolve("zookeeper");
-        String said =
+        String printed =
                 new ShellProgram("127.0.0.1:1").run("snapshot", "to-zookeeper", file.toString(), converted.toString());
-        assertThat(said).contains("Start ZooKeeper with dataDir=" + converted);
+        assertThat(printed).contains("Start ZooKeeper with dataDir=" + converted);
         assertPrivate(file);
         assertPrivate(converted);
 
@@ -154,9 +154,10 @@ final class SnapshotTest {
         writer.add(part.toByteArray());
         writer.finish();
 
-        String said = new ShellProgram(ensemble.connectString()).run("snapshot", "restore", huge.toString(), "--yes");
+        String printed =
+                new ShellProgram(ensemble.connectString()).run("snapshot", "restore", huge.toString(), "--yes");
 
-        assertThat(said).contains("nothing changed", "/zeros is larger than a jute.maxbuffer of 1048575 bytes");
+        assertThat(printed).contains("nothing changed", "/zeros is larger than a jute.maxbuffer of 1048575 bytes");
     }
 
     /** Replaces the tree while one server is down. Kills another one before it can have written the new tree. */
@@ -169,10 +170,10 @@ final class SnapshotTest {
             client.zookeeper().create("/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL, stat);
             zxid = stat.getCzxid();
 
-            String said =
+            String printed =
                     new ShellProgram(ensemble.connectString()).runWithInput(file, "snapshot", "restore", "-", "--yes");
 
-            assertThat(said).contains("Restored ", " znodes as of ");
+            assertThat(printed).contains("Restored ", " znodes as of ");
             ensemble.server(2).kill9();
             ensemble.server(2).start();
             ensemble.server(3).start();

@@ -35,8 +35,8 @@ final class ZooKeeperImport {
                 .redirectOutput(output.toFile())
                 .start();
         int status = process.waitFor();
-        String said = Files.readString(output);
-        assertThat(status).as(said).isEqualTo(expectedStatus);
-        return said;
+        String printed = Files.readString(output);
+        assertThat(status).as(printed).isEqualTo(expectedStatus);
+        return printed;
     }
 }

@@ -64,21 +64,21 @@ final class WatchingReader {
     List<String> brokenRules() {
         List<String> broken = new ArrayList<>();
         long watchedSince = NOT_WATCHING;
-        long toldOf = 0;
+        long lastEvent = 0;
         for (Received received : client.received()) {
             if (received instanceof Received.Event event) {
                 if (watchedSince == NOT_WATCHING || event.zxid() <= watchedSince) {
                     broken.add("an event for no watch set: " + event + ", watched since " + watchedSince);
                 }
                 watchedSince = NOT_WATCHING;
-                toldOf = event.zxid();
+                lastEvent = event.zxid();
             } else if (received instanceof Received.Reply reply && isWatch.containsKey(reply.xid())) {
                 long shown = DataReply.of(reply).mzxid();
-                if (shown < toldOf) {
-                    broken.add("a reply shows less than the event before it: " + shown + " after " + toldOf);
+                if (shown < lastEvent) {
+                    broken.add("a reply shows less than the event before it: " + shown + " after " + lastEvent);
                 }
                 if (watchedSince != NOT_WATCHING && shown != watchedSince) {
-                    broken.add("a reply shows the change " + shown + " that no event told of; watched since "
+                    broken.add("a reply shows the change " + shown + " that no event reported; watched since "
                             + watchedSince);
                 }
                 if (isWatch.get(reply.xid())) {

@@ -122,14 +122,14 @@ final class SettingsTest {
             Deadline.in(Duration.ofSeconds(20))
                     .await(
                             "two lines in the log",
-                            () -> toldOfQuotas(ensemble)
+                            () -> quotaLogLines(ensemble)
                                     .equals(List.of(
                                             "Quota exceeded: /q [current count=2, softCountLimit=1]",
                                             "Quota exceeded: /q [current bytes=4, hardByteLimit=3]")));
         }
     }
 
-    private static List<String> toldOfQuotas(LocalEnsemble ensemble) {
+    private static List<String> quotaLogLines(LocalEnsemble ensemble) {
         try {
             return Files.readAllLines(ensemble.server(1).log()).stream()
                     .filter(line -> line.contains("WARN") && line.contains("Quota exceeded"))

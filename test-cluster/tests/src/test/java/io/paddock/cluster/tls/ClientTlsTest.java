@@ -198,11 +198,15 @@ final class ClientTlsTest {
         on(settings, ensemble -> {
             Path log = ensemble.server(1).log();
             Files.writeString(password, "wrong");
-            soon().await("the server tells of it", () -> count(log, "the previous content stays in use") == 1);
+            soon().await(
+                            "the server logs the invalid file",
+                            () -> count(log, "the previous content stays in use") == 1);
             assertThat(srvr(port, "bob")).contains("Zookeeper version");
 
             Files.delete(keys);
-            soon().await("the server tells of it", () -> count(log, "the previous content stays in use") == 2);
+            soon().await(
+                            "the server logs the invalid file",
+                            () -> count(log, "the previous content stays in use") == 2);
             assertThat(srvr(port, "bob")).contains("Zookeeper version");
 
             Files.writeString(password, Certificates.PASSWORD);

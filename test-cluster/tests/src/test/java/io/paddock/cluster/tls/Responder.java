@@ -83,12 +83,12 @@ final class Responder implements HttpHandler {
         // Java ignores a revocation that is later than the start of its check.
         byte[] status = isAllRevoked ? der(REVOKED, time(time.minusSeconds(60))) : der(GOOD);
         byte[] who = der(0xa1, signer.getSubjectX500Principal().getEncoded());
-        byte[] said = der(SEQUENCE, who, now, der(SEQUENCE, der(SEQUENCE, certificateId, status, now)));
+        byte[] responseData = der(SEQUENCE, who, now, der(SEQUENCE, der(SEQUENCE, certificateId, status, now)));
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(key);
-        signature.update(said);
+        signature.update(responseData);
         byte[] algorithm = der(SEQUENCE, der(OBJECT_ID, ECDSA_WITH_SHA256));
-        byte[] signed = der(SEQUENCE, said, algorithm, der(BITS, new byte[1], signature.sign()));
+        byte[] signed = der(SEQUENCE, responseData, algorithm, der(BITS, new byte[1], signature.sign()));
         byte[] response = der(SEQUENCE, der(OBJECT_ID, BASIC_RESPONSE), der(OCTETS, signed));
         return der(SEQUENCE, der(ENUMERATED, new byte[1]), der(RESPONSE, response));
     }

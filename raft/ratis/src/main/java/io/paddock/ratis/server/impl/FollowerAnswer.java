@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
-/** Has a follower's answer made by the thread that flushed the entries, or that brought the request if there is nothing to flush. */
+/** Lets the thread that flushed the entries answer the leader. With nothing to flush, the thread that received the request answers. */
 final class FollowerAnswer {
     private FollowerAnswer() {}
 

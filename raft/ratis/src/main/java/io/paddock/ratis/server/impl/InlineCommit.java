@@ -51,14 +51,14 @@ public final class InlineCommit {
         return log instanceof SegmentedRaftLog files && files.fileLogWorker.queue.isEmpty();
     }
 
-    /** Not if no follower has more than what is committed: the answer of one that gets more looks at the leader's flushed entries too. */
+    /** False if no follower is beyond the commit index: its next answer also considers the leader's flushed entries. */
     private static boolean mayDecide(LeaderStateImpl leader) {
         long committed = leader.raftLog.getLastCommittedIndex();
         return leader.getLogAppenders()
                 .anyMatch(appender -> appender.getFollower().getMatchIndex() > committed);
     }
 
-    /** Commits what can be; false, and nothing done, if members may be among it. Waits for the server's lock. */
+    /** Commits as far as possible. Does nothing and returns false if the entries may include a change of members. Waits for the server's lock. */
     private static boolean commit(LeaderStateImpl leader) {
         RaftServerImpl server = leader.server;
         synchronized (server) {

@@ -39,7 +39,7 @@ final class JointConsensus {
                 .build());
     }
 
-    /** Begins to send to followers. A voter that becomes an observer is listed twice, of which Ratis fails. */
+    /** Begins to send to followers. A voter that becomes an observer is listed twice, which makes Ratis fail. */
     static Collection<LogAppender> addSenders(
             LeaderStateImpl leader, Collection<RaftPeer> peers, long nextIndex, boolean isCaughtUp) {
         Set<RaftPeerId> known =
@@ -132,7 +132,7 @@ final class JointConsensus {
                 vote.candidateId, server.getMemberId(), isGranted, ownTerm, false, own, callId);
     }
 
-    /** Has the term and the vote on disk before the candidate learns of them. */
+    /** Flushes the term and the vote before the candidate learns of them. */
     private static void record(ServerState state, long term, Optional<RaftPeerId> vote) throws IOException {
         state.updateCurrentTerm(term);
         vote.ifPresent(state::grantVote);

@@ -63,7 +63,7 @@ class RetryCacheImpl implements RetryCache {
             return reply;
         }
 
-        /** Whether it got no further than the leader. */
+        /** Whether the request failed at the leader. */
         boolean isFailed() {
             return isFailed;
         }
@@ -93,7 +93,7 @@ class RetryCacheImpl implements RetryCache {
         }
     }
 
-    /** A request's entry, and that it is new. */
+    /** The entry of a request, which always counts as new. */
     static class CacheQueryResult {
 
         private final CacheEntry entry;

@@ -84,7 +84,7 @@ final class RoleChange {
         }
     }
 
-    /** Reads the term and the vote. Ratis takes no vote for one that was given to nobody, and refuses all others in that term. */
+    /** Reads the term and the vote. Ratis mistakes a missing vote for a vote without a candidate, and refuses all candidates in that term. */
     static void initialize(ServerState state, StateMachine machine) throws IOException {
         state.initialize$ratis(machine);
         if (state.votedFor.equals(RaftStorageMetadata.getDefault().getVotedFor())) {
@@ -92,7 +92,7 @@ final class RoleChange {
         }
     }
 
-    /** Writes the term and the vote. A server that cannot must end: it would forget them, and could vote twice in a term. */
+    /** Writes the term and the vote. A server that fails to must stop: it would forget them, and could vote twice in a term. */
     static void persistMetadata(ServerState state) throws IOException {
         try {
             state.persistMetadata$ratis();
@@ -105,7 +105,7 @@ final class RoleChange {
     /**
      * A request to append entries.
      *
-     * @throws IllegalStateException if the term has ended meanwhile: what is committed may be from the next leader, and does not fit this leader's entries
+     * @throws IllegalStateException if the term has ended meanwhile: the commit index may be that of the next leader, and does not match this leader's entries
      */
     static AppendEntriesRequestProto newAppendEntriesRequestProto(
             LeaderStateImpl leader,

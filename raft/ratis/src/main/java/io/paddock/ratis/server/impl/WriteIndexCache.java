@@ -17,7 +17,7 @@ class WriteIndexCache {
 
     void add(ClientId client, CompletableFuture<Long> index) {}
 
-    /** Answers none: there is nothing to wait for. */
+    /** Returns no index, so the caller does not wait. */
     CompletableFuture<Long> getWriteIndexFuture(RaftClientRequest request) {
         return NONE;
     }

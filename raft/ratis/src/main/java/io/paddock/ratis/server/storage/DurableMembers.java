@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 
 /**
- * Writes down the members that were committed. The log that has them may be purged next, so a failure ends Raft. Ratis only logs it, and the next start would
+ * Stores the committed members. The log that has them may be purged next, so a failure stops Raft. Ratis only logs it, and the next start would
  * use older members.
  */
 final class DurableMembers {

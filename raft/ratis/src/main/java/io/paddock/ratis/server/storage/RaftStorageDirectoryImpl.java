@@ -50,7 +50,7 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
         return root;
     }
 
-    /** Begins anew with empty directories. */
+    /** Starts again with empty directories. */
     void clearDirectory() throws IOException {
         for (File directory : new File[] {getCurrentDir(), getStateMachineDir()}) {
             FileUtils.deleteFully(directory);
@@ -70,7 +70,7 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
         return new File(getCurrentDir(), MEMBERS);
     }
 
-    /** Whether there is no log that a new beginning would lose. */
+    /** Returns whether the directory has no log that formatting would delete. */
     boolean isCurrentEmpty() throws IOException {
         Path current = getCurrentDir().toPath();
         if (!Files.exists(current)) {
@@ -82,7 +82,7 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
     }
 
     /**
-     * Makes the directory if there is none, and looks whether it can be used.
+     * Creates the directory if necessary, and checks that it is usable.
      *
      * @throws IOException if it cannot be made, or another server has it
      */
@@ -110,7 +110,7 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
     }
 
     /**
-     * Keeps other servers out until {@link #unlock} or the end of the process. One that is just ending is given some seconds.
+     * Keeps other servers out until {@link #unlock} or the end of the process. Waits some seconds for a server that is stopping.
      *
      * @throws IOException if another server has it
      */
@@ -136,7 +136,7 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
         throw new IOException("another server uses " + root);
     }
 
-    /** Lets others in, if this server had it. */
+    /** Releases the lock, if this server holds it. */
     void unlock() throws IOException {
         if (lock != null) {
             // Closing the file gives the lock back.

@@ -17,7 +17,7 @@ public enum Metric {
     /** The 99.9th percentile of the latency of reads. */
     READ_P999("p99.9", "read_p999_us", Better.LESS, 0),
     /** The time from a write until the last watcher has its event: the median of several writes. */
-    EVENTS_MS("all told ms", "all_events_ms", Better.LESS, 1),
+    EVENTS_MS("all events ms", "all_events_ms", Better.LESS, 1),
     /** The same time for the slowest of these writes. */
     EVENTS_MAX_MS("slowest", "all_events_slowest_ms", Better.LESS, 1),
     /** Megabytes per second that another client reads at the same time. */

@@ -25,19 +25,19 @@ final class FrameParserTest {
             .raw(new WireWriter().int32(2).int64(6).int32(-101).toFrame())
             .raw(new WireWriter().int32(-1).int64(6).int32(0).text("body").toFrame())
             .toBytes();
-    private static final List<String> TOLD = List.of("session 77 for 30000", "1 0 16", "2 -101 16", "-1 0 24");
+    private static final List<String> DELIVERED = List.of("session 77 for 30000", "1 0 16", "2 -101 16", "-1 0 24");
 
     private static final class Listener implements FrameParser.Listener {
-        private final List<String> told = new ArrayList<>();
+        private final List<String> frames = new ArrayList<>();
 
         @Override
         public void handshake(int timeoutMs, long session, byte[] password) {
-            told.add("session " + session + " for " + timeoutMs);
+            frames.add("session " + session + " for " + timeoutMs);
         }
 
         @Override
         public void frame(int xid, int error, int length) {
-            told.add(xid + " " + error + " " + length);
+            frames.add(xid + " " + error + " " + length);
         }
 
         @Override
@@ -57,7 +57,7 @@ final class FrameParserTest {
                 parser.consume(ByteBuffer.wrap(bytes, at, Math.min(step, bytes.length - at)), listener);
             }
 
-            assertThat(listener.told).as("pieces of " + step).isEqualTo(TOLD);
+            assertThat(listener.frames).as("pieces of " + step).isEqualTo(DELIVERED);
         }
     }
 
@@ -69,7 +69,7 @@ final class FrameParserTest {
 
         parser.consume(ByteBuffer.wrap(bytes, 0, bytes.length - 1), listener);
 
-        assertThat(listener.told).isEqualTo(TOLD.subList(0, TOLD.size() - 1));
+        assertThat(listener.frames).isEqualTo(DELIVERED.subList(0, DELIVERED.size() - 1));
     }
 
     @Test

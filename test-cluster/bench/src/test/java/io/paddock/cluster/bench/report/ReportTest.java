@@ -93,7 +93,7 @@ final class ReportTest {
 
         List<String> lines = table.lines().toList();
         assertThat(lines).hasSize(7);
-        assertThat(lines.get(0)).contains("ops/s").contains("all told ms").doesNotContain("read");
+        assertThat(lines.get(0)).contains("ops/s").contains("all events ms").doesNotContain("read");
         assertThat(lines.get(1)).contains("1,000").endsWith("-");
         assertThat(lines.get(3)).contains("2.50x").contains("0.75x");
         assertThat(lines.get(6)).contains("0.50x");

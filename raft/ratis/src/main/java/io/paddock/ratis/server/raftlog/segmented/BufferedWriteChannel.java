@@ -61,7 +61,7 @@ final class BufferedWriteChannel implements Closeable {
     }
 
     /**
-     * Puts an entry into the buffer, which goes to the file first if there is no room.
+     * Puts an entry into the buffer, and writes the buffer to the file first if it is full.
      *
      * @param length bytes that the writer will put
      * @throws IOException if the buffer could never hold them, if the file cannot be written, or the writer's own
@@ -128,7 +128,7 @@ final class BufferedWriteChannel implements Closeable {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** How much of the file is written, without what is in the buffer and what was allocated in advance. */
+    /** Returns the written length of the file, without the buffer and the preallocated space. */
     long position() {
         return position;
     }
@@ -137,7 +137,7 @@ final class BufferedWriteChannel implements Closeable {
         return channel.isOpen();
     }
 
-    /** Cuts off what was allocated in advance; what is in the buffer is lost unless it was flushed. */
+    /** Truncates the preallocated space. The content of the buffer is lost unless it was flushed. */
     @Override
     public void close() throws IOException {
         if (!isOpen()) {

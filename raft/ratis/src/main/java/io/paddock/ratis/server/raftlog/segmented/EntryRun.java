@@ -3,10 +3,10 @@ package io.paddock.ratis.server.raftlog.segmented;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
 import io.paddock.ratis.server.raftlog.LogEntryHeader;
 
-/** Entries of a segment in a row, by their place in it. */
+/** Consecutive entries of a segment, by their position in it. */
 interface EntryRun {
 
-    /** So many are in a run, but for the last one. */
+    /** The number of entries in each run except the last. */
     int LENGTH = 64;
 
     LogEntryHeader header(int place);
@@ -14,9 +14,9 @@ interface EntryRun {
     /** Null if the heap does not have it. */
     LogEntryProto entry(int place);
 
-    /** Where it begins in the file. */
+    /** Returns the offset of an entry in the file. */
     long offset(int place);
 
-    /** The first so many, without the entries themselves. */
+    /** Returns the first entries of this run, without their contents. */
     EntryRun released(int count);
 }

@@ -38,7 +38,7 @@ public final class LogSegment {
         WRITE_CACHE_WITHOUT_STATE_MACHINE_CACHE
     }
 
-    /** Which entry it is. */
+    /** The term and index of the entry. */
     record LogRecord(LogEntryHeader header) {
 
         LogEntryHeader getLogEntryHeader() {
@@ -223,7 +223,7 @@ public final class LogSegment {
         return entry != null && entry.getTerm() == wanted.getTerm() ? entry : null;
     }
 
-    /** An entry that was in the segment just now; all are read if the heap does not have it. One caller at a time reads. */
+    /** Returns an entry of this segment, and reads the whole file if the entry is not on the heap. One caller at a time reads. */
     synchronized LogEntryProto loadCache(LogRecord record) throws RaftLogIOException {
         TermIndex wanted = record.getTermIndex();
         LogEntryProto held = getEntryFromCache(wanted);
@@ -265,7 +265,7 @@ public final class LogSegment {
         return isOpen || entries.heldBytes() > 0;
     }
 
-    /** Leaves the entries to the file. The segment must be closed, and its file too. */
+    /** Evicts the entries from the heap. The segment must be closed, and its file too. */
     void evictCache() {
         entries.release();
     }

@@ -11,7 +11,7 @@ final class LogShutdown {
     private LogShutdown() {}
 
     /**
-     * The thread that evicts segments from memory may be waiting for the log's lock, which Ratis holds while it waits for that thread. So it ends
+     * The thread that evicts segments from memory may be waiting for the log's lock, which Ratis holds while it waits for that thread. So this thread ends
      * before.
      */
     static void close(SegmentedRaftLog log) throws IOException {

@@ -20,7 +20,7 @@ final class PackedRun implements EntryRun {
     /** The numbers of the protocol buffer's fields that hold the contents of entries. */
     private final byte[] kinds;
 
-    /** Where each ends in {@link #bytes}, if they are there. */
+    /** The end of each entry in {@link #bytes}, if the run has their contents. */
     private final int[] ends;
 
     private final byte[] bytes;
@@ -104,7 +104,7 @@ final class PackedRun implements EntryRun {
         return end;
     }
 
-    /** The entries cut off stay in the lists, where nobody looks for them. */
+    /** The entries cut off stay in the lists, but are never read. */
     @Override
     public EntryRun released(int count) {
         return with(NOTHING);

@@ -3,10 +3,10 @@ package io.paddock.ratis.server.raftlog.segmented;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
 import io.paddock.ratis.server.raftlog.LogEntryHeader;
 
-/** Entries as they came. */
+/** Recent entries, which are not packed yet. */
 final class RecentRun implements EntryRun {
 
-    /** Longer runs are few objects for their bytes, and would take long to copy. */
+    /** Longer runs are not packed: they have few objects for their bytes, and copying them would be slow. */
     private static final long SHORT_BYTES_MAX = 1 << 16;
 
     private final long offset;

@@ -17,10 +17,10 @@ final class SegmentEntries {
 
     private final long headerBytes;
 
-    /** Those before the last two are packed. Replaced when there is one more: only the last run's free places are written to. */
+    /** All runs but the last two are packed. A new run replaces the array; only free places of the last run are written. */
     private volatile EntryRun[] runs = {};
 
-    /** Changed last: who has read it finds so many entries. */
+    /** Written last, so a thread that has read it finds that many entries. */
     private volatile int count;
 
     private volatile long endOffset;
@@ -96,7 +96,7 @@ final class SegmentEntries {
         return run < all.length ? all[run].entry(position % EntryRun.LENGTH) : null;
     }
 
-    /** Cuts off all but so many. Nothing is added after that. */
+    /** Keeps only the first entries. Nothing is added after that. */
     void truncate(int rest) {
         if (rest < count) {
             endOffset = runs[rest / EntryRun.LENGTH].offset(rest % EntryRun.LENGTH);

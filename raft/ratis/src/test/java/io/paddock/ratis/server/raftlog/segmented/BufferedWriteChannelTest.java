@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Ratis' log expects of its file. */
+/** Tests the behaviour that Ratis' log expects of its file. */
 class BufferedWriteChannelTest {
     private static final int CAPACITY = 16;
 

@@ -13,7 +13,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The JVM's flight recorder tells what is flushed. */
+/** Observes flushes with the JVM's flight recorder. */
 final class DurableLogTest {
 
     @TempDir

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A segment beside a list of the same entries, and beside the file that the log writes. */
+/** Compares a segment with a list of the same entries, and with the file that the log writes. */
 class LogSegmentTest {
 
     private static final long START = 1_000;
@@ -222,7 +222,7 @@ class LogSegmentTest {
         assertThat(reader.get()).as("seed %d", seed).isNotNegative();
     }
 
-    /** To the segment, to the file and to the list. */
+    /** Appends to the segment, the file and the list. */
     private void append(int count) throws IOException {
         for (int i = 0; i < count; i++) {
             // Some runs of entries are too long to be packed.

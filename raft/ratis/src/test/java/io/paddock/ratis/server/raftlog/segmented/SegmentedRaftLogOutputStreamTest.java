@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is written here is read by Ratis. */
+/** Writes segments with our class, and reads them with Ratis' own. */
 class SegmentedRaftLogOutputStreamTest {
     private static final int HEADER_BYTES = 8;
     private static final int SEGMENT_BYTES = 10_000;
