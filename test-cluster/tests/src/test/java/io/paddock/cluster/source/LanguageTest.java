@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -15,9 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Counts unclear wording in docs, comments and messages. Each group of files may contain as much of it as {@code language.txt} lists, and that file
+ * Counts unclear wording in docs, comments, messages and identifiers. Each group of files may contain as much of it as {@code language.txt} lists, and that file
  * may only shrink: {@code -Dgolden.rewrite=true} lowers its counts, and never raises one.
  *
  * <p>The patterns are typical signs, not proofs: a match is often fixed by naming who does what.
@@ -25,9 +29,6 @@ import org.junit.jupiter.api.Test;
 @Tag("short")
 final class LanguageTest {
     private static final Path ROOT = Path.of("..", "..");
-    /** Modified copies of Ratis classes, with their original comments. */
-    private static final Path RATIS = ROOT.resolve("raft/ratis");
-
     private static final Path BASELINE = Path.of("src/test/resources/language.txt");
 
     /** The patterns to look for, by the advice to print. */
@@ -45,8 +46,14 @@ final class LanguageTest {
                     "\\b(?:besides?|stands? still|stood still|mend(?:s|ed)?|as it stands|without a word|of no use"
                             + "|news|succession|farewell|bystanders?|patience|lots|handed over|hands? over)\\b")));
 
-    private static final Pattern JAVA_TEXT =
-            Pattern.compile("/\\*(?s:.*?)\\*/|(?://[^\\n]*\\n\\s*)+|\"(?:\\\\.|[^\"\\\\\\n])*\"");
+    /** Matches the words of an identifier without a subject. {@code whoAmI} is a request of ZooKeeper. */
+    private static final Pattern NO_SUBJECT =
+            Pattern.compile("^(?:who|whoever|whose|what|whatever|it|its|they|those|there) (?!am i\\b)");
+
+    private static final Pattern JAVA_TEXT = Pattern.compile(
+            "/\\*(?s:.*?)\\*/|(?://[^\\n]*\\n\\s*)+" + "|\"{3}(?s:.*?)\"{3}|\"(?:\\\\.|[^\"\\\\\\n])*\"|'\\\\?.'");
+    private static final Pattern IDENTIFIER = Pattern.compile("\\b[A-Za-z]\\w*");
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("_|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
     private static final Pattern SCRIPT_TEXT = Pattern.compile("(?m)(?:^\\s*#.*\\n)+|'[^'\\n]*'|\"[^\"\\n]*\"");
     private static final Pattern CODE_BLOCK = Pattern.compile("```(?s:.*?)```|`[^`\\n]*`");
     private static final Pattern LINE_START = Pattern.compile("\\s*\\n[\\s#/*]*");
@@ -54,28 +61,73 @@ final class LanguageTest {
     @Test
     void wordingOnlyGetsClearer() throws IOException {
         SortedMap<String, Integer> allowed = read();
-        SortedMap<String, Integer> found = new TreeMap<>();
-        StringBuilder places = new StringBuilder();
+        SortedMap<String, SortedMap<String, String>> places = new TreeMap<>();
         for (Path file : files()) {
-            String group = group(file);
-            for (String text : texts(file)) {
-                PATTERNS.forEach((advice, pattern) -> pattern.matcher(text)
-                        .results()
-                        .forEach(match -> {
-                            found.merge(group, 1, Integer::sum);
-                            places.append(group + "\t" + ROOT.relativize(file) + ": " + excerpt(text, match) + " -> "
-                                    + advice + "\n");
-                        }));
+            findInTexts(file, places.computeIfAbsent(group(file), group -> new TreeMap<>()));
+            if (file.toString().endsWith(".java")) {
+                findInIdentifiers(file, places.computeIfAbsent(module(file) + " names", group -> new TreeMap<>()));
             }
         }
+        places.values().removeIf(Map::isEmpty);
+        SortedMap<String, Integer> found = new TreeMap<>();
+        places.forEach((group, unclear) -> found.put(group, unclear.size()));
 
         String more = found.keySet().stream()
                 .filter(group -> found.get(group) > allowed.getOrDefault(group, 0))
                 .map(group -> group + " has " + found.get(group) + " unclear places, " + allowed.getOrDefault(group, 0)
-                        + " are allowed:\n" + placesOf(group, places))
+                        + " are allowed:\n"
+                        + String.join("\n", places.get(group).values()))
                 .collect(joining("\n"));
         assertThat(more).isEmpty();
         lower(allowed, found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "whoDoesNotProvesNothing, true",
+        "itHasABound, true",
+        "WHAT_IS_LEFT, true",
+        "aFullDiskIsTold, true",
+        "CLOSE_PATIENCE_MS, true",
+        "WhoAmICommand, false",
+        "wholeTree, false",
+        "theSnapshotIsInstalled, false"
+    })
+    void anIdentifierIsCheckedWordByWord(String identifier, boolean isUnclear) {
+        assertThat(adviceFor(identifier).isPresent()).isEqualTo(isUnclear);
+    }
+
+    private static void findInTexts(Path file, Map<String, String> places) throws IOException {
+        for (String text : texts(file)) {
+            PATTERNS.forEach((advice, pattern) -> pattern.matcher(text)
+                    .results()
+                    .forEach(match -> places.put(
+                            file + " " + places.size(),
+                            ROOT.relativize(file) + ": " + excerpt(text, match) + " -> " + advice)));
+        }
+    }
+
+    /** Counts each identifier once in a module, so that a new use of an existing name is no new place. */
+    private static void findInIdentifiers(Path file, Map<String, String> places) throws IOException {
+        String code = JAVA_TEXT.matcher(Files.readString(file)).replaceAll(" ");
+        IDENTIFIER
+                .matcher(code)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .forEach(name -> adviceFor(name)
+                        .ifPresent(advice ->
+                                places.putIfAbsent(name, ROOT.relativize(file) + ": " + name + " -> " + advice)));
+    }
+
+    private static Optional<String> adviceFor(String identifier) {
+        String words = WORD_BOUNDARY.matcher(identifier).replaceAll(" ").toLowerCase(Locale.ROOT);
+        if (NO_SUBJECT.matcher(words).find()) {
+            return Optional.of("begin with the subject");
+        }
+        return PATTERNS.keySet().stream()
+                .filter(advice -> PATTERNS.get(advice).matcher(words).find())
+                .findFirst();
     }
 
     private static SortedMap<String, Integer> read() throws IOException {
@@ -91,25 +143,26 @@ final class LanguageTest {
         try (Stream<Path> files = Files.walk(ROOT)) {
             return files.filter(Files::isRegularFile)
                     .filter(file -> !file.toString().matches(".*/(target|\\.git|node_modules|data)/.*"))
-                    .filter(file -> !file.startsWith(RATIS))
-                    .filter(file -> file.toString().matches(".*\\.(md|java|sh|options|cfg)|.*/bin/[a-z]+"))
+                    .filter(file -> !file.endsWith("LanguageTest.java"))
+                    .filter(file ->
+                            file.toString().matches(".*\\.(md|java|sh|options|cfg)|.*/bin/[a-z]+|.*/changes\\.txt"))
                     .sorted()
                     .toList();
         }
     }
 
-    /** Returns the module of a source file, followed by the package for the main code of {@code server}. */
     private static String group(Path file) {
+        String name = file.toString();
+        if (name.endsWith(".java")) {
+            return module(file);
+        }
+        return name.endsWith(".md") ? "docs" : "scripts";
+    }
+
+    /** Returns the module of a Java file, followed by "tests" for test code. */
+    private static String module(Path file) {
         String path = ROOT.relativize(file).toString();
-        if (path.endsWith(".md")) {
-            return "docs";
-        }
-        if (!path.endsWith(".java")) {
-            return "scripts";
-        }
-        String module = path.replaceFirst("/src/.*", path.contains("/src/test/") ? " tests" : "");
-        return path.replaceFirst("^server/src/main/java/io/paddock/server/([a-z]+)/.*", "server $1")
-                .replaceFirst(".*\\.java$", module);
+        return path.replaceFirst("/src/.*", path.contains("/src/test/") ? " tests" : "");
     }
 
     private static List<String> texts(Path file) throws IOException {
@@ -127,14 +180,6 @@ final class LanguageTest {
 
     private static String excerpt(String text, MatchResult match) {
         return text.substring(Math.max(0, match.start() - 30), Math.min(text.length(), match.start() + 60));
-    }
-
-    private static String placesOf(String group, StringBuilder places) {
-        return places.toString()
-                .lines()
-                .filter(line -> line.startsWith(group + "\t"))
-                .map(line -> line.substring(group.length() + 1))
-                .collect(joining("\n"));
     }
 
     private static void lower(SortedMap<String, Integer> allowed, SortedMap<String, Integer> found) throws IOException {
