@@ -162,12 +162,7 @@ public final class RequestPipeline implements ConnectedClient {
 
     /** Logs an operator request that was refused before its client's rights were checked. Ignores other requests. Thread-safe. */
     public void auditRefusal(PendingRequest request, String error) {
-        Call call = request.call() instanceof Call.Refused refused
-                ? refused.original().orElse(refused)
-                : request.call();
-        if (call instanceof Call.Operate operate && operate.request().isForOperators()) {
-            parts.audit().operatorAsked(operate, sessionId, request.identities(), "", error);
-        }
+        RequestAudit.refused(parts.audit(), request, error);
     }
 
     /** Records that the client was heard from. Only for the event loop. */
@@ -352,7 +347,7 @@ public final class RequestPipeline implements ConnectedClient {
 
     @Override
     public void completed(PendingRequest write, Outcome outcome) {
-        audit(write, outcome);
+        RequestAudit.completed(parts.audit(), write, outcome, isClosed);
         if (isClosed) {
             return;
         }
@@ -388,19 +383,6 @@ public final class RequestPipeline implements ConnectedClient {
             link.closeAfterFlush("the client closed its session");
         } else if (write.opCode() == OpCode.RECONFIG) {
             loop().execute(link::opened);
-        }
-    }
-
-    /** A write takes effect even if its client has closed the connection. An operator request does not run then. */
-    private void audit(PendingRequest write, Outcome outcome) {
-        if (write.call() instanceof Call.Write call) {
-            parts.audit().answered(write.opCode(), call.command(), outcome, sessionId, write.identities());
-        } else if (isClosed || outcome.error() != ErrorCode.OK) {
-            auditRefusal(
-                    write,
-                    outcome.error() == ErrorCode.OK
-                            ? "CONNECTION_LOSS"
-                            : outcome.error().name());
         }
     }
 
