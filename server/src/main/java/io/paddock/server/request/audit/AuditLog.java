@@ -12,6 +12,7 @@ import io.paddock.server.request.wire.OpCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * Logs every change and every operator request that a client of this server sent, whether it succeeded or failed, in the format of
  * ZooKeeper's {@code audit.enable}. The lines go to the logger {@value #LOGGER}.
  *
- * <p>Thread-safe. The executor writes the lines in order. If the log is off, all methods do nothing.
+ * <p>Thread-safe. The executor writes the lines in order. A caller waits while too many lines wait for it: better a server as
+ * slow as its audit log than a change that is missing there. If the log is off, all methods do nothing.
  */
 public final class AuditLog {
     /** The name of the logger. */
@@ -29,6 +31,12 @@ public final class AuditLog {
     private static final String SUCCESS = "success";
     private static final String FAILURE = "failure";
 
+    /** The limit for the heap of waiting lines. */
+    static final int WAITING_BYTES_MAX = 8 << 20;
+    /** The heap of a waiting line without its characters. */
+    private static final int LINE_BYTES = 100;
+
+    private final Semaphore freeBytes = new Semaphore(WAITING_BYTES_MAX, true);
     private final Optional<Executor> executor;
     private final Consumer<String> lines;
     private final String serverUser;
@@ -210,6 +218,17 @@ public final class AuditLog {
     }
 
     private void write(String line) {
-        executor.ifPresent(writer -> writer.execute(() -> lines.accept(line)));
+        if (executor.isEmpty()) {
+            return;
+        }
+        int bytes = (int) Math.min(WAITING_BYTES_MAX, LINE_BYTES + (long) line.length() * Character.BYTES);
+        freeBytes.acquireUninterruptibly(bytes);
+        executor.get().execute(() -> {
+            try {
+                lines.accept(line);
+            } finally {
+                freeBytes.release(bytes);
+            }
+        });
     }
 }

@@ -2,8 +2,8 @@ package io.paddock.server.request.audit;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.process.NamedThreads;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -13,7 +13,6 @@ import org.slf4j.LoggerFactory;
 public final class AuditThread {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditThread.class);
-    private static final int LINES_WAITING_MAX = 100_000;
     private static final int PATIENCE_S = 5;
 
     private final ExecutorService executor;
@@ -24,10 +23,10 @@ public final class AuditThread {
                 1,
                 0,
                 TimeUnit.MILLISECONDS,
-                new ArrayBlockingQueue<>(LINES_WAITING_MAX),
+                // AuditLog limits what waits here.
+                new LinkedBlockingQueue<>(),
                 new NamedThreads("audit", fatal),
-                // Better a server as slow as its audit log than a change that is missing there.
-                new ThreadPoolExecutor.CallerRunsPolicy());
+                (lateLine, finished) -> lateLine.run());
     }
 
     /** The audit log, which names the user of this process; one that drops everything if it is not enabled. */

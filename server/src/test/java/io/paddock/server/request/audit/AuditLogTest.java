@@ -10,10 +10,13 @@ import io.paddock.command.Command.CreateForm;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.outcome.Result;
+import io.paddock.raft.Wait;
 import io.paddock.server.request.wire.OpCode;
 import io.paddock.tree.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 class AuditLogTest {
@@ -27,6 +30,28 @@ class AuditLogTest {
 
     private final List<String> lines = new ArrayList<>();
     private final AuditLog audit = AuditLog.to(Runnable::run, "root", lines::add);
+
+    @Test
+    void aWriterWaitsWhileLongLinesFillTheQueue() throws InterruptedException {
+        BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
+        AuditLog slow = AuditLog.to(waiting::add, "root", lines::add);
+        Command delete = new Command.Delete("/" + "x".repeat(AuditLog.WAITING_BYTES_MAX / 7), -1);
+        Outcome done = new Outcome(1, ErrorCode.OK, Result.None.INSTANCE, List.of(), 0);
+        Thread writer = new Thread(() -> {
+            for (int i = 0; i < 4; i++) {
+                slow.answered(OpCode.DELETE, delete, done, SESSION, CLIENT);
+            }
+        });
+
+        writer.start();
+        Wait.until("the writer waits or ends", () -> waiting.size() >= 3 && writer.getState() != Thread.State.RUNNABLE);
+
+        assertThat(waiting).hasSize(3);
+        for (int i = 0; i < 4; i++) {
+            waiting.take().run();
+        }
+        assertThat(lines).hasSize(4);
+    }
 
     @Test
     void eachChangeIsALineOfPairsAsZooKeeperWritesThem() {
