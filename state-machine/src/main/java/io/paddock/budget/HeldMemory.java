@@ -3,8 +3,14 @@ package io.paddock.budget;
 /** Memory that one request holds until it is done. Guarded by the request's lock. */
 public final class HeldMemory {
 
-    /** For short requests, which are not counted. */
+    /** For short requests, which reserve nothing. */
     public static final HeldMemory NONE = new HeldMemory(new MemoryBudget(0), 0, () -> {});
+
+    /**
+     * The number of copies of a write in memory: received, decoded, in its batch, in the log entry, on the way to the
+     * followers, applied. A decoded ACL alone is almost this many times as long as in the request.
+     */
+    public static final int COPIES = 6;
 
     private final MemoryBudget budget;
     private final Runnable onRelease;

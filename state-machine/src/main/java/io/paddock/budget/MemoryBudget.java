@@ -9,13 +9,15 @@ import java.util.concurrent.atomic.AtomicLong;
  * One limit for all memory that clients make this server hold: requests and replies in progress, watches, identities,
  * ephemerals, and records that are not on disk yet. Thread-safe.
  *
- * <p>There are two kinds of memory:
+ * <p>There are three kinds of memory:
  *
  * <ul>
  * <li><b>Lasting</b> memory, such as a watch, is held until the client gives it up. Once three quarters of the budget are
  * used, the server refuses more of it to clients that hold much. Other clients can still get a little.
  * <li><b>Passing</b> memory is free again when a request is done or a reply is sent. Large requests {@link #hold wait
  * for their turn}. Connections that hold little count it through a {@link Share}, which updates the budget in steps.
+ * <li><b>Unsent</b> memory holds events and short replies. Events cannot wait, so the server disconnects a client that
+ * would hold too much.
  * </ul>
  *
  * <p>Requests and replies get their turn in the order of arrival. If nothing else holds passing memory, the next one gets
@@ -33,6 +35,10 @@ public final class MemoryBudget {
     private final long bytesMax;
     private final AtomicLong lasting = new AtomicLong();
     private final AtomicLong passing = new AtomicLong();
+    /** The part of {@link #passing} that {@link Share}s have reported. */
+    private final AtomicLong shared = new AtomicLong();
+    /** The part of {@link #passing} that {@link #addUnsent} has added. */
+    private final AtomicLong unsent = new AtomicLong();
 
     /** Replies that wait for their turn. This queue is also the lock for the following fields. */
     private final Deque<Waiting> queue = new ArrayDeque<>();
@@ -69,6 +75,25 @@ public final class MemoryBudget {
     /** Returns whether the budget is used up. */
     public boolean isFull() {
         return bytes() >= bytesMax;
+    }
+
+    /** Returns whether the budget is used up, and short requests have taken the part that long ones leave free. */
+    public boolean isCrowded() {
+        return shared.get() > bytesMax / PARTS && isFull();
+    }
+
+    /**
+     * Returns whether a client that holds {@code held} bytes of unsent memory must not get this much more. No client may
+     * hold more than all clients leave free, so the clients that are furthest behind reach their limit first.
+     */
+    public boolean refusesUnsent(long bytes, long held) {
+        return held + bytes > bytesMax - unsent.get() - bytes;
+    }
+
+    /** Adds unsent memory, or subtracts it if {@code bytes} is negative. */
+    public void addUnsent(long bytes) {
+        unsent.addAndGet(bytes);
+        addPassing(bytes);
     }
 
     /** Returns whether the server must refuse this much more lasting memory. */
@@ -229,6 +254,7 @@ public final class MemoryBudget {
             long change = isClosed ? 0 : bytes - reported;
             if (change >= step || -change >= step || (bytes == 0 && change != 0)) {
                 reported = bytes;
+                budget.shared.addAndGet(change);
                 budget.addPassing(change);
             }
         }

@@ -19,6 +19,12 @@ import java.util.function.Consumer;
  */
 public final class SessionTable {
 
+    /** The memory for a session here and in the leader's clock, with a short list of ephemerals. */
+    public static final long SESSION_BYTES = 512;
+
+    /** Sessions count in steps, so that a server with a few idle clients reports an empty budget. */
+    private static final int SESSIONS_STEP = 256;
+
     /** The memory for each ephemeral in addition to its path. */
     private static final long EPHEMERAL_BYTES = 25;
 
@@ -33,6 +39,11 @@ public final class SessionTable {
     /** Returns the number of sessions. */
     public int size() {
         return sessions.size();
+    }
+
+    /** Returns roughly how much memory the sessions take without their ephemerals. */
+    public long sessionBytes() {
+        return (size() - size() % SESSIONS_STEP) * SESSION_BYTES;
     }
 
     /** Returns the session, or {@link Session#ABSENT}. */

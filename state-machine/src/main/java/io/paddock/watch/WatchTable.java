@@ -42,6 +42,9 @@ public final class WatchTable<W> {
     /** The heap of a watch on a path with several watchers: the path's string, and its entries in two tables. */
     private static final long WATCH_BYTES = 125;
 
+    /** The heap of an entry in {@link #recursiveByHash}. */
+    private static final long RECURSIVE_BYTES = 56;
+
     private static final int RECURSIVE = WatchKind.PERSISTENT_RECURSIVE.bit();
 
     /** The factor in {@link String#hashCode}, which Java's specification guarantees. */
@@ -457,6 +460,7 @@ public final class WatchTable<W> {
     }
 
     private void countRecursive(String path, int change) {
+        budget.addLasting(change * RECURSIVE_BYTES);
         recursiveByHash.merge(path.hashCode(), change, (old, more) -> old + more == 0 ? null : old + more);
     }
 

@@ -301,6 +301,19 @@ class WatchTableTest {
     }
 
     @Test
+    void aRecursiveWatchCountsMoreThanAnotherUntilItIsGone() {
+        table.add("/a", WatchKind.PERSISTENT, "bob");
+        long persistent = budget.bytes();
+        table.removeAll("bob");
+
+        table.add("/a", WatchKind.PERSISTENT_RECURSIVE, "bob");
+
+        assertThat(budget.bytes()).isGreaterThan(persistent);
+        table.removeAll("bob");
+        assertThat(budget.bytes()).isZero();
+    }
+
+    @Test
     void aWatchCountsAgainstTheBudgetUntilItIsGone() {
         table.add("/a", WatchKind.DATA, "bob");
         table.add("/a", WatchKind.CHILDREN, "bob");

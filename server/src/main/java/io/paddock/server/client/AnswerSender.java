@@ -58,13 +58,21 @@ final class AnswerSender {
 
     /** Sends what the client reads now, within the limit of a turn. */
     void send() {
+        if (outbox.hasOverflowed()) {
+            if (context.channel().isActive()) {
+                giveUp("no memory is left for its events (paddock.clientBytesMax)");
+            }
+            return;
+        }
         int sent = 0;
         boolean hasMore = isTaking();
         while (hasMore) {
             sent += send(outbox.take());
             hasMore = outbox.hasMore() && sent < TURN_BYTES && isTaking();
         }
-        if (!isTaking()) {
+        if (isTaking()) {
+            outbox.sent();
+        } else {
             awaitClient();
         }
     }
@@ -142,10 +150,5 @@ final class AnswerSender {
         isBlocked = false;
         takenNanos = System.nanoTime();
         return wasBlocked;
-    }
-
-    /** Returns the number of bytes that the client has not read. */
-    long waitingBytes() {
-        return isBlocked ? outbox.backlog() : 0;
     }
 }

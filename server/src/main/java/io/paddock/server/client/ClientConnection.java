@@ -212,17 +212,20 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private void takeFrames() {
         int begin = frames.bytes();
+        int turnBytes = gate.budget().isCrowded() ? 0 : TURN_BYTES;
         int taken = 0;
         hasMore = isQueueFull();
         while (!hasMore && state != State.CLOSING && takeFrame()) {
-            hasMore = arrived.size() >= gate.limits().queuedMax() || begin - frames.bytes() >= TURN_BYTES;
+            hasMore = arrived.size() >= gate.limits().queuedMax() || begin - frames.bytes() >= turnBytes;
             taken++;
         }
         pipeline.countReceived(taken, begin - frames.bytes() - taken * Integer.BYTES);
     }
 
     private boolean isQueueFull() {
-        return gate.limits().isQueueFull(pipeline.waiting(), pipeline.waitingBytes());
+        return gate.limits().isQueueFull(pipeline.waiting(), pipeline.waitingBytes())
+                || (pipeline.unreservedBytes() >= SHARE_STEP_BYTES
+                        && gate.budget().isCrowded());
     }
 
     /** Passes requests to the pipeline, and answers those that need not wait. Returns false if some must still wait. */
@@ -234,22 +237,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             pause(traffic.throttler().waitMs());
             return false;
         }
-        int taken = pipeline.take(traffic.throttler().isEnabled() ? throttled() : arrived);
+        int taken = pipeline.take(traffic.throttler().throttled(arrived));
         arrived.subList(0, taken).clear();
         if (isServerFull()) {
             pause(RETRY_MS);
         }
         return arrived.isEmpty() && !isPaused;
-    }
-
-    private List<PendingRequest> throttled() {
-        List<PendingRequest> requests = new ArrayList<>(arrived.size());
-        long now = System.nanoTime();
-        for (PendingRequest request : arrived) {
-            Call call = traffic.throttler().callOf(request, now);
-            requests.add(call.equals(request.call()) ? request : request.withCall(call));
-        }
-        return requests;
     }
 
     /**
@@ -333,7 +326,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             isReading = mayRead;
             context.channel().config().setAutoRead(mayRead);
         }
-        share.set(frames.bytes() + pipeline.waitingBytes() + sender.waitingBytes());
+        share.set(frames.bytes() + pipeline.unreservedBytes());
     }
 
     @Override

@@ -11,6 +11,9 @@ public final class ConnectionPlan {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionPlan.class);
     private static final int QUEUED_REQUESTS_MAX = 1000;
 
+    /** An idle connection takes less than half of this. */
+    private static final int HEAP_BYTES_PER_CONNECTION = 8 << 10;
+
     private ConnectionPlan() {}
 
     /** Returns the limits, and logs those of the process. */
@@ -32,7 +35,8 @@ public final class ConnectionPlan {
                 config.sessions().timeoutMaxMs());
     }
 
-    private static int connectionsMax(int configured, ProcessLimits process) {
-        return configured > 0 ? Math.min(configured, process.connectionsMax()) : process.connectionsMax();
+    static int connectionsMax(int configured, ProcessLimits process) {
+        long wanted = configured > 0 ? configured : process.heapBytes() / HEAP_BYTES_PER_CONNECTION;
+        return (int) Math.min(wanted, process.connectionsMax());
     }
 }

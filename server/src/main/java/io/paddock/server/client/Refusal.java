@@ -11,8 +11,11 @@ public enum Refusal {
             "it already has %d connections, the most that maxClientCnxns allows",
             "Close connections that the application does not need, or raise maxClientCnxns"),
     CONNECTIONS(
-            "this server already has %d connections, the most that maxCnxns and the limit on open files allow",
-            "Move clients to other servers, or raise maxCnxns and the limit on open files (ulimit -n)"),
+            "this server already has %d connections, the most that maxCnxns, the heap and the limit on open files allow",
+            "Move clients to other servers, or raise maxCnxns, PADDOCK_HEAP and the limit on open files (ulimit -n)"),
+    SESSIONS(
+            "no memory is left for a new session (paddock.clientBytesMax)",
+            "Find the clients that abandon sessions with 'dump', or raise PADDOCK_HEAP"),
     CONNECTION_RATE(
             "clients are connecting faster than connection_throttle_tokens allows",
             "Clients retry by themselves; if this lasts, raise connection_throttle_tokens"),
@@ -27,7 +30,7 @@ public enum Refusal {
             "Reduce the load, or raise request_throttle_max_requests"),
     SLOW_READER(
             "it does not read its replies and events: %s",
-            "Check whether the client is paused or its network is slow, or raise paddock.outboxBytesMax"),
+            "Check whether the client is paused or its network is slow, or raise paddock.outboxBytesMax or PADDOCK_HEAP"),
     NO_HANDSHAKE(
             "it sent nothing for %d ms after it connected",
             "Have health checks send ruok; otherwise check the network between the client and this server"),

@@ -16,13 +16,10 @@ import java.util.function.IntConsumer;
  */
 final class RequestMemory {
 
-    /** Shorter requests reserve nothing. */
+    /** Shorter requests never reserve memory. */
+    private static final int TINY_BYTES = 1 << 10;
+    /** Shorter requests reserve memory only while the budget is {@link MemoryBudget#isCrowded crowded}. */
     private static final int LONG_BYTES = 32 << 10;
-    /**
-     * The number of copies of a write in memory: received, decoded, in its batch, in the log entry, on the way to the
-     * followers, applied.
-     */
-    private static final int COPIES = 6;
     /** If earlier long requests of the connection exceed this size, no further one is read. */
     private static final int WORKED_ON_BYTES_MAX = 1 << 20;
 
@@ -62,7 +59,10 @@ final class RequestMemory {
 
     /** Returns whether a request of this length may be read. If not, the callback reports when there is memory. */
     boolean isHeldFor(int length) {
-        if (length <= LONG_BYTES || isHeld) {
+        if (length <= TINY_BYTES || isHeld) {
+            return true;
+        }
+        if (length <= LONG_BYTES && !isAwaited() && !budget.isCrowded()) {
             return true;
         }
         if (workedOn.get() > WORKED_ON_BYTES_MAX) {
@@ -73,7 +73,7 @@ final class RequestMemory {
             }
         }
         waitingLength = 0;
-        long bytes = (long) length * COPIES;
+        long bytes = (long) length * HeldMemory.COPIES;
         if (isAwaited) {
             return false;
         }

@@ -8,6 +8,7 @@ import io.paddock.server.metrics.Timing;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OpCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -87,6 +88,20 @@ public final class RequestThrottler {
         for (int i = 0; i < count; i++) {
             statistics.count(Counter.STALE_REQUESTS_DROPPED);
         }
+    }
+
+    /** Returns the requests, with refusals in place of those that have waited too long. */
+    List<PendingRequest> throttled(List<PendingRequest> arrived) {
+        if (!isEnabled()) {
+            return arrived;
+        }
+        List<PendingRequest> requests = new ArrayList<>(arrived.size());
+        long now = System.nanoTime();
+        for (PendingRequest request : arrived) {
+            Call call = callOf(request, now);
+            requests.add(call.equals(request.call()) ? request : request.withCall(call));
+        }
+        return requests;
     }
 
     /** Returns the call of a request, or a refusal if the request has waited too long. */

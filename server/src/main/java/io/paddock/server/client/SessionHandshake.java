@@ -92,6 +92,10 @@ final class SessionHandshake {
         if (hello.lastZxidSeen() > gate.path().zxid() && !movesWithWhatItSaw(isReadOnly)) {
             return catchUp(isReadOnly, retry);
         }
+        if (isNew() && !isReadOnly && !pipeline.mayOpenSession()) {
+            gate.statistics().count(Counter.CONNECTION_REJECTED);
+            return refuse(Refusal.SESSIONS);
+        }
         if (gate.skipsAcl()) {
             pipeline.addIdentity(AccessPolicy.UNCHECKED);
         }

@@ -5,19 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.paddock.budget.MemoryBudget;
+import io.paddock.acl.Acl;
+import io.paddock.budget.HeldMemory;
 import io.paddock.command.Command;
+import io.paddock.raft.Wait;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.ProcessLimits;
 import io.paddock.server.process.SocketBudget;
 import io.paddock.server.request.pipeline.OneServer;
 import io.paddock.server.request.wire.OpCode;
 import io.paddock.server.request.write.ServerRequester;
 import io.paddock.server.security.auth.AccessPlan;
 import io.paddock.session.Owner;
+import io.paddock.session.SessionTable;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +47,7 @@ class ServerGateTest {
     private static final int WATCHES = 6_000;
     private static final int PING_XID = -2;
     private static final int PING_REPLY_BYTES = 20;
+    private static final int SET_DATA_REPLY_BYTES = 88;
 
     @TempDir
     private Path folder;
@@ -68,7 +74,7 @@ class ServerGateTest {
                 1,
                 AccessPlan.policy(config, statistics),
                 statistics,
-                new MemoryBudget(CACHE_BYTES),
+                server.budget(),
                 new ServerGate.WordThreads(Runnable::run, Runnable::run));
     }
 
@@ -175,6 +181,99 @@ class ServerGateTest {
             sent += sentBytes(channel);
         }
         assertThat(statistics.packetsReceived()).isEqualTo(received + 1);
+    }
+
+    @Test
+    void shortWritesOfManyClientsStayNearTheBudgetAndAreAllAnswered() {
+        List<EmbeddedChannel> channels =
+                Stream.generate(this::connect).limit(20).toList();
+        int writes = 10;
+        int dataBytes = 30_000;
+
+        for (EmbeddedChannel channel : channels) {
+            ByteBuf requests = Unpooled.buffer();
+            for (int xid = 1; xid <= writes; xid++) {
+                requests.writeInt(5 * Integer.BYTES + 1 + dataBytes)
+                        .writeInt(xid)
+                        .writeInt(OpCode.SET_DATA.number());
+                requests.writeInt(1)
+                        .writeByte('/')
+                        .writeInt(dataBytes)
+                        .writeZero(dataBytes)
+                        .writeInt(-1);
+            }
+            channel.writeInbound(requests);
+        }
+
+        assertThat((long) server.batcher().outstanding() * dataBytes * HeldMemory.COPIES)
+                .isLessThan(server.budget().bytesMax() * 5 / 4);
+        Wait.until("all writes are applied", () -> {
+            channels.forEach(EmbeddedChannel::runPendingTasks);
+            if (server.batcher().outstanding() > 0) {
+                server.applyNext();
+            }
+            return server.budget().bytes() == 0;
+        });
+        assertThat(channels).allMatch(channel -> sentBytes(channel) == writes * SET_DATA_REPLY_BYTES);
+    }
+
+    @Test
+    void aWatcherIsDisconnectedWhenNoMemoryIsLeftForItsEvent() {
+        EmbeddedChannel channel = connect();
+        ByteBuf watch = Unpooled.buffer().writeInt(4 * Integer.BYTES + 1).writeInt(1);
+        channel.writeInbound(watch.writeInt(OpCode.ADD_WATCH.number())
+                .writeInt(1)
+                .writeByte('/')
+                .writeInt(1));
+        sentBytes(channel);
+        server.budget().addUnsent(server.budget().bytesMax());
+
+        Command create = new Command.Create(
+                Command.CreateForm.CREATE, "/" + "x".repeat(10_000), Bytes.EMPTY, Acl.OPEN.entries(), 0, 0);
+        server.batcher().add(ServerRequester.write(new Owner(ID, 0), create, outcome -> {}));
+        server.applyNext();
+        channel.runPendingTasks();
+
+        assertThat(sentBytes(channel)).isZero();
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aNewSessionIsRefusedOnlyWhenManySessionsExistAndTheBudgetIsUsedUp() {
+        leadership.leaderChanged(OptionalInt.of(ID));
+        leadership.ready();
+        long others = server.budget().bytesMax() * 7 / 8;
+        server.budget().addLasting(others);
+        assertThat(getsNewSession()).isTrue();
+
+        for (int i = 0; i < 1_024; i++) {
+            server.makeSession();
+        }
+
+        assertThat(server.budget().bytes()).isEqualTo(others + 1_024 * SessionTable.SESSION_BYTES);
+        assertThat(getsNewSession()).isFalse();
+        assertThat(connect().isOpen()).as("an existing session moves here").isTrue();
+        server.budget().addLasting(-others);
+        assertThat(getsNewSession()).isTrue();
+    }
+
+    private boolean getsNewSession() {
+        EmbeddedChannel channel = new EmbeddedChannel(new ClientConnection(gate));
+        channel.writeInbound(handshake(0, 0, Bytes.of(new byte[16])));
+        channel.runPendingTasks();
+        if (server.batcher().outstanding() > 0) {
+            server.applyNext();
+            channel.runPendingTasks();
+        }
+        return sentBytes(channel) > 0;
+    }
+
+    @Test
+    void aSmallHeapLimitsTheConnectionsUnlessMaxCnxnsIsSet() {
+        ProcessLimits process = new ProcessLimits(1 << 20, 0, ProcessLimits.UNLIMITED, 128 << 20, 128 << 20);
+
+        assertThat(ConnectionPlan.connectionsMax(0, process)).isEqualTo(16_384);
+        assertThat(ConnectionPlan.connectionsMax(50_000, process)).isEqualTo(50_000);
     }
 
     /** Opens a connection that has a session. */

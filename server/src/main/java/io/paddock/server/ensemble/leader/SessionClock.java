@@ -51,9 +51,9 @@ public final class SessionClock {
         dueMs = Math.min(dueMs, nowMs + session.timeoutMs());
     }
 
-    /** Records that the client of a session was heard from. */
+    /** Records that the client of a session was heard from. A report may arrive after its session has ended. */
     public synchronized void heard(long sessionId, long nowMs) {
-        heardMs.put(sessionId, nowMs);
+        heardMs.replace(sessionId, nowMs);
     }
 
     /** Forgets a session that was closed. */

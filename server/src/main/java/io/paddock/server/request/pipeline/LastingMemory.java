@@ -16,15 +16,18 @@ import io.paddock.watch.WatchTable;
 import java.util.function.ToLongFunction;
 
 /**
- * The memory that one client makes this server hold until it gives it up: watches, ephemerals and identities. When the
+ * The memory that one client makes this server hold until it gives it up: its session, watches, ephemerals and identities. When the
  * budget is nearly used up, a client that holds much cannot add to it, but others can still add a little.
  *
- * <p>Guarded by the publish lock, except for {@link #prove} and {@link #close}, which only the event loop calls.
+ * <p>Guarded by the publish lock, except for {@link #mayOpenSession}, {@link #prove} and {@link #close}, which only the event loop calls.
  */
 final class LastingMemory {
 
     /** A user name and a hash fit into this. The server always accepts that much. */
-    private static final int SHORT_IDENTITY_BYTES = 300;
+    private static final int SHORT_IDENTITY_CHARS = 300;
+
+    /** The heap of an identity without its characters. */
+    private static final int IDENTITY_BYTES = 120;
 
     private static final int SMALL_TABLES_DIVISOR = 16;
 
@@ -32,6 +35,7 @@ final class LastingMemory {
     private final MemoryBudget budget;
     private final ServerStatistics statistics;
     private final ConnectedClient client;
+    private long identityChars;
     private long identityBytes;
 
     LastingMemory(PublishedState state, MemoryBudget budget, ServerStatistics statistics, ConnectedClient client) {
@@ -86,6 +90,22 @@ final class LastingMemory {
                 && state.machine().tableBytes() + bytes > budget.bytesMax() / SMALL_TABLES_DIVISOR;
     }
 
+    /**
+     * Returns whether there is memory for another session. Sessions have the reserve for clients that hold little, and
+     * nothing else can block the first ones. Takes the publish lock.
+     */
+    boolean mayOpenSession() {
+        if (!budget.refuses(SessionTable.SESSION_BYTES, 0)) {
+            return true;
+        }
+        state.lock().lockShared();
+        try {
+            return state.machine().sessions().sessionBytes() < budget.bytesMax() / SMALL_TABLES_DIVISOR;
+        } finally {
+            state.lock().unlockShared();
+        }
+    }
+
     private boolean refuses(long bytes) {
         return bytes > 0 && budget.refuses(bytes) && budget.refuses(bytes, held());
     }
@@ -97,11 +117,13 @@ final class LastingMemory {
         return watches * WatchTable.bytesOf("") + ephemerals * SessionTable.ephemeralBytes("") + identityBytes;
     }
 
-    /** Counts the bytes of an identity. Returns false if there is no memory for it. */
-    boolean prove(long bytes) {
-        if (identityBytes + bytes > SHORT_IDENTITY_BYTES && budget.refuses(bytes, identityBytes)) {
+    /** Counts an identity of this length. Returns false if there is no memory for it. */
+    boolean prove(int chars) {
+        long bytes = IDENTITY_BYTES + (long) chars;
+        if (identityChars + chars > SHORT_IDENTITY_CHARS && budget.refuses(bytes, identityBytes)) {
             return false;
         }
+        identityChars += chars;
         identityBytes += bytes;
         budget.addLasting(bytes);
         return true;

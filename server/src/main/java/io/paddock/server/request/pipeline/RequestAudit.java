@@ -24,7 +24,8 @@ final class RequestAudit {
     /** A write takes effect even if its client has closed the connection. An operator request does not run then. */
     static void completed(AuditLog audit, PendingRequest write, Outcome outcome, boolean isClosed) {
         if (write.call() instanceof Call.Write call) {
-            audit.answered(write.opCode(), call.command(), outcome, write.requester().sessionId(), write.identities());
+            audit.answered(
+                    write.opCode(), call.command(), outcome, write.requester().sessionId(), write.identities());
         } else if (outcome.error() != ErrorCode.OK) {
             refused(audit, write, outcome.error().name());
         } else if (isClosed) {

@@ -74,6 +74,7 @@ public final class RequestPipeline implements ConnectedClient {
     private boolean isAwaited;
     private int waiting;
     private long waitingBytes;
+    private long unreservedBytes;
     private boolean isBehind;
     private volatile boolean isReadingPaused;
     private volatile boolean isClosed;
@@ -192,6 +193,11 @@ public final class RequestPipeline implements ConnectedClient {
         return identity.scheme().length() + identity.id().length();
     }
 
+    /** Returns whether there is memory for a new session. Only for the event loop, without a lock. */
+    public boolean mayOpenSession() {
+        return lasting.mayOpenSession();
+    }
+
     /**
      * Requests a session. The reply completes the handshake. Only for the event loop.
      *
@@ -277,6 +283,7 @@ public final class RequestPipeline implements ConnectedClient {
     private void look() {
         waiting = queue.size();
         waitingBytes = queue.bytes();
+        unreservedBytes = queue.unreservedBytes();
         isBehind = queue.isBehind();
     }
 
@@ -287,7 +294,12 @@ public final class RequestPipeline implements ConnectedClient {
         return waiting;
     }
 
-    /** Returns their approximate memory. Only for the event loop. */
+    /** Returns how much heap they need without having reserved it. Only for the event loop. */
+    public long unreservedBytes() {
+        return unreservedBytes;
+    }
+
+    /** Returns their approximate size. Only for the event loop. */
     public long waitingBytes() {
         return waitingBytes;
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.request.pipeline;
 
+import io.paddock.budget.HeldMemory;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.Room;
@@ -36,6 +37,8 @@ final class RequestQueue {
 
     /** The size of a portion, after which others have their turn. */
     static final int PORTION_BYTES = 256 << 10;
+    /** The same while the budget is used up, because a client that does not read keeps its portion in memory. */
+    private static final int SMALL_PORTION_BYTES = 8 << 10;
     /** The minimum that a reply counts for, because even a short one takes time. */
     private static final int ANSWER_BYTES_MIN = 256;
     /** The approximate memory of a request, without its own bytes. */
@@ -54,6 +57,7 @@ final class RequestQueue {
 
     private int writes;
     private long bytes;
+    private long unreservedBytes;
     /** Whether a read after the last write may be slow. */
     private boolean hasSlowRead;
 
@@ -84,9 +88,19 @@ final class RequestQueue {
         return queue.size();
     }
 
-    /** Returns the approximate memory of the requests. */
+    /** Returns the approximate size of the requests. */
     long bytes() {
         return bytes;
+    }
+
+    /** Returns how much heap the requests need without having reserved it. */
+    long unreservedBytes() {
+        return unreservedBytes;
+    }
+
+    private static long unreservedBytes(PendingRequest request) {
+        boolean isReserved = !request.memory().equals(HeldMemory.NONE);
+        return REQUEST_BYTES + (isReserved ? 0 : (long) request.bytes() * HeldMemory.COPIES);
     }
 
     /** Adds a request. Returns false for a write that must wait for the reads before it. Only for the event loop. */
@@ -103,6 +117,7 @@ final class RequestQueue {
         }
         queue.add(next);
         bytes += REQUEST_BYTES + next.bytes();
+        unreservedBytes += unreservedBytes(next);
         return true;
     }
 
@@ -135,7 +150,8 @@ final class RequestQueue {
         if (isLoading || isAwaitingRoom || !isAnswerable(queue.peek()) || !link.isTaking()) {
             return 0;
         }
-        portionLeft = PORTION_BYTES;
+        int portion = parts.budget().isFull() ? SMALL_PORTION_BYTES : PORTION_BYTES;
+        portionLeft = portion;
         StateStore store = parts.state().store();
         for (PendingRequest head = queue.peek(); portionLeft > 0 && isAnswerable(head); head = queue.peek()) {
             UnloadedRecords missing = reads.answer(head, store.view(), OptionalLong.empty());
@@ -148,7 +164,7 @@ final class RequestQueue {
                 break;
             }
         }
-        return PORTION_BYTES - portionLeft;
+        return portion - portionLeft;
     }
 
     /** Called when a reply of this length was added to the outbox. */
@@ -160,6 +176,7 @@ final class RequestQueue {
     void remove() {
         PendingRequest done = queue.remove();
         bytes -= REQUEST_BYTES + done.bytes();
+        unreservedBytes -= unreservedBytes(done);
         if (done.call().isWrite()) {
             writes--;
         } else {
@@ -322,6 +339,7 @@ final class RequestQueue {
         }
         queue.clear();
         bytes = 0;
+        unreservedBytes = 0;
         if (!isLoading) {
             releaseRoom();
         }

@@ -193,10 +193,10 @@ public final class PublishedState {
         countTables();
     }
 
-    /** Updates the budget after ephemerals, containers, TTL znodes or quotas were added or removed. The caller holds the lock exclusively. */
+    /** Updates the budget after sessions, ephemerals, containers, TTL znodes or quotas were added or removed. The caller holds the lock exclusively. */
     @SuppressWarnings("GuardedBy") // as above
     public void countTables() {
-        long bytes = machine.sessions().ephemeralBytes() + machine.tableBytes();
+        long bytes = machine.sessions().sessionBytes() + machine.sessions().ephemeralBytes() + machine.tableBytes();
         if (bytes != tableBytes) {
             budget.addLasting(bytes - tableBytes);
             tableBytes = bytes;

@@ -13,7 +13,8 @@ import io.paddock.budget.MemoryBudget;
  * thread exclusively. The exceptions are pings and handshakes, whose position does not matter.
  *
  * <p>Long parts of frames, such as the data of a znode, are encoded only when they are taken. Until then they count
- * against the memory budget.
+ * against the memory budget. So do the encoded bytes, until they are {@link #sent}. If there is no memory for an event,
+ * the queue {@link #hasOverflowed overflows}.
  */
 public final class Outbox {
 
@@ -22,6 +23,11 @@ public final class Outbox {
     private static final int PORTION_BYTES = 32 << 10;
     /** With less room than this, a portion is full. The shortest piece of a long part fits into more. */
     private static final int ROOM_BYTES_MIN = 64;
+
+    /** Each connection may hold this much without the budget. */
+    private static final int UNCOUNTED_BYTES_MAX = 4 << 10;
+    /** Netty doubles a buffer, but adds at most this much. */
+    private static final int GROWTH_BYTES_MAX = 4 << 20;
 
     private final ByteBufAllocator allocator;
     private final MemoryBudget budget;
@@ -38,6 +44,16 @@ public final class Outbox {
 
     @GuardedBy("this")
     private boolean isClosed;
+
+    /** The memory of the last buffer that was taken, until it is sent. */
+    @GuardedBy("this")
+    private int sendingBytes;
+
+    /** The unsent memory that the budget includes. */
+    @GuardedBy("this")
+    private long countedBytes;
+
+    private volatile boolean hasOverflowed;
 
     /** Whether the last {@link #take} left something. */
     private volatile boolean hasMore;
@@ -60,7 +76,7 @@ public final class Outbox {
     }
 
     /**
-     * An encoded frame for many connections. If nothing else waits, its bytes are not copied.
+     * An encoded event for many connections. If nothing else waits, its bytes are not copied.
      *
      * @param bytes the frame with its length; not copied
      */
@@ -77,6 +93,42 @@ public final class Outbox {
         if (isClosed) {
             return 0;
         }
+        if (frame instanceof Made event && !hasRoom(event.bytes().length)) {
+            hasOverflowed = true;
+            drop();
+            return 0;
+        }
+        int length = add(frame);
+        count();
+        return length;
+    }
+
+    @GuardedBy("this")
+    private boolean hasRoom(int length) {
+        if (length <= waiting.writableBytes()) {
+            return true;
+        }
+        long growth = Math.max(length, Math.min(waiting.capacity(), GROWTH_BYTES_MAX));
+        return unsentBytes() + growth <= UNCOUNTED_BYTES_MAX || !budget.refusesUnsent(growth, unsentBytes());
+    }
+
+    @GuardedBy("this")
+    private long unsentBytes() {
+        return (long) waiting.capacity() + sendingBytes;
+    }
+
+    @GuardedBy("this")
+    private void count() {
+        long bytes = unsentBytes() > UNCOUNTED_BYTES_MAX ? unsentBytes() : 0;
+        if (bytes != countedBytes) {
+            long change = bytes - countedBytes;
+            countedBytes = bytes;
+            budget.addUnsent(change);
+        }
+    }
+
+    @GuardedBy("this")
+    private int add(Frame frame) {
         if (frame instanceof Made made && waiting.capacity() == 0) {
             waiting = Unpooled.wrappedBuffer(made.bytes());
             isMade = true;
@@ -107,7 +159,7 @@ public final class Outbox {
         return length;
     }
 
-    /** Returns the number of waiting bytes, without long parts, which count against the budget. */
+    /** Returns the number of waiting bytes, without long parts. */
     public synchronized int backlog() {
         return waiting.readableBytes();
     }
@@ -117,7 +169,21 @@ public final class Outbox {
         return hasMore;
     }
 
-    /** Returns the waiting bytes or the next portion of them, or an empty buffer. The caller must release it. */
+    /** Returns whether the queue has closed because there was no memory for an event. The connection must end then. */
+    public boolean hasOverflowed() {
+        return hasOverflowed;
+    }
+
+    /** Records that the socket has accepted the taken bytes. */
+    public synchronized void sent() {
+        sendingBytes = 0;
+        count();
+    }
+
+    /**
+     * Returns the waiting bytes or the next portion of them, or an empty buffer. The caller must release it, and takes
+     * more only when it is sent.
+     */
     public synchronized ByteBuf take() {
         if (!longParts.isEmpty()) {
             return takePortion();
@@ -126,6 +192,8 @@ public final class Outbox {
         waiting = Unpooled.EMPTY_BUFFER;
         isMade = false;
         hasMore = false;
+        sendingBytes = taken.capacity();
+        count();
         return taken;
     }
 
@@ -148,10 +216,18 @@ public final class Outbox {
 
     /** Drops the waiting bytes and everything that is appended later. */
     public synchronized void close() {
+        drop();
+        sent();
+    }
+
+    /** Taken bytes stay in memory until the connection has ended. */
+    @GuardedBy("this")
+    private void drop() {
         isClosed = true;
         budget.release(longParts.bytes());
         longParts.clear();
         waiting.release();
         waiting = Unpooled.EMPTY_BUFFER;
+        count();
     }
 }

@@ -24,6 +24,17 @@ final class SessionClockTest {
     }
 
     @Test
+    void aLateReportOfAClosedSessionLeavesNoRecord() {
+        Session session = sessions.get(0);
+        clock.attached(session, 0);
+        clock.forget(session.id());
+
+        clock.heard(session.id(), 1000);
+
+        assertThat(clock.remainingMs(session, 2000)).isEqualTo(TIMEOUT_MS);
+    }
+
+    @Test
     void aSilentSessionExpiresAfterItsTimeoutAndNotBefore() {
         expired(0);
         expired(2000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.acl.Acl;
 import io.paddock.acl.AclEntry;
+import io.paddock.acl.Identity;
 import io.paddock.command.Command;
 import io.paddock.command.Command.CreateForm;
 import io.paddock.outcome.ErrorCode;
@@ -78,6 +79,15 @@ final class CountedMemoryTest {
 
         assertThat(read(new Call.GetChildren("/some", false, false))).isZero();
         assertThat(read(new Call.GetChildren("/many", false, false))).isEqualTo(THROTTLED);
+        assertThat(server.budget().bytes()).isZero();
+    }
+
+    @Test
+    void shortIdentitiesCountWithTheirObjectsUntilTheConnectionCloses() {
+        IntStream.range(0, 1_000).forEach(i -> client.pipeline().addIdentity(new Identity("digest", i + ":x")));
+
+        assertThat(server.budget().bytes()).isGreaterThan(100_000);
+        client.pipeline().close(List.of());
         assertThat(server.budget().bytes()).isZero();
     }
 

@@ -148,7 +148,7 @@ public final class OneServer {
     }
 
     /** Returns the memory budget for clients. */
-    MemoryBudget budget() {
+    public MemoryBudget budget() {
         return budget;
     }
 
@@ -267,6 +267,7 @@ public final class OneServer {
                 out.writeBytes(portion);
                 portion.release();
             } while (outbox.hasMore());
+            outbox.sent();
             while (out.isReadable()) {
                 ByteBuf frame = out.readSlice(out.readInt());
                 frames.add(new Frame(frame.readInt(), frame.readLong(), frame.readInt()));

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +57,48 @@ class OutboxTest {
         assertThat(outbox.backlog()).isZero();
         outbox.append(number(2));
         assertThat(taken(outbox)).containsExactly(0, 0, 0, 4, 0, 0, 0, 2);
+    }
+
+    @Test
+    void eventsOverflowOnlyTheOutboxesThatAreNotRead() {
+        Outbox.Frame longEvent = ReplyWriter.event(Change.Kind.CREATED, "/" + "x".repeat(10_000), 7);
+        List<Outbox> paused =
+                Stream.generate(() -> new Outbox(allocator, budget)).limit(10).toList();
+
+        for (int i = 0; i < 100; i++) {
+            paused.forEach(other -> other.append(longEvent));
+            outbox.append(longEvent);
+            assertThat(taken(outbox)).hasSizeGreaterThan(10_000);
+            assertThat(allocator.metric().usedDirectMemory()).isLessThan(budget.bytesMax());
+        }
+
+        assertThat(paused).allMatch(Outbox::hasOverflowed);
+        assertThat(outbox.hasOverflowed()).isFalse();
+    }
+
+    @Test
+    void takenBytesCountUntilTheyAreSent() {
+        outbox.append(ReplyWriter.event(Change.Kind.CREATED, "/" + "x".repeat(10_000), 7));
+
+        taken(outbox);
+
+        assertThat(budget.bytes()).isGreaterThan(10_000);
+        outbox.sent();
+        assertThat(budget.bytes()).isZero();
+    }
+
+    @Test
+    void takenBytesCountAfterAnOverflowUntilTheConnectionHasEnded() {
+        Outbox.Frame longEvent = ReplyWriter.event(Change.Kind.CREATED, "/" + "x".repeat(400_000), 7);
+        outbox.append(longEvent);
+        taken(outbox);
+
+        outbox.append(longEvent);
+
+        assertThat(outbox.hasOverflowed()).isTrue();
+        assertThat(budget.bytes()).isGreaterThan(400_000);
+        outbox.close();
+        assertThat(budget.bytes()).isZero();
     }
 
     @Test
