@@ -9,6 +9,7 @@ import static io.paddock.cluster.extreme.Dimension.IN_FLIGHT;
 import static io.paddock.cluster.extreme.Dimension.NAME;
 import static io.paddock.cluster.extreme.Dimension.PARTS;
 import static io.paddock.cluster.extreme.Dimension.QUOTAS;
+import static io.paddock.cluster.extreme.Dimension.WATCHES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.checker.ReplicaChecker;
@@ -33,11 +34,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,24 +49,28 @@ import org.junit.jupiter.api.Test;
 /**
  * Takes each {@link Dimension} to its limit, against three servers with a heap of 128 MB. With {@code
  * -Dextreme.minutes=N} it goes through all dimensions and pairs in a random order instead of a few; {@code
- * -Dextreme.seed} repeats that.
+ * -Dextreme.seed} repeats that. {@code -Dextreme.rounds=DEPTH+QUOTAS,ACL} runs these rounds once.
  */
 final class ExtremeRequestsTest {
 
     private static final EnsembleSettings SETTINGS = EnsembleSettings.of(ServerKind.PADDOCK, 3)
             .withConfig("maxSessionTimeout", Integer.toString(Sender.SESSION_TIMEOUT_MS))
             .withJvmArgument("-Dzookeeper.extendedTypesEnabled=true")
+            .withJvmArgument("-Dio.netty.allocator.type=pooled")
             .withJvmArgument("-Xmx128m")
+            // A recursion over the tree overflows this stack at a depth that a round can afford.
+            .withJvmArgument("-Xss256k")
             .withJvmArgument("-XX:+ExitOnOutOfMemoryError");
 
     private static final long MB = 1 << 20;
 
     /** More than the heap. */
-    private static final long LONG_RUN_BYTES = Long.getLong("extreme.megabytes", 160) * MB;
+    private static final long LONG_RUN_BYTES = Long.getLong("extreme.megabytes", 140) * MB;
 
     private static LocalEnsemble ensemble;
 
     private int rounds;
+    private Duration timeOfKilledServers = Duration.ZERO;
 
     @BeforeAll
     static void start() throws Exception {
@@ -84,8 +91,8 @@ final class ExtremeRequestsTest {
     void allServersSurviveExtremeRequestsAndRestartWithAnEmptyBudget() throws Exception {
         try {
             long minutes = Long.getLong("extreme.minutes", 0);
-            if (minutes > 0) {
-                search(Deadline.in(Duration.ofMinutes(minutes)), Long.getLong("extreme.seed", System.nanoTime()));
+            if (minutes > 0 || System.getProperty("extreme.rounds") != null) {
+                search(minutes, Long.getLong("extreme.seed", System.nanoTime()));
             } else {
                 runTheCostliestPairs();
             }
@@ -102,40 +109,84 @@ final class ExtremeRequestsTest {
     private void runTheCostliestPairs() throws Exception {
         Random random = new Random(1);
         run(Shape.of(EnumSet.of(IDENTITIES, ACL), 3 * MB, random), () -> null);
-        run(Shape.of(EnumSet.of(ACL, EPHEMERALS), 40 * MB, random), () -> null);
+        run(Shape.of(EnumSet.of(ACL, EPHEMERALS), 140 * MB, random), () -> null);
         run(Shape.of(EnumSet.of(PARTS, IN_FLIGHT), 12 * MB, random), () -> null);
         run(Shape.of(EnumSet.of(DEPTH, QUOTAS), 4 * MB, random), () -> null);
         run(Shape.of(EnumSet.of(NAME, CONTAINERS), 4 * MB, random), () -> null);
+        run(Shape.of(EnumSet.of(NAME, WATCHES), 10 * MB, new Random(2)), () -> null);
     }
 
-    private void search(Deadline end, long seed) throws Exception {
+    /** @param minutes no round begins after this time; 0 to run each round once */
+    private void search(long minutes, long seed) throws Exception {
         System.out.println("repeat with -Dextreme.seed=" + seed);
-        Random random = new Random(seed);
-        List<Set<Dimension>> all = Dimension.aloneAndInPairs();
-        Collections.shuffle(all, random);
-        for (int next = Integer.getInteger("extreme.skip", 0); !end.hasPassed(); next++) {
-            Random ofRound = new Random(seed + next);
-            Shape shape = Shape.of(all.get(next % all.size()), LONG_RUN_BYTES, ofRound);
-            boolean restarts = ofRound.nextInt(4) == 0 || shape.has(DEPTH);
+        List<Set<Dimension>> all = chooseRounds(seed);
+        Deadline end = Deadline.in(Duration.ofMinutes(minutes));
+        IntPredicate runs = number -> (minutes > 0 ? !end.hasPassed() : number < all.size());
+        for (int next = Integer.getInteger("extreme.skip", 0); runs.test(next); next++) {
+            Set<Dimension> extremes = all.get(next % all.size());
+            // The first numbers of similar seeds are similar.
+            Random ofRound = new Random(new SplittableRandom(seed + next).nextLong());
             rounds = next;
-            run(shape, () -> restarts ? restart() : null);
+            if (extremes.contains(Dimension.SESSIONS)) {
+                floodWithSessions();
+            } else {
+                Shape shape = Shape.of(extremes, LONG_RUN_BYTES, ofRound);
+                boolean restarts = ofRound.nextInt(6) == 0 || (shape.has(DEPTH) && shape.has(QUOTAS));
+                run(shape, () -> restarts ? restart() : null);
+            }
             awaitEmptyBudgets();
         }
     }
 
+    private static List<Set<Dimension>> chooseRounds(long seed) {
+        String chosen = System.getProperty("extreme.rounds");
+        if (chosen != null) {
+            return Dimension.parse(chosen);
+        }
+        List<Set<Dimension>> all = Dimension.aloneAndInPairs();
+        Collections.shuffle(all, new Random(seed));
+        return all;
+    }
+
     private void run(Shape shape, Callable<?> inBetween) throws Exception {
         long begin = System.nanoTime();
+        Duration workBefore = processorTime();
         System.out.println("round " + rounds + ": " + shape);
         Map<Integer, Long> errors = new ExtremeRound(ensemble, "/" + rounds++, shape).run(inBetween);
         System.out.println("  replies by error " + errors + " in "
-                + Duration.ofNanos(System.nanoTime() - begin).toMillis() + " ms");
+                + Duration.ofNanos(System.nanoTime() - begin).toMillis() + " ms, with "
+                + processorTime().minus(workBefore).toMillis() + " ms of processor time");
+    }
+
+    /** After the restart, all sessions expire at the same moment. */
+    private void floodWithSessions() throws Exception {
+        System.out.println("round " + rounds++ + ": sessions");
+        double before = figure(ensemble.server(1), "zk_global_sessions");
+        long sessions = SessionFlood.run(ensemble);
+        System.out.println("  opened " + sessions);
+        assertThat(sessions).isPositive();
+        assertThat(ensemble.servers()).allMatch(ServerProcess::isAlive);
+        restart();
+        Deadline.in(Duration.ofMinutes(10))
+                .await("the sessions expire", () -> figure(ensemble.server(1), "zk_global_sessions") <= before);
+    }
+
+    /** Returns the time of the clients and all servers, which hardly depends on the other load of the machine. */
+    private Duration processorTime() {
+        return Stream.concat(
+                        Stream.of(ProcessHandle.current()),
+                        ProcessHandle.current().children())
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .reduce(timeOfKilledServers, Duration::plus);
     }
 
     /** Kills all servers, so that they apply the last entries again. */
-    private static LocalEnsemble restart() throws Exception {
+    private LocalEnsemble restart() throws Exception {
+        Duration before = processorTime();
         for (ServerProcess server : ensemble.servers()) {
             server.kill9();
         }
+        timeOfKilledServers = timeOfKilledServers.plus(before.minus(processorTime()));
         for (ServerProcess server : ensemble.servers()) {
             server.start();
         }

@@ -32,7 +32,10 @@ final class ExtremeRound {
      */
     private static final Set<Integer> ALLOWED = Set.of(0, Sender.CONNECTION_LOSS, -8, -111, -114, -127, NO_NODE, -110);
 
+    private static final int PAUSED_WATCHERS = 50;
+
     private final LocalEnsemble ensemble;
+    private final int pausedWatchers;
     private final boolean mayRefuseAll;
     private final Map<Integer, Long> errors = new ConcurrentSkipListMap<>();
     private final Map<Script, Sender> clients = new LinkedHashMap<>();
@@ -44,11 +47,13 @@ final class ExtremeRound {
     /** @param name the beginning of all paths */
     ExtremeRound(LocalEnsemble ensemble, String name, Shape shape) {
         this.ensemble = ensemble;
+        this.pausedWatchers = shape.has(Dimension.WATCHES) ? PAUSED_WATCHERS : 0;
         this.mayRefuseAll = shape.has(Dimension.IDENTITIES);
         for (int i = 0; i < shape.clients(); i++) {
             Script script = new Script(shape, name + "-" + i);
-            ServerProcess server = ensemble.server(
-                    1 + Math.floorMod(i + name.hashCode(), ensemble.servers().size()));
+            int turn = name.hashCode() + (shape.usesOneServer() ? 0 : i);
+            ServerProcess server =
+                    ensemble.server(1 + Math.floorMod(turn, ensemble.servers().size()));
             clients.put(script, new Sender(server.address(), script.logins().toList(), errors));
         }
     }
@@ -59,7 +64,10 @@ final class ExtremeRound {
      * @param inBetween runs while the tree exists
      */
     Map<Integer, Long> run(Callable<?> inBetween) throws Exception {
-        try {
+        try (PausedWatchers watchers = new PausedWatchers()) {
+            for (int i = 0; i < pausedWatchers; i++) {
+                watchers.add(ensemble.server(1).address());
+            }
             runAll((script, sender) -> sender.send(script.creation()));
             AtomicBoolean hasLeaves = new AtomicBoolean();
             runAll((script, sender) -> hasLeaves.compareAndSet(false, sender.send(Stream.of(script.firstLeaf())) == 0));
@@ -67,6 +75,7 @@ final class ExtremeRound {
                     .as("the servers accept leaves: %s", errors)
                     .isTrue();
             runAll((script, sender) -> sender.send(script.use()));
+            runAll((script, sender) -> sender.send(script.watchesAgain()));
             runAll((script, sender) -> sender.endSession());
             inBetween.call();
             runAll((script, sender) -> sender.send(script.treeDeletion()));

@@ -5,6 +5,7 @@ import io.paddock.cluster.wire.OpCode;
 import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.wire.WireWriter;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,6 +16,7 @@ record Operation(int opCode, Bytes body) {
     private static final int BODY_BYTES_MAX = 0xfffff - 32;
 
     private static final int PART_HEADER_BYTES = 9;
+    private static final int WATCH_KINDS = 5;
     private static final int ANY = -1;
 
     /** Allows everybody everything. */
@@ -42,6 +44,28 @@ record Operation(int opCode, Bytes body) {
     /** Returns a read that could set a watch. */
     static Operation read(int opCode, String path) {
         return new Operation(opCode, new WireWriter().text(path).bool(false).toBytes());
+    }
+
+    static Operation watchOnce(String path) {
+        return new Operation(
+                OpCode.EXISTS, new WireWriter().text(path).bool(true).toBytes());
+    }
+
+    /** @param mode 0 for a persistent watch, 1 for a recursive one */
+    static Operation addWatch(String path, int mode) {
+        return new Operation(
+                OpCode.ADD_WATCH, new WireWriter().text(path).int32(mode).toBytes());
+    }
+
+    /** @param number chooses the kind of the watches */
+    static Operation setWatches(List<String> paths, int number) {
+        WireWriter body = new WireWriter().int64(Long.MAX_VALUE);
+        for (int kind = 0; kind < WATCH_KINDS; kind++) {
+            List<String> ofKind = kind == number % WATCH_KINDS ? paths : List.of();
+            body.int32(ofKind.size());
+            ofKind.forEach(body::text);
+        }
+        return new Operation(OpCode.SET_WATCHES_2, body.toBytes());
     }
 
     /** Returns a read that has only a path. */

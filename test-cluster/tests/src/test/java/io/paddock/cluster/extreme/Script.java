@@ -13,6 +13,7 @@ final class Script {
     static final String QUOTAS = "/zookeeper/quota";
 
     private static final int CHANGED_MAX = 20_000;
+    private static final int SET_WATCHES_BYTES = 1_000_000;
     private static final long TTL_MS = 3_600_000;
 
     private final Shape shape;
@@ -83,7 +84,25 @@ final class Script {
         Stream<Operation> quotas =
                 IntStream.range(0, quotaZnodes()).mapToObj(i -> Operation.create(quota(i), "count=1000000"));
         Stream<Operation> leaves = IntStream.range(0, shape.leaves()).mapToObj(this::createLeaf);
-        return concat(List.of(chain, inParts(leaves), inParts(quotas)));
+        return concat(List.of(chain, watches(), inParts(leaves), inParts(quotas)));
+    }
+
+    /** Returns a watch for each leaf. One-shot, persistent and recursive watches alternate. */
+    private Stream<Operation> watches() {
+        return IntStream.range(0, shape.has(Dimension.WATCHES) ? shape.leaves() : 0)
+                .mapToObj(i -> i % 3 == 2 ? Operation.watchOnce(leaf(i)) : Operation.addWatch(leaf(i), i % 3));
+    }
+
+    /** Returns what a client sends that has moved with a watch on each leaf. The server may disconnect it. */
+    Stream<Operation> watchesAgain() {
+        int portion = Math.max(1, SET_WATCHES_BYTES / (leaf(shape.leaves()).length() + Integer.BYTES));
+        int watches = shape.has(Dimension.WATCHES) ? shape.leaves() : 0;
+        return IntStream.iterate(0, first -> first < watches, first -> first + portion)
+                .mapToObj(first -> Operation.setWatches(
+                        IntStream.range(first, Math.min(watches, first + portion))
+                                .mapToObj(this::leaf)
+                                .toList(),
+                        first / portion));
     }
 
     /** If two kinds of znodes are extreme, they alternate. */

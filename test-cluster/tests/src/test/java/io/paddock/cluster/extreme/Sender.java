@@ -2,6 +2,8 @@ package io.paddock.cluster.extreme;
 
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.Bytes;
+import io.paddock.cluster.wire.Handshake;
+import io.paddock.cluster.wire.HandshakeReply;
 import io.paddock.cluster.wire.OpCode;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Received;
@@ -31,6 +33,7 @@ final class Sender implements AutoCloseable {
     private final Map<Integer, Long> errors;
     private final List<Operation> logins;
     private Optional<RawClient> client = Optional.empty();
+    private Optional<HandshakeReply> session = Optional.empty();
     private int xid;
 
     /** @param errors thread-safe */
@@ -43,8 +46,9 @@ final class Sender implements AutoCloseable {
     /** Sends all operations, waits for their replies, and returns the last error. */
     int send(Stream<Operation> operations) throws IOException, InterruptedException {
         boolean isNew = client.isEmpty();
-        RawClient open = isNew ? RawClient.openSession(server, SESSION_TIMEOUT_MS) : client.get();
+        RawClient open = isNew ? connect() : client.get();
         client = Optional.of(open);
+        session = Optional.of(open.session());
         try {
             if (isNew && !logins.isEmpty()) {
                 exchange(open, logins.iterator());
@@ -54,6 +58,28 @@ final class Sender implements AutoCloseable {
             errors.merge(CONNECTION_LOSS, 1L, Long::sum);
             close();
             return CONNECTION_LOSS;
+        }
+    }
+
+    /** Resumes the session if there is one, so that no ephemerals are left behind. */
+    private RawClient connect() throws IOException, InterruptedException {
+        Deadline deadline = Deadline.in(PATIENCE);
+        while (true) {
+            RawClient next = RawClient.connect(server);
+            Handshake hello = session.map(earlier -> Handshake.forSession(earlier, SESSION_TIMEOUT_MS, 0))
+                    .orElse(Handshake.forNewSession(SESSION_TIMEOUT_MS));
+            Optional<HandshakeReply> reply = next.handshake(hello, Deadline.in(PATIENCE));
+            if (reply.filter(HandshakeReply::isAccepted).isPresent()) {
+                return next;
+            }
+            next.close();
+            if (reply.isPresent()) {
+                session = Optional.empty();
+            }
+            if (deadline.hasPassed()) {
+                throw new IOException("expected " + server + " to give a session but got " + reply);
+            }
+            Deadline.pause();
         }
     }
 
@@ -85,8 +111,10 @@ final class Sender implements AutoCloseable {
 
     /** Ends the session, if there is one. The next request opens another. */
     void endSession() throws IOException, InterruptedException {
-        if (client.isPresent()) {
-            send(Stream.of(new Operation(OpCode.CLOSE_SESSION, Bytes.EMPTY)));
+        while (session.isPresent()) {
+            if (send(Stream.of(new Operation(OpCode.CLOSE_SESSION, Bytes.EMPTY))) != CONNECTION_LOSS) {
+                session = Optional.empty();
+            }
             close();
         }
     }

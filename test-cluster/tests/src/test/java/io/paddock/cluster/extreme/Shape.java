@@ -32,19 +32,29 @@ record Shape(
     /** The length of an ACL entry in a request. */
     private static final int ENTRY_BYTES = 24;
 
-    /** The weight of a znode without its name, ACL and data. */
-    private static final int ZNODE_BYTES = 300;
+    /** The heap of a decoded ACL entry. */
+    private static final int ENTRY_HEAP_BYTES = 100;
+
+    /** The heap of a znode that is being changed, without its name, ACL and data. */
+    private static final int ZNODE_BYTES = 500;
+
+    /** The longest requests for which a server reserves no memory before it reads them. */
+    private static final int SHORT_REQUEST_BYTES = 32_000;
+
+    private static final int CLIENTS_WITH_SHORT_REQUESTS = 300;
 
     private static final int EXPANSION_BYTES_MAX = 1 << 20;
 
     /**
-     * Chooses the numbers. Two times out of three, a length is the most that fits into a request.
+     * Chooses the numbers. Two times out of three, a length is the most that fits into a request. Many clients send
+     * either such requests, or short ones.
      *
-     * @param bytes about how much the round stores
+     * @param bytes about how much heap the tree would take
      */
     static Shape of(Set<Dimension> extremes, long bytes, Random random) {
         long lengths = Stream.of(NAME, DATA, ACL).filter(extremes::contains).count();
-        int room = (int) (1_000_000 / Math.max(1, lengths));
+        boolean isShort = extremes.contains(IN_FLIGHT) && lengths > 0 && random.nextBoolean();
+        int room = (int) ((isShort ? SHORT_REQUEST_BYTES : 1_000_000) / Math.max(1, lengths));
         int nameChars = extremes.contains(NAME) ? length(room, random) : 0;
         int dataBytes = extremes.contains(DATA) ? length(room, random) : 0;
         int aclEntries = extremes.contains(ACL) ? length(room, random) / ENTRY_BYTES : 0;
@@ -54,18 +64,18 @@ record Shape(
             aclEntries = Math.max(aclEntries, random.nextBoolean() ? 1 : 12);
         }
         int identityChars = identities == 1 ? 30_000 : 5;
-        int clients = extremes.contains(IN_FLIGHT) ? 20 + random.nextInt(60) : 1 + random.nextInt(3);
+        int clients = isShort ? CLIENTS_WITH_SHORT_REQUESTS : clients(extremes, random);
         int copies = extremes.contains(QUOTAS) ? 4 : 1;
-        long share = bytes / clients / copies;
-        int depth = extremes.contains(DEPTH) ? (int) Math.sqrt(share * 0.8) : 1;
+        int depth = extremes.contains(DEPTH) ? (int) Math.sqrt(bytes * 0.8 / clients / Math.min(2, copies)) : 1;
         long expansion = (long) aclEntries * identities * (identityChars + 100);
         long leaf = ZNODE_BYTES
                 + 2L * depth
                 + nameChars
                 + dataBytes
-                + (long) aclEntries * ENTRY_BYTES
+                + (long) aclEntries * ENTRY_HEAP_BYTES
                 + Math.min(expansion, EXPANSION_BYTES_MAX);
-        int leaves = (int) Math.max(1, (share - (long) depth * depth) / leaf);
+        long chains = (long) depth * depth * Math.min(2, copies);
+        int leaves = (int) Math.max(1, (bytes / clients - chains) / copies / leaf);
         if (extremes.contains(IN_FLIGHT)) {
             // The largest subtree that one request deletes.
             leaves = Math.min(leaves, 9_998);
@@ -73,8 +83,20 @@ record Shape(
         return new Shape(extremes, clients, depth, leaves, nameChars, dataBytes, aclEntries, identities, identityChars);
     }
 
+    private static int clients(Set<Dimension> extremes, Random random) {
+        if (extremes.contains(IN_FLIGHT)) {
+            return 20 + random.nextInt(60);
+        }
+        return extremes.contains(DEPTH) ? 1 : 1 + random.nextInt(3);
+    }
+
     private static int length(int max, Random random) {
         return random.nextInt(3) > 0 ? max : (int) (max / Math.pow(1_000, random.nextDouble()));
+    }
+
+    /** Returns whether all clients use the same server, because only together they exceed its heap. */
+    boolean usesOneServer() {
+        return clients == CLIENTS_WITH_SHORT_REQUESTS;
     }
 
     boolean has(Dimension dimension) {
