@@ -43,6 +43,14 @@ record Shape(
 
     private static final int CLIENTS_WITH_SHORT_REQUESTS = 300;
 
+    /** The largest subtree that one request deletes, without its root. */
+    private static final int SUBTREE_LEAVES_MAX = 9_998;
+
+    private static final int SUBTREES = 60;
+
+    /** The least heap of a znode that is being deleted. */
+    private static final int DELETED_ZNODE_BYTES = 240;
+
     private static final int EXPANSION_BYTES_MAX = 1 << 20;
 
     /**
@@ -52,6 +60,10 @@ record Shape(
      * @param bytes about how much heap the tree would take
      */
     static Shape of(Set<Dimension> extremes, long bytes, Random random) {
+        if (extremes.equals(Set.of(IN_FLIGHT))) {
+            long leaves = Math.min(SUBTREE_LEAVES_MAX, bytes / SUBTREES / DELETED_ZNODE_BYTES);
+            return new Shape(extremes, SUBTREES, 1, (int) Math.max(1, leaves), 0, 0, 0, 0, 0);
+        }
         long lengths = Stream.of(NAME, DATA, ACL).filter(extremes::contains).count();
         boolean isShort = extremes.contains(IN_FLIGHT) && lengths > 0 && random.nextBoolean();
         int room = (int) ((isShort ? SHORT_REQUEST_BYTES : 1_000_000) / Math.max(1, lengths));
@@ -77,8 +89,7 @@ record Shape(
         long chains = (long) depth * depth * Math.min(2, copies);
         int leaves = (int) Math.max(1, (bytes / clients - chains) / copies / leaf);
         if (extremes.contains(IN_FLIGHT)) {
-            // The largest subtree that one request deletes.
-            leaves = Math.min(leaves, 9_998);
+            leaves = Math.min(leaves, SUBTREE_LEAVES_MAX);
         }
         return new Shape(extremes, clients, depth, leaves, nameChars, dataBytes, aclEntries, identities, identityChars);
     }
@@ -96,7 +107,7 @@ record Shape(
 
     /** Returns whether all clients use the same server, because only together they exceed its heap. */
     boolean usesOneServer() {
-        return clients == CLIENTS_WITH_SHORT_REQUESTS;
+        return clients == CLIENTS_WITH_SHORT_REQUESTS || extremes.equals(Set.of(IN_FLIGHT));
     }
 
     boolean has(Dimension dimension) {
