@@ -115,6 +115,19 @@ final class CostTest {
     }
 
     @Test
+    void aFullEntryPostponesTheDeletionOfFurtherSubtrees() {
+        createWithLongAcls("/a", 10, 0);
+        createWithLongAcls("/b", 1, 0);
+        moveTo(Cost.FORMAT);
+
+        DecidedBatch decided = apply(entryOf(1, new Command.DeleteTree("/a", 100), new Command.DeleteTree("/b", 100)));
+
+        assertThat(decided.verdict()).isEqualTo(Verdict.POSTPONED);
+        assertThat(decided.steps()).extracting(step -> step.outcome().error()).containsExactly(ErrorCode.OK);
+        assertThat(fixture.stat("/b").numChildren()).isOne();
+    }
+
+    @Test
     void earlierFormatsPostponeAndRefuseNothing() {
         createWithLongAcls("/a", 20, 0);
         createWithLongAcls("/e", 20, 1);
