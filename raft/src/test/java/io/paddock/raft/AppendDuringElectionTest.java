@@ -3,6 +3,7 @@ package io.paddock.raft;
 import static io.paddock.raft.PlayedEnsemble.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.raft.ratis.RatisSettings;
 import io.paddock.raft.transport.Frame;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -40,22 +41,15 @@ final class AppendDuringElectionTest {
     @Test
     void aServerThatStoodForElectionAcceptsEntriesWhileAVoterIsSilent() throws Exception {
         try (PlayedEnsemble ensemble = afterTransfer(directory, PlayedEnsemble.PATIENT)) {
-            TermIndex last = LAST;
-            long quickestMs = Long.MAX_VALUE;
-            // A slow machine gets several attempts. No server answers the vote requests, for which the candidate waits
-            // three seconds.
-            for (int term = 2; term < 7 && quickestMs > 1_000; term++) {
-                long begin = System.nanoTime();
-                AppendEntriesReplyProto reply = ensemble.peer(2)
-                        .append(term, last, 2, write(term, last.getIndex() + 1, "c"))
-                        .get(30, TimeUnit.SECONDS);
-                quickestMs = Math.min(quickestMs, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
-                assertThat(reply.getResult()).isEqualTo(AppendResult.SUCCESS);
-                last = TermIndex.valueOf(term, last.getIndex() + 1);
-                handOver(ensemble, 2, last);
-            }
+            long begin = System.nanoTime();
 
-            assertThat(quickestMs).isLessThanOrEqualTo(1_000);
+            AppendEntriesReplyProto reply =
+                    ensemble.peer(2).append(2, LAST, 2, write(2, 3, "c")).get(30, TimeUnit.SECONDS);
+
+            assertThat(reply.getResult()).isEqualTo(AppendResult.SUCCESS);
+            // No server answers the vote requests. A candidate that waits for them needs their whole time-out.
+            assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin))
+                    .isLessThan(RatisSettings.ANSWER_MS - 500);
         }
     }
 

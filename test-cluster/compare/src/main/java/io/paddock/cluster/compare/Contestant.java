@@ -23,6 +23,9 @@ public sealed interface Contestant extends AutoCloseable {
     /** The tick of a server in an ensemble. With a shorter one than usual, a busy machine causes elections. */
     int TICK_MS = 2_000;
 
+    /** Paddock replaces a silent leader after half a tick, ZooKeeper after five. A stall must not cause an election. */
+    int TICK_PADDOCK_MS = 10_000;
+
     /** The tick of a standalone server, which is short so that sessions expire quickly. */
     int TICK_ALONE_MS = 100;
 
@@ -58,6 +61,9 @@ public sealed interface Contestant extends AutoCloseable {
     static Contestant fresh(ServerKind kind, int size, List<String> jvmArguments)
             throws IOException, InterruptedException {
         EnsembleSettings settings = settings(kind, size);
+        if (kind == ServerKind.PADDOCK && size > 1) {
+            settings = settings.withTickTimeMs(TICK_PADDOCK_MS);
+        }
         for (String argument : jvmArguments) {
             settings = settings.withJvmArgument(argument);
         }

@@ -107,10 +107,7 @@ public final class ScriptGenerator {
         lengthen(session, isOdd);
     }
 
-    /**
-     * Reattaches a session that has a short time-out with a long one: it would otherwise expire when this machine
-     * stalls.
-     */
+    /** Reattaches a session that has an odd time-out with the usual one, which outlasts a failover. */
     private void lengthen(String session, boolean isOdd) {
         if (isOdd) {
             int server = random.nextInt(SERVERS_MAX);

@@ -56,10 +56,6 @@ final class CompareEnsemblesTest {
         long seed = Long.getLong("paddock.seed", 1);
         Script script = ScriptGenerator.generate(seed, ScriptShape.ensemble(REQUESTS, 1));
         Optional<Difference> found = difference(script);
-        if (found.isPresent()) {
-            System.out.println("seed " + seed + ", tried again: " + found.get().text());
-            found = difference(script);
-        }
 
         assertThat(found.map(Difference::text))
                 .as(
@@ -69,17 +65,12 @@ final class CompareEnsemblesTest {
                 .isEmpty();
     }
 
-    /**
-     * On a slow machine, an ensemble may replace a leader that only stalled. The run then ends without a result, so it
-     * is repeated once.
-     */
     private static Optional<Difference> difference(Script script) throws IOException, InterruptedException {
         try {
             return arena.compare(script).unexplained();
         } catch (UnfinishedRunException e) {
             arena.keepFiles();
-            System.out.println(script.name() + " was not finished " + e.getMessage());
-            return arena.compare(script).unexplained();
+            throw e;
         }
     }
 
