@@ -37,9 +37,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class LongListingsTest {
     private static final int TIMEOUT_MS = 20_000;
     private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final int CHILDREN = 6_000;
-    private static final int AT_ONCE = 1_000;
-    private static final String NAME = "x".repeat(200);
+    private static final int AT_ONCE = 200;
+    private static final int DELETED = 6_000;
+
+    /** Few children with long names exceed 1 MB as well as many do, and a recursive listing asks for each of them. */
+    private static final int CHILDREN = 1_200;
+
+    private static final String NAME = "x".repeat(1_000);
 
     private static LocalEnsemble ensemble;
     private static OfficialClient creator;
@@ -48,15 +52,15 @@ final class LongListingsTest {
     static void start() throws Exception {
         ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1));
         creator = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS);
-        create("/big");
+        create("/big", NAME, CHILDREN);
     }
 
-    private static void create(String parent) throws KeeperException, InterruptedException {
+    private static void create(String parent, String name, int children) throws KeeperException, InterruptedException {
         creator.zookeeper().create(parent, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        for (int from = 0; from < CHILDREN; from += AT_ONCE) {
+        for (int from = 0; from < children; from += AT_ONCE) {
             List<Op> ops = new ArrayList<>();
             for (int i = from; i < from + AT_ONCE; i++) {
-                ops.add(Op.create(parent + "/" + NAME + i, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+                ops.add(Op.create(parent + "/" + name + i, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
             }
             creator.zookeeper().multi(ops);
         }
@@ -126,14 +130,14 @@ final class LongListingsTest {
 
     @Test
     void theShellDeletesASubtreeInOneTransaction() throws Exception {
-        create("/old");
+        create("/old", "x".repeat(200), DELETED);
         BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
         creator.zookeeper().addWatch("/old", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
 
         String answer = new ShellProgram(ensemble.connectString()).run("--output=json", "rm", "-r", "/old");
 
-        assertThat(answer).isEqualTo("{\"deleted\":\"/old\",\"count\":" + (CHILDREN + 1) + "}\n");
-        Deadline.in(PATIENCE).await("an event for each znode", () -> events.size() > CHILDREN);
+        assertThat(answer).isEqualTo("{\"deleted\":\"/old\",\"count\":" + (DELETED + 1) + "}\n");
+        Deadline.in(PATIENCE).await("an event for each znode", () -> events.size() > DELETED);
         Set<Long> zxids = events.stream().map(WatchedEvent::getZxid).collect(Collectors.toSet());
         assertThat(zxids).hasSize(1);
     }
