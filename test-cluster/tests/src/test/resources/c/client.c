@@ -7,7 +7,7 @@
 #include <unistd.h>
 #include <zookeeper.h>
 
-#define PATIENCE_SECONDS 60
+#define TIMEOUT_SECONDS 60
 #define EXPECT(claim) expect((claim), #claim, __LINE__)
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
@@ -27,7 +27,7 @@ static void expect(int holds, const char *claim, int line) {
 static void await(int *number, int least, const char *what) {
     struct timespec end;
     clock_gettime(CLOCK_REALTIME, &end);
-    end.tv_sec += PATIENCE_SECONDS;
+    end.tv_sec += TIMEOUT_SECONDS;
     pthread_mutex_lock(&lock);
     while (*number < least) {
         if (pthread_cond_timedwait(&changed, &lock, &end) != 0) {

@@ -12,7 +12,7 @@ from kazoo.recipe.cache import TreeCache, TreeEvent
 from kazoo.recipe.party import Party, ShallowParty
 from kazoo.recipe.watchers import PatientChildrenWatch
 
-PATIENCE = 60.0
+TIMEOUT = 60.0
 HOSTS = ""
 ROOT = "/kazoo-" + uuid.uuid4().hex
 clients = []
@@ -22,21 +22,21 @@ def client():
     """A connected client: the first on the first server, the second on the second, and so on."""
     servers = HOSTS.split(",")
     zk = KazooClient(hosts=servers[len(clients) % len(servers)], timeout=20.0)
-    zk.start(timeout=PATIENCE)
+    zk.start(timeout=TIMEOUT)
     clients.append(zk)
     return zk
 
 
 def until(claim, what):
     """Waits until the claim holds."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + TIMEOUT
     while not claim():
         assert time.monotonic() < end, "did not happen: " + what
         time.sleep(0.01)
 
 
 def wait(event, what):
-    assert event.wait(PATIENCE), "did not happen: " + what
+    assert event.wait(TIMEOUT), "did not happen: " + what
 
 
 def run_all(functions):
@@ -53,7 +53,7 @@ def run_all(functions):
     for thread in threads:
         thread.start()
     for thread in threads:
-        thread.join(PATIENCE)
+        thread.join(TIMEOUT)
         assert not thread.is_alive(), "a thread hangs"
     if failures:
         raise failures[0]
@@ -178,7 +178,7 @@ def lock():
 
 def lock_in_line():
     first, second, third = (client().Lock(ROOT, name) for name in ("first", "second", "third"))
-    assert first.acquire(timeout=PATIENCE)
+    assert first.acquire(timeout=TIMEOUT)
     got = []
     waiting = threading.Thread(target=lambda: got.append(second.acquire()), daemon=True)
     waiting.start()
@@ -191,7 +191,7 @@ def lock_in_line():
         pass
     until(lambda: first.contenders() == ["first", "second"], "the third left the line")
     first.client.stop()
-    waiting.join(PATIENCE)
+    waiting.join(TIMEOUT)
     assert got == [True], "the lock of an ended session was not had"
     cancelled = []
 
@@ -205,7 +205,7 @@ def lock_in_line():
     waiting.start()
     until(lambda: second.contenders() == ["second", "third"], "the third stands in line again")
     third.cancel()
-    waiting.join(PATIENCE)
+    waiting.join(TIMEOUT)
     assert cancelled == [True]
     until(lambda: second.contenders() == ["second"], "the third left the line again")
 
@@ -214,11 +214,11 @@ def read_write_lock():
     readers = [client().ReadLock(ROOT) for _ in range(2)]
     writer = client().WriteLock(ROOT)
     for reader in readers:
-        assert reader.acquire(timeout=PATIENCE)
+        assert reader.acquire(timeout=TIMEOUT)
     assert not writer.acquire(blocking=False)
     for reader in readers:
         reader.release()
-    assert writer.acquire(timeout=PATIENCE)
+    assert writer.acquire(timeout=TIMEOUT)
     late = client()
     late.sync(ROOT)
     assert not late.ReadLock(ROOT).acquire(blocking=False)
@@ -228,17 +228,17 @@ def read_write_lock():
 def semaphore():
     held = [client().Semaphore(ROOT, "holder%d" % i, max_leases=2) for i in range(2)]
     for each in held:
-        assert each.acquire(timeout=PATIENCE)
+        assert each.acquire(timeout=TIMEOUT)
     third = client().Semaphore(ROOT, "third", max_leases=2)
     third.client.sync(ROOT)
     assert sorted(third.lease_holders()) == ["holder0", "holder1"], third.lease_holders()
     assert not third.acquire(blocking=False)
     held[0].release()
-    assert third.acquire(timeout=PATIENCE)
+    assert third.acquire(timeout=TIMEOUT)
     held[0].client.sync(ROOT)
     assert not held[0].acquire(blocking=False)
     held[1].client.stop()
-    assert held[0].acquire(timeout=PATIENCE), "the lease of an ended session did not come back"
+    assert held[0].acquire(timeout=TIMEOUT), "the lease of an ended session did not come back"
     try:
         client().Semaphore(ROOT, max_leases=3).acquire()
         raise AssertionError("another number of leases was taken")
@@ -272,7 +272,7 @@ def locking_queue():
 
         def consume():
             for _ in range(4):
-                item = own.get(timeout=PATIENCE)
+                item = own.get(timeout=TIMEOUT)
                 assert own.consume()
                 with mutex:
                     got.append(item)
@@ -290,19 +290,19 @@ def locked_item():
     producer.LockingQueue(ROOT).put(b"now", priority=1)
     one.client.sync(ROOT)
     other.client.sync(ROOT)
-    assert one.get(timeout=PATIENCE) == b"now"
+    assert one.get(timeout=TIMEOUT) == b"now"
     assert one.holds_lock()
     other.client.sync(ROOT)
-    assert other.get(timeout=PATIENCE) == b"later"
+    assert other.get(timeout=TIMEOUT) == b"later"
     assert one.release()
     assert not one.holds_lock()
     assert other.consume()
-    assert other.get(timeout=PATIENCE) == b"now"
+    assert other.get(timeout=TIMEOUT) == b"now"
     got = []
     waiting = threading.Thread(target=lambda: got.append(one.get()), daemon=True)
     waiting.start()
     other.client.stop()
-    waiting.join(PATIENCE)
+    waiting.join(TIMEOUT)
     assert got == [b"now"], got
     assert one.consume()
     assert len(one) == 0
@@ -343,7 +343,7 @@ def barrier():
         assert not own.Barrier(ROOT).wait(0.1), "there was no barrier"
 
         def stand():
-            assert own.Barrier(ROOT).wait(PATIENCE)
+            assert own.Barrier(ROOT).wait(TIMEOUT)
             passed.append(1)
 
         return stand
@@ -459,12 +459,12 @@ def patient_children_watch():
     maker.start()
     children = []
     while sorted(children) != wanted:
-        children, later = PatientChildrenWatch(zk, ROOT, time_boundary=0.3).start().get(timeout=PATIENCE)
+        children, later = PatientChildrenWatch(zk, ROOT, time_boundary=0.3).start().get(timeout=TIMEOUT)
         if sorted(children) != wanted:
-            later.get(timeout=PATIENCE)
+            later.get(timeout=TIMEOUT)
     assert not later.ready()
     other.create(ROOT + "/late")
-    later.get(timeout=PATIENCE)
+    later.get(timeout=TIMEOUT)
 
 
 def transaction():

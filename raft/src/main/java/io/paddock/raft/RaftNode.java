@@ -67,17 +67,17 @@ public final class RaftNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
     private static final long TRANSFER_TIMEOUT_MS = 5_000;
     private static final long HAND_OVER_TIMEOUT_MS = 1_000;
-    private static final long CLOSE_PATIENCE_S = 5;
+    private static final long CLOSE_TIMEOUT_S = 5;
     /** For the entry that is being applied; the process would have to end otherwise. */
-    private static final long RESTART_PATIENCE_S = 60;
+    private static final long RESTART_TIMEOUT_S = 60;
 
-    private static final long CLOSE_PATIENCE_NANOS = 10_000_000_000L;
+    private static final long CLOSE_TIMEOUT_NANOS = 10_000_000_000L;
 
     private final RaftSettings settings;
     private final ReplicatedState state;
     private final SnapshotFiles snapshots;
     private final FatalHandler fatal;
-    private final MembersWitness witness;
+    private final MembershipCallbacks witness;
     private final LogVolume volume;
     private final AdapterEvents events;
     private final SnapshotMaker snapshotMaker;
@@ -113,7 +113,7 @@ public final class RaftNode implements AutoCloseable {
             ReplicatedState state,
             SnapshotFiles snapshots,
             CheckpointSource source,
-            MembersWitness witness,
+            MembershipCallbacks witness,
             FatalHandler fatal) {
         this.settings = settings;
         this.witness = witness;
@@ -158,7 +158,7 @@ public final class RaftNode implements AutoCloseable {
         enter(mode);
         SoleMember sole = new SoleMember(settings, state, snapshots, witness);
         if (isDue(sole, mode)) {
-            run.leave(CLOSE_PATIENCE_S);
+            run.leave(CLOSE_TIMEOUT_S);
             sole.write();
             enter(mode);
         }
@@ -409,7 +409,7 @@ public final class RaftNode implements AutoCloseable {
         if (closingNanos == 0) {
             closingNanos = System.nanoTime();
         }
-        return state == LifeCycle.State.CLOSED || System.nanoTime() - closingNanos > CLOSE_PATIENCE_NANOS;
+        return state == LifeCycle.State.CLOSED || System.nanoTime() - closingNanos > CLOSE_TIMEOUT_NANOS;
     }
 
     /**
@@ -429,7 +429,7 @@ public final class RaftNode implements AutoCloseable {
         LOG.info("server {} {}", settings.serverId(), change);
         try {
             trigger.pauseFor(() -> {
-                run.leave(RESTART_PATIENCE_S);
+                run.leave(RESTART_TIMEOUT_S);
                 installation.keep();
                 enter(StartMode.JOINING);
             });
@@ -523,7 +523,7 @@ public final class RaftNode implements AutoCloseable {
         }
         roleWatch.stop();
         trigger.stop();
-        run.leave(CLOSE_PATIENCE_S);
+        run.leave(CLOSE_TIMEOUT_S);
     }
 
     /** One run of Ratis, from its start until it is closed. */
@@ -572,17 +572,17 @@ public final class RaftNode implements AutoCloseable {
         /** Closes Ratis and returns the reason, also if closing fails. */
         IOException afterLeaving(IOException reason) {
             try {
-                leave(CLOSE_PATIENCE_S);
+                leave(CLOSE_TIMEOUT_S);
             } catch (IOException | RuntimeException second) {
                 reason.addSuppressed(second);
             }
             return reason;
         }
 
-        void leave(long patienceS) throws IOException {
+        void leave(long timeoutS) throws IOException {
             adapter.expectClose();
             lostLeader.close();
-            new RatisShutdown(server, patienceS).close();
+            new RatisShutdown(server, timeoutS).close();
         }
     }
 }

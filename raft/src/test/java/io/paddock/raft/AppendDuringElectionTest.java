@@ -40,7 +40,7 @@ final class AppendDuringElectionTest {
 
     @Test
     void aServerThatStoodForElectionAcceptsEntriesWhileAVoterIsSilent() throws Exception {
-        try (PlayedEnsemble ensemble = afterTransfer(directory, PlayedEnsemble.PATIENT)) {
+        try (PlayedEnsemble ensemble = afterTransfer(directory, PlayedEnsemble.SLOW_ELECTIONS)) {
             long begin = System.nanoTime();
 
             AppendEntriesReplyProto reply =

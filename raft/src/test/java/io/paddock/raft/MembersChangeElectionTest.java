@@ -32,7 +32,7 @@ final class MembersChangeElectionTest {
 
     @Test
     void aNewLeaderNeedsTheOldVotersUntilTheirChangeIsCommitted() throws Exception {
-        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
             List<RaftMember> old = ensemble.members();
             List<RaftMember> wanted = List.of(old.get(1), old.get(2), four);
 
@@ -46,7 +46,7 @@ final class MembersChangeElectionTest {
 
     @Test
     void aNewLeaderCompletesTheChangeOfAVoterToAnObserver() throws Exception {
-        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
             List<RaftMember> old = ensemble.members();
             List<RaftMember> wanted = List.of(withRole(old.get(0), true), old.get(1), old.get(2));
 
@@ -58,7 +58,7 @@ final class MembersChangeElectionTest {
 
     @Test
     void aLeavingVoterCanStillLead() throws Exception {
-        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
             List<RaftMember> old = ensemble.members();
 
             LogEntryProto first = firstEntryOfNewLeader(ensemble, List.of(old.get(0), old.get(1), four));
@@ -69,7 +69,7 @@ final class MembersChangeElectionTest {
 
     @Test
     void aRemovedVoterThatMissedTheEndOfTheChangeStartsNoMoreElections() throws Exception {
-        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
             List<RaftMember> old = ensemble.members();
             append(ensemble, membersEntry(1, 2, old.subList(0, 2), old));
             ensemble.node().setReportedAsRemoved(true);
@@ -85,7 +85,7 @@ final class MembersChangeElectionTest {
 
     @Test
     void aVoterBecomesAnObserverAlsoIfTheNextChangeHasBegun() throws Exception {
-        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
             List<RaftMember> old = ensemble.members();
             RaftMember observer = withRole(old.get(2), true);
             List<RaftMember> demoted = List.of(old.get(0), old.get(1), observer);
@@ -108,7 +108,7 @@ final class MembersChangeElectionTest {
 
     @Test
     void aLeavingVoterVotesAfterARestart() throws Exception {
-        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT)) {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
             List<RaftMember> old = ensemble.members();
             append(ensemble, membersEntry(1, 2, List.of(old.get(0), old.get(1), four), old));
             ensemble.node().stop();
@@ -120,7 +120,7 @@ final class MembersChangeElectionTest {
 
     @Test
     void aVoterGivesItsVoteToAServerThatItDoesNotKnowYet() throws Exception {
-        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT);
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS);
                 PlayedPeer added = new PlayedPeer(four, ensemble.node().settings())) {
             append(ensemble, write(1, 2, "b"));
 

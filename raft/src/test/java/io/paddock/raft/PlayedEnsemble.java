@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 final class PlayedEnsemble implements AutoCloseable {
 
     /** With these time-outs the real server never starts an election by itself. */
-    static final RaftTimeouts PATIENT = new RaftTimeouts(30_000, 40_000, 30_000, 40_000);
+    static final RaftTimeouts SLOW_ELECTIONS = new RaftTimeouts(30_000, 40_000, 30_000, 40_000);
 
     private static final ClientId CLIENT = ClientId.randomId();
 
@@ -43,12 +43,12 @@ final class PlayedEnsemble implements AutoCloseable {
 
     /** Creates an ensemble whose real server is an observer. */
     static PlayedEnsemble withObserver(Path directory, int size) throws IOException {
-        return new PlayedEnsemble(directory, size, PATIENT, LogLimits.USUAL, true, StartMode.FOUNDING);
+        return new PlayedEnsemble(directory, size, SLOW_ELECTIONS, LogLimits.USUAL, true, StartMode.FOUNDING);
     }
 
     /** Creates an ensemble whose real server waits to be added to the others. */
     static PlayedEnsemble withNewServer(Path directory, int size) throws IOException {
-        return new PlayedEnsemble(directory, size, PATIENT, LogLimits.USUAL, false, StartMode.JOINING);
+        return new PlayedEnsemble(directory, size, SLOW_ELECTIONS, LogLimits.USUAL, false, StartMode.JOINING);
     }
 
     private PlayedEnsemble(

@@ -34,7 +34,7 @@ final class RoleChangeTest {
     }
 
     private PlayedEnsemble started() throws Exception {
-        PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.PATIENT);
+        PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS);
         ensemble.peer(1)
                 .append(1, null, -1, ensemble.members(1, 0), write(1, 1, "a"))
                 .get(30, TimeUnit.SECONDS);

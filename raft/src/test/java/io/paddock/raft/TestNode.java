@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** One server of a {@link TestEnsemble}: a real Raft node over a {@link ListState}. */
-public final class TestNode implements MembersWitness, AutoCloseable {
+public final class TestNode implements MembershipCallbacks, AutoCloseable {
 
     private final RaftSettings settings;
     private final Path directory;

@@ -8,12 +8,12 @@ import io.paddock.raft.RaftNode;
 import io.paddock.server.admin.OperatorServices;
 import io.paddock.server.admin.monitor.EnvironmentListing;
 import io.paddock.server.admin.monitor.FourLetterCommands;
-import io.paddock.server.admin.monitor.ProcessWords;
+import io.paddock.server.admin.monitor.ProcessFourLetterCommands;
 import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.admin.operations.Features;
-import io.paddock.server.admin.status.Figures;
 import io.paddock.server.admin.status.LiveStatus;
 import io.paddock.server.admin.status.Overview;
+import io.paddock.server.admin.status.ServerFigures;
 import io.paddock.server.client.ClientListener;
 import io.paddock.server.client.ClientPort;
 import io.paddock.server.client.ClientPorts;
@@ -115,7 +115,7 @@ public final class PaddockServer implements AutoCloseable {
         audit = threads.audit().log(config.admin().audits());
         List<ClientPort> ports = ClientPorts.of(config.clientPort(), keys, threads.handshakes());
         access = AccessPlan.policy(config, statistics);
-        ProcessWords words = new ProcessWords(config, EnvironmentListing::ofThisProcess);
+        ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, EnvironmentListing::ofThisProcess);
         operators = new OperatorPorts(config, words, threads.loops(), fatal, threads.handshakes());
         operators.open(keys);
 
@@ -137,7 +137,7 @@ public final class PaddockServer implements AutoCloseable {
         gate = gate(connections, requestPath(configNode, ensemble));
         ServerStatus status =
                 new LiveStatus(config, published, replication, gate, configNode, data, services.backups(), changes);
-        gate.answerWordsWith(new FourLetterCommands(words, status, statistics));
+        gate.answerFourLetterCommandsWith(new FourLetterCommands(words, status, statistics));
         clientListener =
                 ClientListener.open(ports, threads.loops(), config.clientPort().listenBacklog(), gate);
         Quarantine quarantine = new Quarantine(data, replication, connections, fatal);
@@ -148,7 +148,7 @@ public final class PaddockServer implements AutoCloseable {
             fatal.halt("the log is damaged", store.giveUp(damaged, membership.identity()));
             return;
         }
-        Figures figures = operators.serve(status, statistics);
+        ServerFigures figures = operators.serve(status, statistics);
         Overview overview = services.overview(status, figures);
         changes.ifPresent(feed ->
                 operators.serveApi(gate, feed, overview, new ChildNames(published), new ZnodePermissions(published)));
@@ -221,7 +221,7 @@ public final class PaddockServer implements AutoCloseable {
                 access,
                 statistics,
                 budget,
-                new ServerGate.WordThreads(threads.scans(), threads.words()));
+                new ServerGate.FourLetterThreads(threads.scans(), threads.words()));
     }
 
     private void runTimer(EnsembleDuties ensemble, Quarantine quarantine) {

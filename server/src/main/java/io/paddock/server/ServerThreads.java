@@ -3,7 +3,7 @@ package io.paddock.server;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.NamedThreads;
-import io.paddock.server.process.PassingThreads;
+import io.paddock.server.process.OnDemandThreads;
 import io.paddock.server.request.audit.AuditThread;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -48,11 +48,11 @@ record ServerThreads(
                 EventLoops.start(
                         loops > 0 ? loops : usualLoops(Runtime.getRuntime().availableProcessors())),
                 Executors.newFixedThreadPool(LOADERS, new NamedThreads("loader", fatal)),
-                PassingThreads.atMost(HANDSHAKES_MAX, new NamedThreads("handshake", fatal)),
-                PassingThreads.atMost(SCANS_MAX, new NamedThreads("scan", fatal)),
-                PassingThreads.atMost(WORDS_MAX, new NamedThreads("word", fatal)),
+                OnDemandThreads.atMost(HANDSHAKES_MAX, new NamedThreads("handshake", fatal)),
+                OnDemandThreads.atMost(SCANS_MAX, new NamedThreads("scan", fatal)),
+                OnDemandThreads.atMost(WORDS_MAX, new NamedThreads("word", fatal)),
                 Executors.newSingleThreadExecutor(new NamedThreads("reconfig", fatal)),
-                PassingThreads.atMost(1, new NamedThreads("rights", fatal)),
+                OnDemandThreads.atMost(1, new NamedThreads("rights", fatal)),
                 new AuditThread(fatal));
     }
 

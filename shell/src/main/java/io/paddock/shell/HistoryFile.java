@@ -1,6 +1,6 @@
 package io.paddock.shell;
 
-import io.paddock.shell.file.PrivateFiles;
+import io.paddock.shell.file.OwnerOnlyFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.output.Output;
 import java.io.IOException;
@@ -28,10 +28,10 @@ final class HistoryFile {
         Path file = Path.of(name).toAbsolutePath();
         try {
             if (Files.notExists(file)) {
-                PrivateFiles.createFolders(file.getParent());
-                PrivateFiles.create(file, new byte[0]);
+                OwnerOnlyFiles.createFolders(file.getParent());
+                OwnerOnlyFiles.create(file, new byte[0]);
             } else {
-                PrivateFiles.restrict(file);
+                OwnerOnlyFiles.restrict(file);
             }
             return Optional.of(file);
         } catch (IOException e) {

@@ -23,13 +23,13 @@ final class RunningShell implements CommandHost {
     private final ShellSession session;
     private final Output output;
     private final SecretSource secrets;
-    private final Surroundings surroundings;
+    private final ShellEnvironment surroundings;
     private final CommandHistory history = new CommandHistory();
     private final CommandRunner runner = new CommandRunner(this);
     private volatile boolean isQuitting;
     private boolean isScript;
 
-    RunningShell(ShellSession session, Output output, Surroundings surroundings) {
+    RunningShell(ShellSession session, Output output, ShellEnvironment surroundings) {
         this.session = session;
         this.output = output;
         this.secrets = new SecretSource(surroundings.environment());
@@ -68,7 +68,7 @@ final class RunningShell implements CommandHost {
 
     @Override
     public boolean isAttended() {
-        return !isScript && !surroundings.terminal().equals(Surroundings.Person.NOBODY);
+        return !isScript && !surroundings.terminal().equals(ShellEnvironment.Person.NOBODY);
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class Shell {
     private final InputStream input;
     private final Sink data;
     private final Sink remarks;
-    private Optional<Surroundings.Person> asked = Optional.empty();
+    private Optional<ShellEnvironment.Person> asked = Optional.empty();
 
     Shell(Map<String, String> environment, InputStream input, PrintStream data, PrintStream remarks) {
         this(environment, input, Sink.plain(data), Sink.plain(remarks));
@@ -66,12 +66,12 @@ public final class Shell {
                         + trace.toString().stripTrailing());
     }
 
-    private static Surroundings.Person atConsole(Console console) {
+    private static ShellEnvironment.Person atConsole(Console console) {
         return question -> isYes(console.readLine("%s [y/N] ", TerminalText.of(question)));
     }
 
     /** Directs questions to this person instead of the console. */
-    void asking(Surroundings.Person person) {
+    void asking(ShellEnvironment.Person person) {
         asked = Optional.of(person);
     }
 
@@ -119,7 +119,7 @@ public final class Shell {
         return inSession(options, output, atConsole(standardInput()), shell -> shell.runWords(words));
     }
 
-    private ExitStatus script(ShellOptions options, Iterable<String> lines, Surroundings.Input standardInput) {
+    private ExitStatus script(ShellOptions options, Iterable<String> lines, ShellEnvironment.Input standardInput) {
         Output output = output(options.format());
         return inSession(
                 options, output, atConsole(standardInput), shell -> shell.runScript(lines, options.isKeepingGoing()));
@@ -137,11 +137,12 @@ public final class Shell {
         Output output = output(options.format());
         InteractiveLoop loop = new InteractiveLoop(terminal, output, environment);
         output.atTerminal();
-        return inSession(options, output, new Surroundings(environment, loop::readData, loop::isConfirmed), loop::run);
+        return inSession(
+                options, output, new ShellEnvironment(environment, loop::readData, loop::isConfirmed), loop::run);
     }
 
-    private Surroundings.Input standardInput() {
-        return new Surroundings.Input() {
+    private ShellEnvironment.Input standardInput() {
+        return new ShellEnvironment.Input() {
             @Override
             public byte[] read() {
                 return readStandardInput();
@@ -154,10 +155,10 @@ public final class Shell {
         };
     }
 
-    private Surroundings atConsole(Surroundings.Input standardInput) {
-        Surroundings.Person person =
-                asked.or(() -> console().map(Shell::atConsole)).orElse(Surroundings.Person.NOBODY);
-        return new Surroundings(environment, standardInput, person);
+    private ShellEnvironment atConsole(ShellEnvironment.Input standardInput) {
+        ShellEnvironment.Person person =
+                asked.or(() -> console().map(Shell::atConsole)).orElse(ShellEnvironment.Person.NOBODY);
+        return new ShellEnvironment(environment, standardInput, person);
     }
 
     /**
@@ -174,7 +175,7 @@ public final class Shell {
                 && answerOrNull.strip().toLowerCase(Locale.ROOT).startsWith("y");
     }
 
-    private ExitStatus inSession(ShellOptions options, Output output, Surroundings surroundings, Body body) {
+    private ExitStatus inSession(ShellOptions options, Output output, ShellEnvironment surroundings, Body body) {
         ShellSession session = new ShellSession(options.session(), output);
         try {
             return body.run(new RunningShell(session, output, surroundings));

@@ -5,9 +5,9 @@ import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.file.PropertiesFile;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.OutputFormat;
+import io.paddock.shell.session.ConnectSettings;
 import io.paddock.shell.session.Credential;
 import io.paddock.shell.session.SecretSource;
-import io.paddock.shell.session.SessionSettings;
 import io.paddock.textfile.TextFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,14 +98,14 @@ final class ShellOptions {
         }
     }
 
-    SessionSettings session() {
+    ConnectSettings session() {
         int sessionTimeoutMs = positive("--timeout", value("--timeout").orElse(DEFAULT_TIMEOUT_MS));
         boolean isWaiting = parsed.hasMatchedOption("--wait-for-connection");
         int connectTimeoutMs = isWaiting
                 ? sessionTimeoutMs
                 : positive("--connect-timeout", value("--connect-timeout").orElse(DEFAULT_CONNECT_TIMEOUT_MS));
         String servers = value("-s").orElseGet(() -> environment.getOrDefault("PADDOCK_SERVERS", DEFAULT_SERVERS));
-        return new SessionSettings(
+        return new ConnectSettings(
                 servers,
                 sessionTimeoutMs,
                 connectTimeoutMs,

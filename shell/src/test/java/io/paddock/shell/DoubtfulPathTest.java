@@ -23,7 +23,7 @@ class DoubtfulPathTest {
     @BeforeEach
     void createApps(ServerUnderTest.Server server) throws Exception {
         servers = server.addressOfEmptyTree();
-        run(Surroundings.Person.NOBODY, "-c", "create -p /apps/a/x 1; create /apps/b 2; create /other 3");
+        run(ShellEnvironment.Person.NOBODY, "-c", "create -p /apps/a/x 1; create /apps/b 2; create /other 3");
     }
 
     @Test
@@ -76,7 +76,7 @@ class DoubtfulPathTest {
 
     @Test
     void aSingleCommandWithoutATerminalIsRefused() {
-        assertThat(run(Surroundings.Person.NOBODY, "deleteall", "/apps/")).isEqualTo(ExitStatus.USAGE);
+        assertThat(run(ShellEnvironment.Person.NOBODY, "deleteall", "/apps/")).isEqualTo(ExitStatus.USAGE);
         assertThat(transcript.text()).contains(SLASH);
     }
 
@@ -98,12 +98,12 @@ class DoubtfulPathTest {
         String script =
                 "ls /apps/; cd /apps/a; mv /other ./; mv other ../; rm ./x; rm ../b ../other; cd /; rm -r apps/a";
 
-        assertThat(run(Surroundings.Person.NOBODY, "-c", script + "; delete apps"))
+        assertThat(run(ShellEnvironment.Person.NOBODY, "-c", script + "; delete apps"))
                 .as(transcript.text())
                 .isEqualTo(ExitStatus.DONE);
     }
 
-    private Surroundings.Person answering(boolean isYes) {
+    private ShellEnvironment.Person answering(boolean isYes) {
         return question -> {
             questions.add(question);
             return isYes;
@@ -111,11 +111,11 @@ class DoubtfulPathTest {
     }
 
     private String tree() {
-        assertThat(run(Surroundings.Person.NOBODY, "export", "/")).isEqualTo(ExitStatus.DONE);
+        assertThat(run(ShellEnvironment.Person.NOBODY, "export", "/")).isEqualTo(ExitStatus.DONE);
         return transcript.text();
     }
 
-    private ExitStatus run(Surroundings.Person person, String... words) {
+    private ExitStatus run(ShellEnvironment.Person person, String... words) {
         transcript = new Transcript();
         Shell shell = new Shell(
                 Map.of("PADDOCK_SERVERS", servers),

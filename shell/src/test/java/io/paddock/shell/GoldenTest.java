@@ -7,7 +7,7 @@ import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.output.OutputFormat;
 import io.paddock.shell.output.Sink;
-import io.paddock.shell.session.SessionSettings;
+import io.paddock.shell.session.ConnectSettings;
 import io.paddock.shell.session.ShellSession;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,11 +88,11 @@ class GoldenTest {
         Queue<String> events = new ConcurrentLinkedQueue<>();
         output.asideTo(events::add);
         ShellSession session =
-                new ShellSession(new SessionSettings(address, 30_000, 30_000, false, Map.of(), List.of()), output);
-        Surroundings surroundings = new Surroundings(
+                new ShellSession(new ConnectSettings(address, 30_000, 30_000, false, Map.of(), List.of()), output);
+        ShellEnvironment surroundings = new ShellEnvironment(
                 Map.of("SECRET", "ann:pw", "EDITOR", "sed -i s/one/two/"),
                 () -> "from standard input".getBytes(StandardCharsets.UTF_8),
-                Surroundings.Person.NOBODY);
+                ShellEnvironment.Person.NOBODY);
         RunningShell shell = new RunningShell(session, output, surroundings);
         for (String command : commands) {
             transcript.add("$ " + command);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProvisionTest {
     private Transcript transcript = new Transcript();
     private String servers = "";
-    private Surroundings.Person person = Surroundings.Person.NOBODY;
+    private ShellEnvironment.Person person = ShellEnvironment.Person.NOBODY;
 
     @TempDir
     private Path folder;
@@ -151,7 +151,7 @@ class ProvisionTest {
         Path source = file("c.yaml", "a: 1\n");
         person = question -> false;
         assertThat(run("apply", source.toString())).isEqualTo(ExitStatus.REFUSED);
-        person = Surroundings.Person.NOBODY;
+        person = ShellEnvironment.Person.NOBODY;
         assertThat(run("apply", source.toString())).isEqualTo(ExitStatus.USAGE);
 
         assertThat(run("stat", "/a")).isEqualTo(ExitStatus.REFUSED);

@@ -7,7 +7,7 @@ import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.provision.Export;
 import io.paddock.shell.provision.RoundTripTest;
 import io.paddock.shell.tree.AclText;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ class ServerRoundTripTest {
     void anAppliedTreeIsExportedByteForByte(ServerUnderTest.Server server) {
         Random random = new Random(SEED);
         for (int i = 0; i < 30; i++) {
-            NavigableMap<String, Znode> tree = tree(random);
+            NavigableMap<String, FetchedZnode> tree = tree(random);
             Export.Format format = FORMATS.get(i % FORMATS.size());
 
             assertAll(
@@ -40,7 +40,8 @@ class ServerRoundTripTest {
     }
 
     private static void assertExported(
-            ServerUnderTest.Server server, NavigableMap<String, Znode> tree, Export.Format format) throws Exception {
+            ServerUnderTest.Server server, NavigableMap<String, FetchedZnode> tree, Export.Format format)
+            throws Exception {
         String text = Export.text(format, "/r", tree.values());
         Path file = Files.createTempFile("tree", "." + format.name().toLowerCase(Locale.ROOT));
         Files.writeString(file, text);
@@ -58,16 +59,16 @@ class ServerRoundTripTest {
     }
 
     /** With an identity that this shell has, and without ACLs that would forbid to make what lies below. */
-    private static NavigableMap<String, Znode> tree(Random random) {
-        NavigableMap<String, Znode> tree = RoundTripTest.randomTree(random);
+    private static NavigableMap<String, FetchedZnode> tree(Random random) {
+        NavigableMap<String, FetchedZnode> tree = RoundTripTest.randomTree(random);
         tree.replaceAll((path, znode) -> {
             String acl = isLeaf(tree, path) ? AclText.text(znode.acl()).replace("ann:x=", ANN) : "world:anyone:cdrwa";
-            return new Znode(path, znode.content(), AclText.parse(acl), znode.stat());
+            return new FetchedZnode(path, znode.content(), AclText.parse(acl), znode.stat());
         });
         return tree;
     }
 
-    private static boolean isLeaf(NavigableMap<String, Znode> tree, String path) {
+    private static boolean isLeaf(NavigableMap<String, FetchedZnode> tree, String path) {
         return tree.keySet().stream()
                         .noneMatch(other -> ZnodePaths.parent(other).equals(path))
                 && !path.equals("/r");

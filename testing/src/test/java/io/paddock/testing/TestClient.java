@@ -13,7 +13,7 @@ import org.apache.zookeeper.ZooKeeper;
 /** The official client and the connection states it has reported. */
 record TestClient(ZooKeeper zookeeper, BlockingQueue<KeeperState> states) implements AutoCloseable {
     private static final int TIMEOUT_MS = 10_000;
-    private static final long PATIENCE_S = 60;
+    private static final long WAIT_TIMEOUT_S = 60;
 
     static TestClient of(String servers) throws Exception {
         BlockingQueue<KeeperState> states = new LinkedBlockingQueue<>();
@@ -30,7 +30,7 @@ record TestClient(ZooKeeper zookeeper, BlockingQueue<KeeperState> states) implem
     void await(KeeperState wanted) throws InterruptedException {
         KeeperState state;
         do {
-            state = states.poll(PATIENCE_S, TimeUnit.SECONDS);
+            state = states.poll(WAIT_TIMEOUT_S, TimeUnit.SECONDS);
             assertThat(state).as("the next state while waiting for " + wanted).isNotNull();
         } while (state != wanted);
     }

@@ -1,13 +1,13 @@
 package io.paddock.raft.election;
 
-import io.paddock.raft.MembersWitness;
+import io.paddock.raft.MembershipCallbacks;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.ratis.RatisAdapter;
 import io.paddock.raft.ratis.SnapshotTrigger;
 import java.util.List;
 
 /** Passes the adapter's events to the parts that need them. */
-public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembersWitness witness)
+public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembershipCallbacks witness)
         implements RatisAdapter.Events {
 
     @Override

@@ -64,7 +64,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final SocketRpc rpc;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final int self;
     private final LeaderLossVote succession;
     private final ThreadPoolExecutor threads;
@@ -73,16 +73,16 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * @param patienceMs how long to try; after this timeout, Ratis starts an election itself
+     * @param timeoutMs how long to try; after this timeout, Ratis starts an election itself
      *
      * @param fatal called after a failure in this class
      */
     public LeaderFailureDetector(
-            RaftServer server, RaftServer.Division division, SocketRpc rpc, long patienceMs, FatalHandler fatal) {
+            RaftServer server, RaftServer.Division division, SocketRpc rpc, long timeoutMs, FatalHandler fatal) {
         this.server = server;
         this.division = division;
         this.rpc = rpc;
-        this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(patienceMs);
+        this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         this.self = RatisTypes.serverId(division.getId());
         this.succession = new LeaderLossVote(self);
         this.threads = new ThreadPoolExecutor(
@@ -134,7 +134,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         LOG.info("lost the connection to the leader, server {}", leader);
         long begin = System.nanoTime();
         try {
-            for (int tries = 0; System.nanoTime() - begin < patienceNanos; tries++) {
+            for (int tries = 0; System.nanoTime() - begin < timeoutNanos; tries++) {
                 Optional<View> view = view();
                 if (isClosed || view.isEmpty() || !isFollowing(leader, view.get()) || rpc.isConnected(leader)) {
                     return;

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 public final class StalledDiskDetector {
 
     /** A flush may take this long on a disk that other programs use too. */
-    private static final long PATIENCE_MS_MIN = 1_000;
+    private static final long WAIT_TIMEOUT_MS_MIN = 1_000;
 
     /**
      * The maximum time that counts between two checks. If it was longer, the whole process was suspended, including the
@@ -26,7 +26,7 @@ public final class StalledDiskDetector {
      */
     static final long STEP_MS_MAX = 500;
 
-    private final long patienceMs;
+    private final long timeoutMs;
     private long flushed = -1;
     private long awaited = -1;
     private long lookedMs;
@@ -90,7 +90,7 @@ public final class StalledDiskDetector {
 
     /** @param silenceMs how long the ensemble tolerates a silent leader, and therefore a stalled disk */
     public StalledDiskDetector(long silenceMs) {
-        this.patienceMs = Math.max(PATIENCE_MS_MIN, silenceMs);
+        this.timeoutMs = Math.max(WAIT_TIMEOUT_MS_MIN, silenceMs);
     }
 
     /** Checks again. Call it several times per second. Returns each recommendation once per stall. */
@@ -107,7 +107,7 @@ public final class StalledDiskDetector {
             return Advice.GO_ON;
         }
         stoodMs += stepMs;
-        if (stoodMs < patienceMs || !view.isOvertaken()) {
+        if (stoodMs < timeoutMs || !view.isOvertaken()) {
             return Advice.GO_ON;
         }
         stoodMs = 0;

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeoutException;
 
 /** Ends Ratis, and waits for that for a limited time. */
 public final class RatisShutdown {
-    private final long patienceS;
+    private final long timeoutS;
     private final RaftServer server;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    /** @param patienceS how long to wait: Ratis ends after the entry that is being applied */
-    public RatisShutdown(RaftServer server, long patienceS) {
-        this.patienceS = patienceS;
+    /** @param timeoutS how long to wait: Ratis ends after the entry that is being applied */
+    public RatisShutdown(RaftServer server, long timeoutS) {
+        this.timeoutS = timeoutS;
         this.server = server;
     }
 
@@ -29,7 +29,7 @@ public final class RatisShutdown {
         closer.setDaemon(true);
         closer.start();
         boolean wasInterrupted = false;
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(patienceS);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutS);
         try {
             while (true) {
                 try {
@@ -40,7 +40,7 @@ public final class RatisShutdown {
                 }
             }
         } catch (TimeoutException e) {
-            throw new IOException("Raft did not stop within " + patienceS + " s", e);
+            throw new IOException("Raft did not stop within " + timeoutS + " s", e);
         } catch (ExecutionException failed) {
             throw new IOException(
                     "Raft did not stop cleanly: " + failed.getCause().getMessage(), failed.getCause());

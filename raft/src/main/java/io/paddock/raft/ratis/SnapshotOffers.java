@@ -1,6 +1,6 @@
 package io.paddock.raft.ratis;
 
-import io.paddock.raft.MembersWitness;
+import io.paddock.raft.MembershipCallbacks;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -24,7 +24,7 @@ public final class SnapshotOffers {
     private final RaftServer.Division division;
     private final RatisAdapter adapter;
     private final SnapshotInstallation installation;
-    private final MembersWitness witness;
+    private final MembershipCallbacks witness;
 
     /** For one run of Ratis. */
     public SnapshotOffers(
@@ -32,7 +32,7 @@ public final class SnapshotOffers {
             RaftServer.Division division,
             RatisAdapter adapter,
             SnapshotInstallation installation,
-            MembersWitness witness) {
+            MembershipCallbacks witness) {
         this.server = server;
         this.division = division;
         this.adapter = adapter;

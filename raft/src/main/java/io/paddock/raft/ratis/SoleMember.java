@@ -1,7 +1,7 @@
 package io.paddock.raft.ratis;
 
 import io.paddock.raft.DurableFiles;
-import io.paddock.raft.MembersWitness;
+import io.paddock.raft.MembershipCallbacks;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.ReplicatedState;
@@ -22,9 +22,10 @@ public final class SoleMember {
     private final RaftSettings settings;
     private final ReplicatedState state;
     private final SnapshotFiles snapshots;
-    private final MembersWitness witness;
+    private final MembershipCallbacks witness;
 
-    public SoleMember(RaftSettings settings, ReplicatedState state, SnapshotFiles snapshots, MembersWitness witness) {
+    public SoleMember(
+            RaftSettings settings, ReplicatedState state, SnapshotFiles snapshots, MembershipCallbacks witness) {
         this.settings = settings;
         this.state = state;
         this.snapshots = snapshots;

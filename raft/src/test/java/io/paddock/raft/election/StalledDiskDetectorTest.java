@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class StalledDiskDetectorTest {
-    private static final long PATIENCE_MS = 1_600;
+    private static final long WAIT_TIMEOUT_MS = 1_600;
     private static final long LOOK_MS = 100;
-    private static final int LOOKS = (int) (PATIENCE_MS / LOOK_MS);
+    private static final int LOOKS = (int) (WAIT_TIMEOUT_MS / LOOK_MS);
     private static final List<PeerState> AHEAD = List.of(voter(2, 8), voter(3, 8));
 
-    private final StalledDiskDetector disk = new StalledDiskDetector(PATIENCE_MS);
+    private final StalledDiskDetector disk = new StalledDiskDetector(WAIT_TIMEOUT_MS);
     private long nowMs = 5_000;
 
     private Advice look(View view) {
@@ -90,9 +90,9 @@ final class StalledDiskDetectorTest {
     @Test
     void aPauseOfTheWholeProcessIsNotAStall() {
         look(leader(7, 9, AHEAD));
-        nowMs += 100 * PATIENCE_MS;
+        nowMs += 100 * WAIT_TIMEOUT_MS;
 
-        assertThat(advice(leader(7, 9, AHEAD), (int) ((PATIENCE_MS - StalledDiskDetector.STEP_MS_MAX) / LOOK_MS)))
+        assertThat(advice(leader(7, 9, AHEAD), (int) ((WAIT_TIMEOUT_MS - StalledDiskDetector.STEP_MS_MAX) / LOOK_MS)))
                 .isEmpty();
         assertThat(advice(leader(7, 9, AHEAD), 1)).containsExactly(Advice.HAND_OVER);
     }

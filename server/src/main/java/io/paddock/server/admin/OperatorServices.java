@@ -17,10 +17,10 @@ import io.paddock.server.admin.operations.SubtreeDeletion;
 import io.paddock.server.admin.operations.SystemZnodes;
 import io.paddock.server.admin.operations.Upload;
 import io.paddock.server.admin.status.ClientAddresses;
-import io.paddock.server.admin.status.Figures;
 import io.paddock.server.admin.status.Inquiries;
-import io.paddock.server.admin.status.Members;
+import io.paddock.server.admin.status.MemberFigures;
 import io.paddock.server.admin.status.Overview;
+import io.paddock.server.admin.status.ServerFigures;
 import io.paddock.server.admin.status.SessionOverview;
 import io.paddock.server.client.ClientConnection;
 import io.paddock.server.client.ConnectionTable;
@@ -67,7 +67,7 @@ public final class OperatorServices implements AutoCloseable {
     private final ConnectionTable connections;
     private final Backups backups;
     /** The members of the ensemble, once this server can ask them. */
-    private volatile Optional<Members> members = Optional.empty();
+    private volatile Optional<MemberFigures> members = Optional.empty();
 
     private volatile Optional<Inquiries> inquiries = Optional.empty();
     /** Has threads only during a restore: for the trial of this server, and to coordinate. */
@@ -154,7 +154,7 @@ public final class OperatorServices implements AutoCloseable {
         LeadershipMove leadership = new LeadershipMove(id, replication.raft());
         ChildPages children = new ChildPages(new ChildNames(published));
         ClientAddresses servers =
-                new ClientAddresses(() -> members.map(Members::collect).orElse(List.of()));
+                new ClientAddresses(() -> members.map(MemberFigures::collect).orElse(List.of()));
         return request -> switch (request) {
             case FINALIZE_UPGRADE ->
                 (wanted, sender) -> Answer.of(ensemble.formats().finalizeUpgrade(wanted.argument()));
@@ -184,10 +184,10 @@ public final class OperatorServices implements AutoCloseable {
     }
 
     /** Creates the overview. From now on, the requests can name the other servers. */
-    public Overview overview(ServerStatus status, Figures figures) {
+    public Overview overview(ServerStatus status, ServerFigures figures) {
         SessionOverview sessions = new SessionOverview(published, this::addressOf);
         Overview overview = new Overview(
-                new Members(id, status, figures, peers::status),
+                new MemberFigures(id, status, figures, peers::status),
                 sessions,
                 replication.elections(),
                 backups,

@@ -101,12 +101,12 @@ final class AnswerSender {
         isBlocked = true;
         if (!isWatched) {
             takenNanos = System.nanoTime();
-            watch(patienceNanos());
+            watch(timeoutNanos());
         }
     }
 
     /** A client may stop reading for as long as its session may be silent. */
-    private long patienceNanos() {
+    private long timeoutNanos() {
         int timeoutMs = pipeline.timeoutMs();
         return TimeUnit.MILLISECONDS.toNanos(
                 timeoutMs > 0 ? timeoutMs : gate.limits().handshakeMs());
@@ -122,11 +122,11 @@ final class AnswerSender {
         if (!isBlocked || !context.channel().isActive()) {
             return;
         }
-        long leftNanos = patienceNanos() - (System.nanoTime() - takenNanos);
+        long leftNanos = timeoutNanos() - (System.nanoTime() - takenNanos);
         if (leftNanos > 0) {
             watch(leftNanos);
         } else {
-            giveUp("it has read nothing for " + TimeUnit.NANOSECONDS.toMillis(patienceNanos())
+            giveUp("it has read nothing for " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos())
                     + " ms, its session time-out");
         }
     }

@@ -86,7 +86,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** Whether the connection closes after everything was sent. */
     private boolean isEnding;
 
-    private volatile boolean isWord;
+    private volatile boolean isFourLetterCommand;
     private volatile boolean isSecure;
 
     /** Creates an accepted connection. */
@@ -108,8 +108,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /** Returns whether the client sent a four-letter command instead of a handshake. Thread-safe. */
-    public boolean isWord() {
-        return isWord;
+    public boolean isFourLetterCommand() {
+        return isFourLetterCommand;
     }
 
     /** Returns the client's address. Thread-safe. */
@@ -166,7 +166,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event == ChannelInputShutdownEvent.INSTANCE && !isWord) {
+        if (event == ChannelInputShutdownEvent.INSTANCE && !isFourLetterCommand) {
             countDrop();
             close("the client closed its side of the connection");
         }
@@ -357,7 +357,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return false;
         }
         int length = frames.length();
-        if (state == State.FRESH && answerWord(length)) {
+        if (state == State.FRESH && answerFourLetterCommand(length)) {
             return false;
         }
         if (length < 0 || length > gate.limits().frameBytesMax()) {
@@ -389,12 +389,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /** Checks whether the first bytes are a four-letter command. If so, nothing but its argument is read after it. */
-    private boolean answerWord(int first) {
+    private boolean answerFourLetterCommand(int first) {
         Optional<FourLetterCommand> word = FourLetterCommand.of(first);
         if (word.isEmpty()) {
             return false;
         }
-        isWord = true;
+        isFourLetterCommand = true;
         boolean hasArgument = word.get() == FourLetterCommand.STMK;
         if (hasArgument && !frames.hasFrame(FourLetterCommand.STMK_ARGUMENT_BYTES)) {
             return true;
@@ -403,13 +403,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         state = State.CLOSING;
         pipeline.countReceived(1, Integer.BYTES);
         gate.statistics().packetSent();
-        gate.answerWord(word.get(), argument, this);
+        gate.answerFourLetterCommand(word.get(), argument, this);
         return true;
     }
 
     /** Returns a stream for the reply to a four-letter command. Closing it closes the connection. Thread-safe. */
     public OutputStream openReply() {
-        return new WordReply(context, gate.limits().handshakeMs(), this::end);
+        return new FourLetterReply(context, gate.limits().handshakeMs(), this::end);
     }
 
     private void shakeHands(ByteBuf frame) {

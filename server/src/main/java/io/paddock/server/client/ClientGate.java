@@ -52,7 +52,7 @@ public interface ClientGate {
      *
      * @param argument the argument of {@code stmk}
      */
-    void answerWord(FourLetterCommand word, long argument, ClientConnection asking);
+    void answerFourLetterCommand(FourLetterCommand word, long argument, ClientConnection asking);
 
     /** Returns the limit for the memory that clients make this server hold. */
     MemoryBudget budget();

@@ -54,12 +54,12 @@ public final class ClientListener implements AutoCloseable {
     /**
      * Like {@link #open}, for a server that does not serve clients yet. It replies only to four-letter commands.
      *
-     * @param patienceMs how long a connection may take to send one
+     * @param timeoutMs how long a connection may take to send one
      */
-    public static ClientListener openForWords(
-            List<ClientPort> ports, EventLoops loops, int backlog, FourLetterAnswers words, int patienceMs)
+    public static ClientListener openForFourLetterCommands(
+            List<ClientPort> ports, EventLoops loops, int backlog, FourLetterAnswers words, int timeoutMs)
             throws IOException {
-        return open(ports, loops, backlog, () -> new WordConnection(words, patienceMs), WORD_CONNECTIONS_MAX);
+        return open(ports, loops, backlog, () -> new StartupConnection(words, timeoutMs), WORD_CONNECTIONS_MAX);
     }
 
     private static ClientListener open(

@@ -49,7 +49,7 @@ public final class ServerGate implements ClientGate {
     private final Traffic traffic;
     private final RequestRules rules;
     private final RequestRules readOnlyRules;
-    private final WordThreads wordThreads;
+    private final FourLetterThreads fourLetterThreads;
     private final RefusalLog memoryRefusals;
     private final RefusedClients refusals = new RefusedClients(System::nanoTime);
     private volatile FourLetterAnswers words;
@@ -61,7 +61,7 @@ public final class ServerGate implements ClientGate {
      * @param listings for long lists, so that short answers need not wait for them
      * @param others for all other answers
      */
-    public record WordThreads(Executor listings, Executor others) {}
+    public record FourLetterThreads(Executor listings, Executor others) {}
 
     /** Creates the gate of a server that is not read-only. */
     public ServerGate(
@@ -74,9 +74,9 @@ public final class ServerGate implements ClientGate {
             AccessPolicy access,
             ServerStatistics statistics,
             MemoryBudget budget,
-            WordThreads wordThreads) {
+            FourLetterThreads fourLetterThreads) {
         this.access = access;
-        this.wordThreads = wordThreads;
+        this.fourLetterThreads = fourLetterThreads;
         this.config = config;
         this.path = path;
         this.statistics = statistics;
@@ -219,14 +219,14 @@ public final class ServerGate implements ClientGate {
     }
 
     /** Sets the answers to four-letter commands. Call before the client ports open. */
-    public void answerWordsWith(FourLetterAnswers fourLetterWords) {
+    public void answerFourLetterCommandsWith(FourLetterAnswers fourLetterWords) {
         words = fourLetterWords;
     }
 
     /** Answers outside the event loop, because some answers read from disk or list very much. */
     @Override
-    public void answerWord(FourLetterCommand word, long argument, ClientConnection asking) {
-        Executor thread = word.isListing() ? wordThreads.listings() : wordThreads.others();
+    public void answerFourLetterCommand(FourLetterCommand word, long argument, ClientConnection asking) {
+        Executor thread = word.isListing() ? fourLetterThreads.listings() : fourLetterThreads.others();
         thread.execute(() -> answer(word, argument, asking));
     }
 

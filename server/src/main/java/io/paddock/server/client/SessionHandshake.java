@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 final class SessionHandshake {
 
     /** How long a client waits until this server has applied what the client has seen. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long WAIT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientGate gate;
     private final RequestPipeline pipeline;
@@ -120,8 +120,8 @@ final class SessionHandshake {
         return refuse("not serving");
     }
 
-    private boolean isPatient() {
-        return System.nanoTime() - beganNanos < PATIENCE_NANOS;
+    private boolean mayWait() {
+        return System.nanoTime() - beganNanos < WAIT_TIMEOUT_NANOS;
     }
 
     private boolean isAdmitted() {
@@ -143,7 +143,7 @@ final class SessionHandshake {
      * another ensemble.
      */
     private Outcome catchUp(boolean isReadOnly, Runnable retry) {
-        if (isReadOnly || isCaughtUp || !isPatient()) {
+        if (isReadOnly || isCaughtUp || !mayWait()) {
             return refuse(Refusal.AHEAD, hello.lastZxidSeen(), gate.path().zxid());
         }
         if (!isCatchingUp) {

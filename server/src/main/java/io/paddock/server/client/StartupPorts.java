@@ -31,7 +31,7 @@ public final class StartupPorts implements Membership.ProbePorts {
     @Override
     public void open() {
         try {
-            ClientListener listener = ClientListener.openForWords(
+            ClientListener listener = ClientListener.openForFourLetterCommands(
                     ports,
                     loops,
                     config.clientPort().listenBacklog(),

@@ -45,7 +45,7 @@ public record AdminServerSettings(
     private static final int USUAL_PORT = 8080;
     private static final int IDLE_TIMEOUT_MS = 30_000;
 
-    static AdminServerSettings from(SettingSource source, Surroundings.TextFiles files) throws ConfigException {
+    static AdminServerSettings from(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {
         boolean isPlaced = source.find(PORT).isPresent() || source.find(ADDRESS).isPresent();
         boolean servesApi = source.flag(API, false);
         boolean isWanted = source.flag(ENABLE, isPlaced || servesApi);

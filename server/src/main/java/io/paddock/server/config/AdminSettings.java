@@ -31,9 +31,9 @@ public record AdminSettings(
         httpHosts = List.copyOf(httpHosts);
     }
 
-    static AdminSettings from(SettingSource source, Surroundings surroundings) throws ConfigException {
+    static AdminSettings from(SettingSource source, ConfigEnvironment surroundings) throws ConfigException {
         return new AdminSettings(
-                Texts.words(source.text("4lw.commands.whitelist", "").toLowerCase(Locale.ROOT)),
+                SettingValues.words(source.text("4lw.commands.whitelist", "").toLowerCase(Locale.ROOT)),
                 source.flag("audit.enable", false),
                 AdminServerSettings.from(source, surroundings.files()),
                 MetricsSettings.from(source, surroundings.files()),
@@ -42,7 +42,7 @@ public record AdminSettings(
     }
 
     private static List<String> httpHosts(SettingSource source) throws ConfigException {
-        List<String> hosts = Texts.words(source.text(HOSTS, ""));
+        List<String> hosts = SettingValues.words(source.text(HOSTS, ""));
         if (!hosts.stream().allMatch(HOST.asMatchPredicate())) {
             throw SettingSource.wrong(
                     source.find(HOSTS).orElseThrow(),

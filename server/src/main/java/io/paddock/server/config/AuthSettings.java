@@ -86,7 +86,7 @@ public record AuthSettings(
                 superUsers(source),
                 source.text("letAnySaslUserDoX", ""),
                 source.literal("X509AuthenticationProvider.superUser", ""),
-                Texts.names(source.text("ensembleAuthName", "")),
+                SettingValues.names(source.text("ensembleAuthName", "")),
                 providedSchemes(source));
     }
 
@@ -153,7 +153,7 @@ public record AuthSettings(
 
     private static List<String> enforcedSchemes(SettingSource source) throws ConfigException {
         boolean isEnforced = source.flag("enforce.auth.enabled", false);
-        List<String> schemes = Texts.words(source.text("enforce.auth.schemes", ""));
+        List<String> schemes = SettingValues.words(source.text("enforce.auth.schemes", ""));
         if (source.flag("sessionRequireClientSASLAuth", false)) {
             return List.of("sasl");
         }

@@ -26,7 +26,7 @@ public record ClientPortSettings(
     private static final String UNIFICATION = "client.portUnification";
     private static final int OUTBOX_BYTES_MAX = 64 << 20;
 
-    static ClientPortSettings from(SettingSource source, Surroundings.TextFiles files, HostPort listen)
+    static ClientPortSettings from(SettingSource source, ConfigEnvironment.TextFiles files, HostPort listen)
             throws ConfigException {
         HostPort secureListen = address(source, SECURE_PORT, "secureClientPortAddress");
         boolean hasBothOnOnePort = source.flag(UNIFICATION, false);

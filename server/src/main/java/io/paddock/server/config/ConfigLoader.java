@@ -34,8 +34,8 @@ public final class ConfigLoader {
         systemProperties
                 .stringPropertyNames()
                 .forEach(name -> properties.put(name, systemProperties.getProperty(name)));
-        Surroundings surroundings =
-                new Surroundings(properties, new Disk(), Runtime.getRuntime().maxMemory());
+        ConfigEnvironment surroundings = new ConfigEnvironment(
+                properties, new Disk(), Runtime.getRuntime().maxMemory());
         if (arguments.length == 0) {
             return ZooCfgParser.of(surroundings);
         }
@@ -48,7 +48,7 @@ public final class ConfigLoader {
         return ZooCfgParser.of(given.toString(), text, surroundings);
     }
 
-    private static final class Disk implements Surroundings.TextFiles {
+    private static final class Disk implements ConfigEnvironment.TextFiles {
         @Override
         public Optional<String> read(Path path) throws ConfigException {
             if (!Files.exists(path)) {

@@ -23,10 +23,10 @@ final class EnsembleReader {
     private static final int SYNC_LIMIT_TICKS = 5;
 
     private final SettingSource source;
-    private final Surroundings surroundings;
+    private final ConfigEnvironment surroundings;
     private final MyidFile myid;
 
-    EnsembleReader(SettingSource source, Surroundings surroundings, Path dataDir) {
+    EnsembleReader(SettingSource source, ConfigEnvironment surroundings, Path dataDir) {
         this.source = source;
         this.surroundings = surroundings;
         this.myid = new MyidFile(surroundings.files(), dataDir);

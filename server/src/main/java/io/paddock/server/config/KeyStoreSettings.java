@@ -39,7 +39,7 @@ public record KeyStoreSettings(Path file, String password, Path passwordFile, Ty
     }
 
     /** Reads the settings with this prefix: {@code location}, {@code password}, {@code passwordPath}, {@code type}. */
-    static KeyStoreSettings from(SettingSource source, Surroundings.TextFiles files, String prefix)
+    static KeyStoreSettings from(SettingSource source, ConfigEnvironment.TextFiles files, String prefix)
             throws ConfigException {
         Path file = source.path(prefix + "location", Path.of(""));
         Path passwordFile = source.path(prefix + "passwordPath", Path.of(""));
@@ -61,7 +61,7 @@ public record KeyStoreSettings(Path file, String password, Path passwordFile, Ty
                         "expected a name that ends in .jks, .p12 or .pem, or " + prefix + "type to be set as well,")));
     }
 
-    private static String password(SettingSource source, Surroundings.TextFiles files, String prefix)
+    private static String password(SettingSource source, ConfigEnvironment.TextFiles files, String prefix)
             throws ConfigException {
         String given = source.literal(prefix + "password", "");
         Path path = source.path(prefix + "passwordPath", Path.of(""));

@@ -21,7 +21,7 @@ public record MetricsSettings(HostPort listen, boolean tellsOfJvm, TlsSettings t
 
     private static final int USUAL_PORT = 7000;
 
-    static MetricsSettings from(SettingSource source, Surroundings.TextFiles files) throws ConfigException {
+    static MetricsSettings from(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {
         String provider = source.text(CLASS, "");
         if (!provider.isEmpty() && !provider.equals(PROMETHEUS) && !SILENT.contains(provider)) {
             source.warn(

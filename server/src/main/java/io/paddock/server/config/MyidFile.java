@@ -15,10 +15,10 @@ final class MyidFile {
 
     private static final String BEFORE_NUMBER = "(?i)(myid\\s*[=:]|server\\.)\\s*";
 
-    private final Surroundings.TextFiles files;
+    private final ConfigEnvironment.TextFiles files;
     private final Path path;
 
-    MyidFile(Surroundings.TextFiles files, Path dataDir) {
+    MyidFile(ConfigEnvironment.TextFiles files, Path dataDir) {
         this.files = files;
         this.path = dataDir.resolve(NAME);
     }
@@ -33,7 +33,7 @@ final class MyidFile {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        List<String> lines = text.get().lines().map(Texts::strip).toList();
+        List<String> lines = text.get().lines().map(SettingValues::strip).toList();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             if (!line.isEmpty() && !line.startsWith("#")) {
@@ -46,7 +46,7 @@ final class MyidFile {
 
     private int number(int lineNumber, String line) throws ConfigException {
         try {
-            int number = Integer.parseInt(Texts.plain(line).replaceFirst(BEFORE_NUMBER, ""));
+            int number = Integer.parseInt(SettingValues.plain(line).replaceFirst(BEFORE_NUMBER, ""));
             if (number >= EnsembleMember.ID_MIN && number <= EnsembleMember.ID_MAX) {
                 return number;
             }

@@ -27,10 +27,10 @@ final class SettingLines {
     static List<Line> read(String file, String text) throws ConfigException {
         List<Line> lines = new ArrayList<>();
         for (PropertyLines.Line written :
-                PropertyLines.of(text, c -> Texts.isBlank(c) || Character.getType(c) == Character.FORMAT)) {
+                PropertyLines.of(text, c -> SettingValues.isBlank(c) || Character.getType(c) == Character.FORMAT)) {
             PropertyLines.Line line = new PropertyLines.Line(written.number(), withUsualBlanks(written.text()));
             try {
-                lines.add(new Line(line.number(), Texts.strip(line.key()), Texts.strip(line.value())));
+                lines.add(new Line(line.number(), SettingValues.strip(line.key()), SettingValues.strip(line.value())));
             } catch (InvalidTextException e) {
                 throw new ConfigException(file + ":" + line.number() + ": malformed \\uXXXX escape", e);
             }

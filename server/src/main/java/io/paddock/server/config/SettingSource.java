@@ -27,9 +27,9 @@ import java.util.TreeSet;
 final class SettingSource {
     /** A value and its origin, such as {@code conf/zoo.cfg:12} or {@code -Dzookeeper.skipACL}. */
     record Setting(String key, String value, String origin) {
-        /** Returns the value after {@link Texts#plain}. */
+        /** Returns the value after {@link SettingValues#plain}. */
         String plain() {
-            return Texts.plain(value);
+            return SettingValues.plain(value);
         }
     }
 
@@ -44,7 +44,7 @@ final class SettingSource {
             "znode.container.maxNeverUsedIntervalMs");
 
     private final String file;
-    private final Surroundings.TextFiles files;
+    private final ConfigEnvironment.TextFiles files;
     private final TreeMap<String, Setting> settings = new TreeMap<>();
     private final Map<String, Setting> bySpelling = new HashMap<>();
     private final TreeSet<String> known = new TreeSet<>();
@@ -63,18 +63,18 @@ final class SettingSource {
             String file,
             List<SettingLines.Line> lines,
             Map<String, String> systemProperties,
-            Surroundings.TextFiles files) {
+            ConfigEnvironment.TextFiles files) {
         this.file = file;
         this.files = files;
         systemProperties.forEach((name, value) -> {
             if (name.startsWith(PADDOCK_PREFIX) || BARE_PROPERTIES.contains(name)) {
-                settings.put(name, new Setting(name, Texts.strip(value), "-D" + name));
+                settings.put(name, new Setting(name, SettingValues.strip(value), "-D" + name));
             }
         });
         systemProperties.forEach((name, value) -> {
             if (name.startsWith(ZOOKEEPER_PREFIX)) {
                 String key = bareName(name);
-                settings.put(key, new Setting(key, Texts.strip(value), "-D" + name));
+                settings.put(key, new Setting(key, SettingValues.strip(value), "-D" + name));
             }
         });
         for (SettingLines.Line line : lines) {
@@ -164,7 +164,7 @@ final class SettingSource {
         return found.isPresent() ? path(found.get()) : fallback;
     }
 
-    /** Returns the path as it is written if it exists, otherwise after {@link Texts#plain}. */
+    /** Returns the path as it is written if it exists, otherwise after {@link SettingValues#plain}. */
     Path path(Setting setting) throws ConfigException {
         Path written = toPath(setting, setting.value());
         String plain = setting.plain();

@@ -88,7 +88,7 @@ public record TlsSettings(
      *
      * @param wanted the setting that enables encryption, for messages; the keys are read even if it is not set
      */
-    static TlsSettings ofClients(SettingSource source, Surroundings.TextFiles files, String wanted)
+    static TlsSettings ofClients(SettingSource source, ConfigEnvironment.TextFiles files, String wanted)
             throws ConfigException {
         var provider = source.find(CLIENTS + "authProvider");
         if (provider.isPresent() && !provider.get().value().equals("x509")) {
@@ -99,7 +99,7 @@ public record TlsSettings(
     }
 
     /** Returns the settings for connections between servers. */
-    static TlsSettings ofPeers(SettingSource source, Surroundings.TextFiles files) throws ConfigException {
+    static TlsSettings ofPeers(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {
         TlsSettings settings = from(source, files, PEERS, "sslQuorumReloadCertFiles");
         if (!source.flag("sslQuorum", false)) {
             return NONE;
@@ -123,7 +123,7 @@ public record TlsSettings(
      * @param needsClientAuth whether operators need a certificate
      */
     static TlsSettings ofOperators(
-            SettingSource source, Surroundings.TextFiles files, String wanted, boolean needsClientAuth)
+            SettingSource source, ConfigEnvironment.TextFiles files, String wanted, boolean needsClientAuth)
             throws ConfigException {
         TlsSettings peers = from(source, files, PEERS, "sslQuorumReloadCertFiles")
                 .orMissing(source, wanted, PEERS + "keyStore.location");
@@ -153,7 +153,8 @@ public record TlsSettings(
     }
 
     /** @param follow the setting for reading changed files again */
-    private static TlsSettings from(SettingSource source, Surroundings.TextFiles files, String prefix, String follow)
+    private static TlsSettings from(
+            SettingSource source, ConfigEnvironment.TextFiles files, String prefix, String follow)
             throws ConfigException {
         for (String key : NOT_SUPPORTED) {
             var setting = source.find(prefix + key);
@@ -162,12 +163,12 @@ public record TlsSettings(
             }
         }
         String protocol = source.text(prefix + "protocol", "");
-        List<String> protocols = Texts.words(source.text(prefix + "enabledProtocols", protocol));
+        List<String> protocols = SettingValues.words(source.text(prefix + "enabledProtocols", protocol));
         return new TlsSettings(
                 KeyStoreSettings.from(source, files, prefix + "keyStore."),
                 KeyStoreSettings.from(source, files, prefix + "trustStore."),
                 protocols.isEmpty() ? PROTOCOLS : protocols,
-                Texts.words(source.text(prefix + "ciphersuites", "")),
+                SettingValues.words(source.text(prefix + "ciphersuites", "")),
                 ClientAuth.valueOf(source.choice(prefix + "clientAuth", "NEED", List.of("NEED", "WANT", "NONE"))),
                 source.flag(prefix + "hostnameVerification", true),
                 source.flag(follow, false),

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Parses a {@code zoo.cfg} and system properties. A pure function: it reads files only through {@link Surroundings}.
+ * Parses a {@code zoo.cfg} and system properties. A pure function: it reads files only through {@link ConfigEnvironment}.
  *
  * <p>As in ZooKeeper, a line in the file takes precedence over a system property. The sample file {@code
  * conf/zoo_sample.cfg} explains the settings.
@@ -24,10 +24,10 @@ public final class ZooCfgParser {
             List.of(StartReport.FILE, StartReport.PIPE, "paddock.logFile");
 
     private final SettingSource source;
-    private final Surroundings surroundings;
+    private final ConfigEnvironment surroundings;
     private final String file;
 
-    private ZooCfgParser(String file, SettingSource source, Surroundings surroundings) {
+    private ZooCfgParser(String file, SettingSource source, ConfigEnvironment surroundings) {
         this.file = file;
         this.source = source;
         this.surroundings = surroundings;
@@ -40,11 +40,11 @@ public final class ZooCfgParser {
      * @param text its contents
      * @throws ConfigException with the file, the line and the key of the first invalid setting
      */
-    public static ParsedConfig parse(String file, String text, Surroundings surroundings) throws ConfigException {
+    public static ParsedConfig parse(String file, String text, ConfigEnvironment surroundings) throws ConfigException {
         return of(file, text, surroundings).parsed();
     }
 
-    static ZooCfgParser of(String file, String text, Surroundings surroundings) throws ConfigException {
+    static ZooCfgParser of(String file, String text, ConfigEnvironment surroundings) throws ConfigException {
         List<SettingLines.Line> lines = SettingLines.read(file, text);
         SettingSource source = new SettingSource(file, lines, surroundings.systemProperties(), surroundings.files());
         return new ZooCfgParser(file, source, surroundings);
@@ -56,11 +56,11 @@ public final class ZooCfgParser {
      *
      * @throws ConfigException with the invalid system property
      */
-    public static ParsedConfig withoutFile(Surroundings surroundings) throws ConfigException {
+    public static ParsedConfig withoutFile(ConfigEnvironment surroundings) throws ConfigException {
         return of(surroundings).parsed();
     }
 
-    static ZooCfgParser of(Surroundings surroundings) {
+    static ZooCfgParser of(ConfigEnvironment surroundings) {
         SettingSource source = new SettingSource("", List.of(), surroundings.systemProperties(), surroundings.files());
         return new ZooCfgParser("", source, surroundings);
     }

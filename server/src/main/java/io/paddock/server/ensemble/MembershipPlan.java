@@ -11,7 +11,7 @@ import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.peer.PeerAddress;
 import io.paddock.server.ensemble.peer.PeerSettings;
-import io.paddock.server.ensemble.reconfig.Members;
+import io.paddock.server.ensemble.reconfig.RaftMembers;
 import io.paddock.server.security.auth.PeerSasl;
 import io.paddock.server.security.tls.CurrentTls;
 import io.paddock.server.security.tls.KeyFiles;
@@ -30,7 +30,7 @@ public final class MembershipPlan {
     private static final int STANDALONE_ID = 1;
     private static final String LOOPBACK = "127.0.0.1";
     /** The time that a new server waits for the others after a majority confirmed that it is new. */
-    private static final long PATIENCE_MS = 5_000;
+    private static final long WAIT_TIMEOUT_MS = 5_000;
 
     /** Room for the session and the identities of the client, which the log stores with each request. */
     private static final int ENVELOPE_BYTES = 1 << 20;
@@ -53,7 +53,7 @@ public final class MembershipPlan {
         int id = ensemble.isStandalone() ? storedId.orElse(given) : given;
         List<RaftMember> members = ensemble.isStandalone()
                 ? List.of(new RaftMember(id, LOOPBACK, RaftMember.NO_PORT, RaftMember.NO_PORT, false, ""))
-                : ensemble.members().stream().map(Members::raft).toList();
+                : ensemble.members().stream().map(RaftMembers::raft).toList();
         String host = self(members, id).host();
         return new RaftSettings(
                 id,
@@ -145,7 +145,7 @@ public final class MembershipPlan {
                 raft.reconfigurable() ? "" : RaftMember.roster(raft.members()),
                 Math.max(PeerSettings.FRAME_BYTES_MAX, entryBytesMax(config)),
                 config.ensemble().syncLimitMs(),
-                PATIENCE_MS,
+                WAIT_TIMEOUT_MS,
                 raft.tls(),
                 raft.proof(),
                 raft.moved());

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class Replication {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
-    private static final int TRANSFER_PATIENCE_S = 3;
+    private static final int TRANSFER_TIMEOUT_S = 3;
 
     private final Membership membership;
     private final PublishedState published;
@@ -270,7 +270,7 @@ public final class Replication {
             return;
         }
         try {
-            if (raft.handOver().toCompletableFuture().get(TRANSFER_PATIENCE_S, TimeUnit.SECONDS)) {
+            if (raft.handOver().toCompletableFuture().get(TRANSFER_TIMEOUT_S, TimeUnit.SECONDS)) {
                 LOG.info("transferred the leadership to another server");
             }
         } catch (ExecutionException | TimeoutException failed) {

@@ -6,10 +6,10 @@ import io.paddock.server.admin.monitor.EnvironmentListing;
 import io.paddock.server.admin.monitor.HealthPages;
 import io.paddock.server.admin.monitor.ManagementBeans;
 import io.paddock.server.admin.monitor.MetricsPage;
-import io.paddock.server.admin.monitor.ProcessWords;
+import io.paddock.server.admin.monitor.ProcessFourLetterCommands;
 import io.paddock.server.admin.monitor.ServerStatus;
-import io.paddock.server.admin.status.Figures;
 import io.paddock.server.admin.status.Overview;
+import io.paddock.server.admin.status.ServerFigures;
 import io.paddock.server.client.ClientGate;
 import io.paddock.server.client.ClientPort;
 import io.paddock.server.client.ClientTls;
@@ -32,7 +32,7 @@ import io.paddock.server.http.transport.SiteService;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.NamedThreads;
-import io.paddock.server.process.PassingThreads;
+import io.paddock.server.process.OnDemandThreads;
 import io.paddock.server.process.ProcessLimits;
 import io.paddock.server.process.SocketBudget;
 import io.paddock.server.process.SystemErrors;
@@ -67,7 +67,7 @@ public final class OperatorPorts implements AutoCloseable {
     private final EventLoops loops;
     private final ExecutorService answering;
     private final Executor handshakes;
-    private final ProcessWords words;
+    private final ProcessFourLetterCommands words;
     /** Connect the pages with the server once it has started. */
     private final List<BiConsumer<ServerStatus, ServerStatistics>> pages = new ArrayList<>();
 
@@ -81,10 +81,14 @@ public final class OperatorPorts implements AutoCloseable {
 
     /** Creates the ports without opening them. */
     public OperatorPorts(
-            ServerConfig config, ProcessWords words, EventLoops loops, FatalHandler fatal, Executor handshakes) {
+            ServerConfig config,
+            ProcessFourLetterCommands words,
+            EventLoops loops,
+            FatalHandler fatal,
+            Executor handshakes) {
         this.settings = config.admin();
         this.configuredHosts = hostsIn(config);
-        this.apiThreads = PassingThreads.atMost(HttpApi.THREADS, new NamedThreads("http-api", fatal));
+        this.apiThreads = OnDemandThreads.atMost(HttpApi.THREADS, new NamedThreads("http-api", fatal));
         this.api = settings.server().servesApi()
                 ? Optional.of(new HttpApi(
                         apiThreads,
@@ -93,7 +97,7 @@ public final class OperatorPorts implements AutoCloseable {
                 : Optional.empty();
         this.loops = loops;
         // No client waits for a page, and only one at a time takes memory.
-        this.answering = PassingThreads.atMost(1, new NamedThreads("operators", fatal));
+        this.answering = OnDemandThreads.atMost(1, new NamedThreads("operators", fatal));
         this.handshakes = handshakes;
         this.words = words;
         pages.add((status, statistics) -> health.serve(status));
@@ -206,13 +210,13 @@ public final class OperatorPorts implements AutoCloseable {
     }
 
     /** The pages report on this server from here on. Returns its figures for other servers. */
-    public Figures serve(ServerStatus status, ServerStatistics statistics) {
+    public ServerFigures serve(ServerStatus status, ServerStatistics statistics) {
         pages.forEach(page -> page.accept(status, statistics));
         if (settings.hasJmx()) {
             beans = Optional.of(new ManagementBeans(status, statistics, ManagementFactory.getPlatformMBeanServer()));
             updateBeans();
         }
-        return new Figures(status, statistics, answering);
+        return new ServerFigures(status, statistics, answering);
     }
 
     /** Adapts the management beans to the role of this server. Any thread; may wait for the disk. */

@@ -75,7 +75,7 @@ class ServerGateTest {
                 AccessPlan.policy(config, statistics),
                 statistics,
                 server.budget(),
-                new ServerGate.WordThreads(Runnable::run, Runnable::run));
+                new ServerGate.FourLetterThreads(Runnable::run, Runnable::run));
     }
 
     @AfterEach
@@ -86,14 +86,14 @@ class ServerGateTest {
     @Test
     void aConnectionIsDeregisteredBeforeItsClientSeesItClose() throws IOException {
         List<Boolean> nobodyIsLeft = new ArrayList<>();
-        for (boolean isWord : new boolean[] {true, false}) {
+        for (boolean isFourLetterCommand : new boolean[] {true, false}) {
             ClientConnection connection = new ClientConnection(gate);
             EmbeddedChannel channel = new EmbeddedChannel(connection);
             assertThat(gate.connections().all()).containsExactly(connection);
             channel.closeFuture()
                     .addListener(closed -> nobodyIsLeft.add(gate.connections().isEmpty()));
 
-            if (isWord) {
+            if (isFourLetterCommand) {
                 connection.openReply().close();
             } else {
                 channel.writeInbound(Unpooled.copyInt(NO_LENGTH));

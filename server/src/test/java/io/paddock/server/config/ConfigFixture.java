@@ -39,7 +39,7 @@ public final class ConfigFixture {
         return parse("dataDir=/d\nclientPort=2181\n" + lines);
     }
 
-    private Surroundings surroundings() {
-        return new Surroundings(properties, path -> Optional.ofNullable(files.get(path)), HEAP_BYTES);
+    private ConfigEnvironment surroundings() {
+        return new ConfigEnvironment(properties, path -> Optional.ofNullable(files.get(path)), HEAP_BYTES);
     }
 }

@@ -6,7 +6,7 @@ import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.monitor.EnvironmentListing;
 import io.paddock.server.admin.monitor.ObservedServer;
-import io.paddock.server.admin.monitor.ProcessWords;
+import io.paddock.server.admin.monitor.ProcessFourLetterCommands;
 import io.paddock.server.config.ConfigFixture;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.ServerStatistics;
@@ -46,7 +46,7 @@ class OperatorPortsTest {
     }
 
     private static boolean isRegisteredWhileServing(ServerConfig config, ObjectName bean) throws Exception {
-        ProcessWords words = new ProcessWords(config, Map::of);
+        ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, Map::of);
         try (EventLoops loops = EventLoops.start(1);
                 OperatorPorts ports = new OperatorPorts(config, words, loops, HALT, Runnable::run)) {
             ports.serve(new ObservedServer(ObservedServer.STANDALONE), new ServerStatistics());
@@ -61,7 +61,7 @@ class OperatorPortsTest {
         ServerConfig config = new ConfigFixture()
                 .parseMore("admin.serverAddress=127.0.0.1\nadmin.serverPort=" + port)
                 .config();
-        ProcessWords words = new ProcessWords(
+        ProcessFourLetterCommands words = new ProcessFourLetterCommands(
                 config, () -> Map.of("made.by", Thread.currentThread().getName()));
 
         try (EventLoops loops = EventLoops.start(1);
@@ -86,8 +86,8 @@ class OperatorPortsTest {
                 .config();
 
         try (EventLoops loops = EventLoops.start(1);
-                OperatorPorts ports =
-                        new OperatorPorts(config, new ProcessWords(config, Map::of), loops, HALT, Runnable::run)) {
+                OperatorPorts ports = new OperatorPorts(
+                        config, new ProcessFourLetterCommands(config, Map::of), loops, HALT, Runnable::run)) {
             ports.open(new KeyFiles());
             for (String path : List.of("/", "/commands/environment", "/v1/openapi.json")) {
                 assertThat(asBrowser(port, path, "other.example")).contains(" 403 ", "paddock.httpHosts");

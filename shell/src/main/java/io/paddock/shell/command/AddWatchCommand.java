@@ -1,6 +1,6 @@
 package io.paddock.shell.command;
 
-import io.paddock.shell.session.WatchKind;
+import io.paddock.shell.session.ShellWatchKind;
 import java.util.Arrays;
 import java.util.Locale;
 import org.apache.zookeeper.AddWatchMode;
@@ -28,7 +28,10 @@ final class AddWatchCommand implements ShellCommand {
         call.zooKeeper().addWatch(path, mode);
         call.session()
                 .watching(
-                        path, mode == AddWatchMode.PERSISTENT ? WatchKind.PERSISTENT : WatchKind.PERSISTENT_RECURSIVE);
+                        path,
+                        mode == AddWatchMode.PERSISTENT
+                                ? ShellWatchKind.PERSISTENT
+                                : ShellWatchKind.PERSISTENT_RECURSIVE);
     }
 
     private static AddWatchMode mode(Invocation call) {

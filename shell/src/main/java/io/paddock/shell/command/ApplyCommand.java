@@ -2,9 +2,9 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.Change;
 import io.paddock.shell.provision.DesiredTree;
 import io.paddock.shell.provision.Plan;
+import io.paddock.shell.provision.PlanStep;
 import io.paddock.shell.provision.Scope;
 import org.apache.zookeeper.KeeperException;
 
@@ -43,8 +43,8 @@ final class ApplyCommand implements ShellCommand {
                 .passNew(
                         call.zooKeeper(),
                         plan.changes().stream()
-                                .filter(change -> change.kind() == Change.Kind.CREATE)
-                                .map(Change::path)
+                                .filter(change -> change.kind() == PlanStep.Kind.CREATE)
+                                .map(PlanStep::path)
                                 .toList());
     }
 }

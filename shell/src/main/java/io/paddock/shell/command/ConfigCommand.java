@@ -2,7 +2,7 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.session.WatchKind;
+import io.paddock.shell.session.ShellWatchKind;
 import java.nio.charset.StandardCharsets;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -26,7 +26,7 @@ final class ConfigCommand implements ShellCommand {
         Stat stat = new Stat();
         byte[] data = call.zooKeeper().getConfig(call.has("-w"), stat);
         if (call.has("-w")) {
-            call.session().watching(ZooDefs.CONFIG_NODE, WatchKind.DATA);
+            call.session().watching(ZooDefs.CONFIG_NODE, ShellWatchKind.DATA);
         }
         // A standalone server has no configuration, which zkCli prints as "null".
         String config = data == null ? "null" : new String(data, StandardCharsets.UTF_8);

@@ -3,7 +3,7 @@ package io.paddock.shell.command;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.tree.Batches;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ final class CopyCommand implements ShellCommand {
             Place to = isUnder ? named.child(ZnodePaths.name(from.path())) : named;
             refuseOverlap(from, to);
             SubtreeCopy copy = new SubtreeCopy(call);
-            List<Znode> source = copy.source(from, isMove() || call.has("-r"));
+            List<FetchedZnode> source = copy.source(from, isMove() || call.has("-r"));
             copy.parents(to);
             List<Batches.Step> steps = new ArrayList<>(copy.making(source, from, to));
             List<Batches.Step> removal = isMove() ? SubtreeCopy.removing(source) : List.of();

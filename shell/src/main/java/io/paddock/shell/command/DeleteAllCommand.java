@@ -4,8 +4,8 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.Batches;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import java.util.Collection;
 import org.apache.zookeeper.KeeperException;
 
@@ -51,7 +51,7 @@ final class DeleteAllCommand implements ShellCommand {
     }
 
     private static void delete(Invocation call, String path, int batch) throws KeeperException, InterruptedException {
-        Collection<Znode> znodes =
+        Collection<FetchedZnode> znodes =
                 Subtree.read(call, call.zooKeeper(), path, Detail.STAT).values();
         new SubtreeCopy(call)
                 .write(

@@ -1,8 +1,8 @@
 package io.paddock.shell.command;
 
 import io.paddock.shell.output.Json;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ final class DuCommand implements ShellCommand {
         String root = call.pathOrHere(0);
         Map<String, Usage> usages = new LinkedHashMap<>();
         Usage sum = new Usage(root, 0, 0);
-        for (Znode znode :
+        for (FetchedZnode znode :
                 Subtree.read(call, call.zooKeeper(), root, Detail.STAT).values()) {
             long bytes = znode.stat().getDataLength();
             sum = sum.plus(bytes);

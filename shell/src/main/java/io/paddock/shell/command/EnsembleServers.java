@@ -16,22 +16,22 @@ final class EnsembleServers {
     private EnsembleServers() {}
 
     /** Returns the status of each server, and prints a remark about members that cannot be asked. */
-    static List<ServerStatus> ask(Invocation call) throws InterruptedException {
+    static List<ServerReport> ask(Invocation call) throws InterruptedException {
         Set<InetSocketAddress> named = new LinkedHashSet<>(call.session().addresses());
-        List<ServerStatus> servers = new ArrayList<>();
-        named.forEach(address -> servers.add(ServerStatus.ask(call.session(), address)));
-        if (servers.stream().anyMatch(ServerStatus::isServing)) {
+        List<ServerReport> servers = new ArrayList<>();
+        named.forEach(address -> servers.add(ServerReport.ask(call.session(), address)));
+        if (servers.stream().anyMatch(ServerReport::isServing)) {
             MemberAddresses members = MemberAddresses.of(configuration(call, servers), List.copyOf(named));
             if (!members.hiddenHosts().isEmpty()) {
                 members = members.with(reported(call), List.copyOf(named));
             }
-            members.known().forEach(address -> servers.add(ServerStatus.ask(call.session(), address)));
+            members.known().forEach(address -> servers.add(ServerReport.ask(call.session(), address)));
             remarkOnHidden(call, members.hiddenHosts(), named.size());
         }
         return List.copyOf(servers);
     }
 
-    private static String configuration(Invocation call, List<ServerStatus> servers) throws InterruptedException {
+    private static String configuration(Invocation call, List<ServerReport> servers) throws InterruptedException {
         try {
             return new String(call.zooKeeper().getConfig(false, new Stat()), StandardCharsets.UTF_8);
         } catch (KeeperException.NoNodeException e) {

@@ -5,9 +5,9 @@ import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.DirectoryExport;
 import io.paddock.shell.provision.Export;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,8 +48,9 @@ final class ExportCommand implements ShellCommand {
         }
     }
 
-    private static void export(Invocation call, String root, Collection<Znode> read) throws InterruptedException {
-        Collection<Znode> znodes = call.has("--open") ? opened(read) : read;
+    private static void export(Invocation call, String root, Collection<FetchedZnode> read)
+            throws InterruptedException {
+        Collection<FetchedZnode> znodes = call.has("--open") ? opened(read) : read;
         HiddenAcl.refuse(znodes, ", or omit the ACLs with --open");
         String target = call.count() > 1 ? call.argument(1) : "";
         String name = call.value("--format").orElseGet(() -> formatOf(target));
@@ -66,9 +67,10 @@ final class ExportCommand implements ShellCommand {
         write(call, target, Export.text(format, root, znodes));
     }
 
-    private static Collection<Znode> read(Invocation call, Place place) throws KeeperException, InterruptedException {
+    private static Collection<FetchedZnode> read(Invocation call, Place place)
+            throws KeeperException, InterruptedException {
         try (ChangeWatch watch = ChangeWatch.on(place.zooKeeper(), place.path())) {
-            Collection<Znode> read = Subtree.read(
+            Collection<FetchedZnode> read = Subtree.read(
                             call,
                             place.zooKeeper(),
                             place.path(),
@@ -85,9 +87,10 @@ final class ExportCommand implements ShellCommand {
         }
     }
 
-    private static Collection<Znode> opened(Collection<Znode> znodes) {
+    private static Collection<FetchedZnode> opened(Collection<FetchedZnode> znodes) {
         return znodes.stream()
-                .map(znode -> new Znode(znode.path(), znode.content(), ZooDefs.Ids.OPEN_ACL_UNSAFE, znode.stat()))
+                .map(znode ->
+                        new FetchedZnode(znode.path(), znode.content(), ZooDefs.Ids.OPEN_ACL_UNSAFE, znode.stat()))
                 .toList();
     }
 

@@ -1,8 +1,8 @@
 package io.paddock.shell.command;
 
 import io.paddock.shell.output.Json;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -36,7 +36,7 @@ final class FindCommand implements ShellCommand {
                 .filter(znode -> znode.stat().getNumChildren() >= childrenMin)
                 .filter(znode -> !call.has("-e") || znode.isEphemeral())
                 .filter(znode -> !call.has("--empty") || isEmpty(znode))
-                .map(Znode::path)
+                .map(FetchedZnode::path)
                 .toList();
         if (call.output().isJson()) {
             call.output().json(Json.object("paths", Json.strings(paths)));
@@ -75,7 +75,7 @@ final class FindCommand implements ShellCommand {
         }
     }
 
-    private static boolean isEmpty(Znode znode) {
+    private static boolean isEmpty(FetchedZnode znode) {
         return znode.stat().getDataLength() == 0 && znode.stat().getNumChildren() == 0;
     }
 }

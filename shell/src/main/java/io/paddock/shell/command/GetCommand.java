@@ -3,7 +3,7 @@ package io.paddock.shell.command;
 import io.paddock.shell.output.HexDump;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.session.WatchKind;
+import io.paddock.shell.session.ShellWatchKind;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -33,7 +33,7 @@ final class GetCommand implements ShellCommand {
         Stat stat = new Stat();
         byte[] data = call.zooKeeper().getData(path, isWatching, stat);
         if (isWatching) {
-            call.session().watching(path, WatchKind.DATA);
+            call.session().watching(path, ShellWatchKind.DATA);
         }
         if (call.has("--raw")) {
             call.output().bytes(data == null ? new byte[0] : data);

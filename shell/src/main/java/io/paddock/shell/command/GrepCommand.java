@@ -3,8 +3,8 @@ package io.paddock.shell.command;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class GrepCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         Pattern pattern = pattern(call);
         boolean isFound = false;
-        for (Znode znode : Subtree.read(call, call.zooKeeper(), call.pathOrHere(1), Detail.DATA)
+        for (FetchedZnode znode : Subtree.read(call, call.zooKeeper(), call.pathOrHere(1), Detail.DATA)
                 .values()) {
             isFound |= search(call, pattern, znode);
         }
@@ -49,7 +49,7 @@ final class GrepCommand implements ShellCommand {
         }
     }
 
-    private static boolean search(Invocation call, Pattern pattern, Znode znode) {
+    private static boolean search(Invocation call, Pattern pattern, FetchedZnode znode) {
         if (znode.content().isNull()) {
             return false;
         }

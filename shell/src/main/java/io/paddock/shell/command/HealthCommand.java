@@ -36,12 +36,12 @@ final class HealthCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws InterruptedException {
         String parent = call.pathOrHere(0);
-        List<ServerStatus> servers = EnsembleServers.ask(call);
+        List<ServerReport> servers = EnsembleServers.ask(call);
         if (!call.output().isJson()) {
             call.output().line(String.format(ROW, "SERVER", "WRITE (ms)", "READ (ms)"));
         }
         boolean isHealthy = true;
-        for (ServerStatus server : servers) {
+        for (ServerReport server : servers) {
             Result result = server.isServing()
                     ? measure(call, server, parent)
                     : new Result(server.name(), 0, 0, server.trouble());
@@ -53,7 +53,7 @@ final class HealthCommand implements ShellCommand {
         }
     }
 
-    private static Result measure(Invocation call, ServerStatus server, String parent) throws InterruptedException {
+    private static Result measure(Invocation call, ServerReport server, String parent) throws InterruptedException {
         String path = ZnodePaths.child(parent, "paddock-health-" + UUID.randomUUID());
         try (OtherSession session = call.session().open(server.address())) {
             ZooKeeper zooKeeper = session.zooKeeper();

@@ -17,16 +17,16 @@ record Lag(OptionalLong transactions) {
      * Returns the lag of each server. They are queried one after the other while clients write. So servers that seem to
      * be behind are queried again, and compared with the newest zxid from before.
      */
-    static List<Lag> of(ShellSession session, List<ServerStatus> servers) {
+    static List<Lag> of(ShellSession session, List<ServerReport> servers) {
         long newest = servers.stream()
                 .flatMap(server -> server.zxidValue().stream().boxed())
                 .max(Long::compareUnsigned)
                 .orElse(0L);
         List<Lag> lags = new ArrayList<>();
-        for (ServerStatus server : servers) {
+        for (ServerReport server : servers) {
             OptionalLong zxid = server.zxidValue();
             if (zxid.isPresent() && Long.compareUnsigned(zxid.getAsLong(), newest) < 0) {
-                zxid = ServerStatus.ask(session, server.address()).zxidValue();
+                zxid = ServerReport.ask(session, server.address()).zxidValue();
             }
             lags.add(new Lag(zxid.isPresent() ? OptionalLong.of(behind(zxid.getAsLong(), newest)) : zxid));
         }

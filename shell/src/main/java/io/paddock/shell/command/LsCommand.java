@@ -3,7 +3,7 @@ package io.paddock.shell.command;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.session.ServerExtension;
-import io.paddock.shell.session.WatchKind;
+import io.paddock.shell.session.ShellWatchKind;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class LsCommand implements ShellCommand {
         Listing listing = list(call.zooKeeper(), path, isWatching);
         List<String> children = new ArrayList<>(listing.names());
         if (isWatching) {
-            call.session().watching(path, WatchKind.CHILDREN);
+            call.session().watching(path, ShellWatchKind.CHILDREN);
         }
         Collections.sort(children);
         boolean isWithStat = call.has("-s") || name.equals("ls2");
@@ -107,7 +107,7 @@ final class LsCommand implements ShellCommand {
             call.output().line(path);
         }
         if (isWatching) {
-            call.session().watching(path, WatchKind.CHILDREN);
+            call.session().watching(path, ShellWatchKind.CHILDREN);
         }
     }
 

@@ -8,9 +8,9 @@ import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanText;
 import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Scope;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.Collection;
 import java.util.Map;
@@ -130,7 +130,7 @@ final class MirrorCommand implements ShellCommand {
     private static void copy(Invocation call, PlanWriter writer, Place from, Place to)
             throws KeeperException, InterruptedException {
         Scope scope = ProvisionOptions.scope(call, to.path(), "mirror of " + from.shown());
-        Collection<Znode> source = Subtree.read(
+        Collection<FetchedZnode> source = Subtree.read(
                         call,
                         from.zooKeeper(),
                         from.path(),
@@ -149,7 +149,7 @@ final class MirrorCommand implements ShellCommand {
             writer.write(to.zooKeeper(), servers(call, to), scope, plan, desired.revision());
             if (call.has("--numbers")) {
                 // If the plan had nothing to write, its data is still current.
-                Map<String, Znode> copies = plan.isEmpty() && !plan.isMarkerStale()
+                Map<String, FetchedZnode> copies = plan.isEmpty() && !plan.isMarkerStale()
                         ? plan.actual()
                         : ProvisionOptions.actual(call, to.zooKeeper(), new Planner(scope));
                 new SequenceNumbers(call).copy(source, from, to, copies);

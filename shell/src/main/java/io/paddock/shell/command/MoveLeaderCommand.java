@@ -24,10 +24,10 @@ final class MoveLeaderCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
-        List<ServerStatus> servers = EnsembleServers.ask(call);
-        ServerStatus leader = leader(servers)
+        List<ServerReport> servers = EnsembleServers.ask(call);
+        ServerReport leader = leader(servers)
                 .orElseThrow(() -> ShellFailure.refused("None of these servers is the leader: "
-                        + servers.stream().map(ServerStatus::name).toList() + "; name all servers with -s"));
+                        + servers.stream().map(ServerReport::name).toList() + "; name all servers with -s"));
         String target = call.count() == 0 ? "" : id(call, servers, call.argument(0));
         try (OtherSession session = call.session().openWithoutRoot(leader.address())) {
             if (!target.isEmpty() && target.equals(idOf(session).orElse(""))) {
@@ -47,21 +47,21 @@ final class MoveLeaderCommand implements ShellCommand {
         print(call, awaitLeader(call, servers, leader));
     }
 
-    private static Optional<ServerStatus> leader(List<ServerStatus> servers) {
+    private static Optional<ServerReport> leader(List<ServerReport> servers) {
         return servers.stream().filter(server -> server.role().equals("leader")).findFirst();
     }
 
     /** Returns the id for the argument, which may be an address. */
-    private static String id(Invocation call, List<ServerStatus> servers, String given)
+    private static String id(Invocation call, List<ServerReport> servers, String given)
             throws KeeperException, InterruptedException {
         if (given.matches("\\d{1,3}")) {
             return given;
         }
-        ServerStatus named = servers.stream()
+        ServerReport named = servers.stream()
                 .filter(server -> server.name().equals(given))
                 .findFirst()
                 .orElseThrow(() -> call.usage("Unknown server '" + given + "'; the servers are "
-                        + servers.stream().map(ServerStatus::name).toList()));
+                        + servers.stream().map(ServerReport::name).toList()));
         try (OtherSession session = call.session().openWithoutRoot(named.address())) {
             return idOf(session)
                     .orElseThrow(() -> ShellFailure.refused(given + " does not report its id: give the id"));
@@ -74,12 +74,12 @@ final class MoveLeaderCommand implements ShellCommand {
     }
 
     /** The new leader starts serving a moment after the transfer. */
-    private static ServerStatus awaitLeader(Invocation call, List<ServerStatus> servers, ServerStatus before)
+    private static ServerReport awaitLeader(Invocation call, List<ServerReport> servers, ServerReport before)
             throws InterruptedException {
         long begin = System.nanoTime();
         while (System.nanoTime() - begin < TIMEOUT_NANOS) {
-            for (ServerStatus server : servers) {
-                ServerStatus now = ServerStatus.ask(call.session(), server.address());
+            for (ServerReport server : servers) {
+                ServerReport now = ServerReport.ask(call.session(), server.address());
                 if (now.role().equals("leader") && !now.name().equals(before.name())) {
                     return now;
                 }
@@ -91,7 +91,7 @@ final class MoveLeaderCommand implements ShellCommand {
                         + " all servers with -s");
     }
 
-    private static void print(Invocation call, ServerStatus leader) {
+    private static void print(Invocation call, ServerReport leader) {
         if (call.output().isJson()) {
             call.output().json(Json.object("leader", Json.string(leader.name())));
         } else {

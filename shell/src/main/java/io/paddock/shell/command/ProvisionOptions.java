@@ -12,7 +12,7 @@ import io.paddock.shell.provision.PublicPlan;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.provision.SourceReader;
 import io.paddock.shell.session.ShellSession;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -80,14 +80,14 @@ final class ProvisionOptions {
     static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
         Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
-        NavigableMap<String, Znode> actual = actual(call, zooKeeper, planner);
+        NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
         return planner.plan(desired, actual, Markers.of(actual.values()).andAbove(zooKeeper, scope.root()));
     }
 
     static Plan differences(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
         Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
-        NavigableMap<String, Znode> actual = actual(call, zooKeeper, planner);
+        NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
         return planner.differences(desired, actual, Markers.of(actual.values()).andAbove(zooKeeper, scope.root()));
     }
 
@@ -102,7 +102,7 @@ final class ProvisionOptions {
         return isAllowed ? scope.withDataBytesMax(Math.max(needed, scope.dataBytesMax())) : scope;
     }
 
-    static NavigableMap<String, Znode> actual(Invocation call, ZooKeeper zooKeeper, Planner planner)
+    static NavigableMap<String, FetchedZnode> actual(Invocation call, ZooKeeper zooKeeper, Planner planner)
             throws KeeperException, InterruptedException {
         try {
             return planner.read(zooKeeper, count -> call.output().progress("Read " + count + " znodes"));

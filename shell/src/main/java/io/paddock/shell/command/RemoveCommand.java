@@ -3,8 +3,8 @@ package io.paddock.shell.command;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.ServerExtension;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.Collection;
 import java.util.List;
@@ -60,7 +60,8 @@ final class RemoveCommand implements ShellCommand {
         if (count.isPresent()) {
             return count.getAsInt();
         }
-        Collection<Znode> znodes = Subtree.read(call, place.zooKeeper(), place.path(), Detail.STAT, path -> isRecursive)
+        Collection<FetchedZnode> znodes = Subtree.read(
+                        call, place.zooKeeper(), place.path(), Detail.STAT, path -> isRecursive)
                 .values();
         new SubtreeCopy(call).write(place.zooKeeper(), SubtreeCopy.removing(List.copyOf(znodes)), "Removed");
         return znodes.size();

@@ -1,6 +1,6 @@
 package io.paddock.shell.command;
 
-import io.paddock.shell.session.WatchKind;
+import io.paddock.shell.session.ShellWatchKind;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.WatcherType;
@@ -42,13 +42,13 @@ final class RemoveWatchesCommand implements ShellCommand {
         return call.has("-r") ? WatcherType.PersistentRecursive : WatcherType.Any;
     }
 
-    private static List<WatchKind> kinds(WatcherType type) {
+    private static List<ShellWatchKind> kinds(WatcherType type) {
         return switch (type) {
-            case Children -> List.of(WatchKind.CHILDREN);
-            case Data -> List.of(WatchKind.DATA, WatchKind.EXISTS);
-            case Persistent -> List.of(WatchKind.PERSISTENT);
-            case PersistentRecursive -> List.of(WatchKind.PERSISTENT_RECURSIVE);
-            case Any -> List.of(WatchKind.values());
+            case Children -> List.of(ShellWatchKind.CHILDREN);
+            case Data -> List.of(ShellWatchKind.DATA, ShellWatchKind.EXISTS);
+            case Persistent -> List.of(ShellWatchKind.PERSISTENT);
+            case PersistentRecursive -> List.of(ShellWatchKind.PERSISTENT_RECURSIVE);
+            case Any -> List.of(ShellWatchKind.values());
         };
     }
 }

@@ -6,7 +6,7 @@ import io.paddock.shell.provision.Backup;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Scope;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import java.nio.file.Path;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class RollbackCommand implements ShellCommand {
         }
         Scope unnamed = ProvisionOptions.scope(call, Backup.root(file), ProvisionOptions.nameOf(call.argument(0)));
         Planner planner = new Planner(unnamed);
-        NavigableMap<String, Znode> actual = ProvisionOptions.actual(call, call.zooKeeper(), planner);
+        NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, call.zooKeeper(), planner);
         // The subtree keeps its owner.
         Scope scope = ProvisionOptions.scope(
                 call, unnamed.root(), planner.owner(actual).orElse(unnamed.source()));

@@ -5,7 +5,7 @@ import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.snapshot.SnapshotFile;
 import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,8 +25,8 @@ final class SavedSubtree {
      *
      * @throws ShellFailure if the snapshot cannot be read or does not contain the root of the subtree
      */
-    static Collection<Znode> read(Path snapshot, String root) {
-        TreeMap<String, Znode> found = new TreeMap<>(ZnodePaths.ORDER);
+    static Collection<FetchedZnode> read(Path snapshot, String root) {
+        TreeMap<String, FetchedZnode> found = new TreeMap<>(ZnodePaths.ORDER);
         try {
             new SnapshotFile(snapshot).read(saved -> {
                 String path = saved.path();
@@ -43,12 +43,12 @@ final class SavedSubtree {
         return found.values();
     }
 
-    private static Znode znode(SavedZnode saved) {
+    private static FetchedZnode znode(SavedZnode saved) {
         Stat stat = new Stat();
         stat.setEphemeralOwner(saved.stat().owner());
         List<ACL> acl = saved.acl().stream()
                 .map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())))
                 .toList();
-        return new Znode(saved.path(), Content.ofNullable(saved.data()), acl, stat);
+        return new FetchedZnode(saved.path(), Content.ofNullable(saved.data()), acl, stat);
     }
 }

@@ -1,6 +1,6 @@
 package io.paddock.shell.command;
 
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,11 +38,11 @@ final class SequenceNumbers {
     }
 
     /** Raises the numbering below these copies, by path, to that of the source. It is never lowered. */
-    void copy(Collection<Znode> source, Place from, Place to, Map<String, Znode> copies)
+    void copy(Collection<FetchedZnode> source, Place from, Place to, Map<String, FetchedZnode> copies)
             throws KeeperException, InterruptedException {
-        for (Znode original : source) {
+        for (FetchedZnode original : source) {
             String path = ZnodePaths.under(to.path(), ZnodePaths.relative(from.path(), original.path()));
-            Znode copy = copies.get(path);
+            FetchedZnode copy = copies.get(path);
             if (copy != null && !copy.isEphemeral()) {
                 use(to.zooKeeper(), path, next(original.stat()) - next(copy.stat()));
             }

@@ -99,12 +99,12 @@ final class SnapshotRestore {
     /** A server without disk space stops, and a restore would stop all servers at once. */
     private void checkSpace(BackupDescription info) throws InterruptedException {
         long needed = TREES * (info.bytes() + info.znodes() * ZNODE_BYTES);
-        for (ServerStatus server : EnsembleServers.ask(call)) {
+        for (ServerReport server : EnsembleServers.ask(call)) {
             String free = server.freeBytes();
             if (free.matches("\\d{1,18}") && Long.parseLong(free) < needed) {
                 throw ShellFailure.refused("Server " + server.name() + " has too little disk space: "
-                        + Sizes.readable(free) + " are free, and restoring this backup takes up to "
-                        + Sizes.readable(String.valueOf(needed)));
+                        + ByteSizes.readable(free) + " are free, and restoring this backup takes up to "
+                        + ByteSizes.readable(String.valueOf(needed)));
             }
         }
     }
@@ -208,12 +208,12 @@ final class SnapshotRestore {
                 } catch (KeeperException.ConnectionLossException
                         | KeeperException.SessionExpiredException
                         | KeeperException.OperationTimeoutException e) {
-                    checkPatience(e.getMessage());
+                    checkTimeout(e.getMessage());
                 } catch (ShellFailure e) {
                     if (!e.status().equals(ExitStatus.NO_CONNECTION)) {
                         throw e;
                     }
-                    checkPatience(e.getMessage());
+                    checkTimeout(e.getMessage());
                 }
                 pause(begin);
             }
@@ -273,7 +273,7 @@ final class SnapshotRestore {
         }
     }
 
-    private void checkPatience(String reason) {
+    private void checkTimeout(String reason) {
         if (System.nanoTime() - answeredNanos > SILENCE_NANOS_MAX) {
             throw ShellFailure.noConnection("The outcome is unknown, see the servers' logs: " + reason);
         }

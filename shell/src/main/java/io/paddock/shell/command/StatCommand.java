@@ -2,7 +2,7 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.session.WatchKind;
+import io.paddock.shell.session.ShellWatchKind;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
@@ -24,7 +24,7 @@ final class StatCommand implements ShellCommand {
         boolean isWatching = call.has("-w") || DeprecatedWatchWord.isGiven(call, "[-w]");
         Stat stat = call.zooKeeper().exists(path, isWatching);
         if (isWatching) {
-            call.session().watching(path, WatchKind.EXISTS);
+            call.session().watching(path, ShellWatchKind.EXISTS);
         }
         if (stat == null) {
             throw KeeperException.create(KeeperException.Code.NONODE, path);

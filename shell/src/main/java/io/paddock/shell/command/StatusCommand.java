@@ -23,7 +23,7 @@ final class StatusCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws InterruptedException {
-        List<ServerStatus> servers = EnsembleServers.ask(call);
+        List<ServerReport> servers = EnsembleServers.ask(call);
         // Existing programs parse the table of earlier releases.
         boolean isLong = call.has("-l")
                 || (call.output().isAtTerminal() && !call.output().isJson());
@@ -33,20 +33,20 @@ final class StatusCommand implements ShellCommand {
         } else {
             print(call, servers, lags);
         }
-        if (isLong && servers.stream().anyMatch(ServerStatus::isHidingMetrics)) {
+        if (isLong && servers.stream().anyMatch(ServerReport::isHidingMetrics)) {
             call.output()
                     .remark("STORE and FREE need the four-letter command mntr: set"
                             + " 4lw.commands.whitelist=mntr,srvr in zoo.cfg");
         }
-        if (!servers.stream().allMatch(ServerStatus::isServing)) {
+        if (!servers.stream().allMatch(ServerReport::isServing)) {
             throw ShellFailure.silent(ExitStatus.NO_CONNECTION);
         }
     }
 
-    private static List<Json> json(List<ServerStatus> servers, List<Lag> lags) {
+    private static List<Json> json(List<ServerReport> servers, List<Lag> lags) {
         return IntStream.range(0, servers.size())
                 .mapToObj(at -> {
-                    ServerStatus server = servers.get(at);
+                    ServerReport server = servers.get(at);
                     return lags.isEmpty()
                             ? server.json()
                             : server.json()
@@ -59,13 +59,13 @@ final class StatusCommand implements ShellCommand {
                 .toList();
     }
 
-    private static void print(Invocation call, List<ServerStatus> servers, List<Lag> lags) {
+    private static void print(Invocation call, List<ServerReport> servers, List<Lag> lags) {
         boolean isLong = !lags.isEmpty();
         String title = String.format(ROW, "SERVER", "ROLE", "TERM", "ZXID", "LATENCY (ms)", "SESSIONS", "ZNODES");
         call.output()
                 .line(title + (isLong ? String.format(LONG_ROW, "LAG", "STORE", "FREE", "VERSION", "FORMAT") : ""));
         for (int at = 0; at < servers.size(); at++) {
-            ServerStatus server = servers.get(at);
+            ServerReport server = servers.get(at);
             String row = String.format(
                     ROW,
                     server.name(),
@@ -79,8 +79,8 @@ final class StatusCommand implements ShellCommand {
                     ? String.format(
                             LONG_ROW,
                             lags.get(at),
-                            Sizes.readable(server.storeBytes()),
-                            Sizes.readable(server.freeBytes()),
+                            ByteSizes.readable(server.storeBytes()),
+                            ByteSizes.readable(server.freeBytes()),
                             server.version(),
                             server.format())
                     : "";

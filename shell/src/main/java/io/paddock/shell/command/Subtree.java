@@ -1,8 +1,8 @@
 package io.paddock.shell.command;
 
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.SubtreeReader;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import java.util.NavigableMap;
 import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException;
@@ -12,12 +12,12 @@ import org.apache.zookeeper.ZooKeeper;
 final class Subtree {
     private Subtree() {}
 
-    static NavigableMap<String, Znode> read(Invocation call, ZooKeeper zooKeeper, String path, Detail detail)
+    static NavigableMap<String, FetchedZnode> read(Invocation call, ZooKeeper zooKeeper, String path, Detail detail)
             throws KeeperException, InterruptedException {
         return read(call, zooKeeper, path, detail, any -> true);
     }
 
-    static NavigableMap<String, Znode> read(
+    static NavigableMap<String, FetchedZnode> read(
             Invocation call, ZooKeeper zooKeeper, String path, Detail detail, Predicate<String> isWanted)
             throws KeeperException, InterruptedException {
         try {

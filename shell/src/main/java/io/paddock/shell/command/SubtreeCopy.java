@@ -3,10 +3,10 @@ package io.paddock.shell.command;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Batches;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.Parents;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,8 +30,8 @@ final class SubtreeCopy {
     }
 
     /** Reads what to copy: the znode, or with -r the subtree. Prints a remark about ephemerals, which are left out. */
-    List<Znode> source(Place from, boolean isRecursive) throws KeeperException, InterruptedException {
-        Map<String, Znode> read = Subtree.read(
+    List<FetchedZnode> source(Place from, boolean isRecursive) throws KeeperException, InterruptedException {
+        Map<String, FetchedZnode> read = Subtree.read(
                 call,
                 from.zooKeeper(),
                 from.path(),
@@ -40,7 +40,7 @@ final class SubtreeCopy {
         if (!isRecursive && read.get(from.path()).stat().getNumChildren() > 0) {
             throw ShellFailure.refused(from.shown() + " has children; add -r to include them");
         }
-        List<Znode> lasting =
+        List<FetchedZnode> lasting =
                 read.values().stream().filter(znode -> !znode.isEphemeral()).toList();
         if (!call.has("--open")) {
             HiddenAcl.refuse(lasting, ", or give the copy an open ACL with --open");
@@ -52,7 +52,8 @@ final class SubtreeCopy {
     }
 
     /** Returns the steps that create the copy. Fails if a znode exists there, unless it may be replaced. */
-    List<Batches.Step> making(List<Znode> source, Place from, Place to) throws KeeperException, InterruptedException {
+    List<Batches.Step> making(List<FetchedZnode> source, Place from, Place to)
+            throws KeeperException, InterruptedException {
         ZooKeeper target = to.zooKeeper();
         boolean isThere = target.exists(to.path(), false) != null;
         if (isThere && !call.has("-f")) {
@@ -61,7 +62,7 @@ final class SubtreeCopy {
         Set<String> existing =
                 isThere ? Subtree.read(call, target, to.path(), Detail.STAT).keySet() : Set.of();
         List<Batches.Step> steps = new ArrayList<>();
-        for (Znode znode : source) {
+        for (FetchedZnode znode : source) {
             String path = ZnodePaths.under(to.path(), ZnodePaths.relative(from.path(), znode.path()));
             byte[] data = znode.content().bytesOrNull();
             List<ACL> acl = call.has("--open") ? ZooDefs.Ids.OPEN_ACL_UNSAFE : znode.acl();
@@ -83,15 +84,15 @@ final class SubtreeCopy {
     /**
      * Returns the steps that delete these znodes, children first. Each step requires that the znode has not changed.
      */
-    static List<Batches.Step> removing(Iterable<Znode> znodes) {
+    static List<Batches.Step> removing(Iterable<FetchedZnode> znodes) {
         return removing(znodes, znode -> znode.stat().getVersion());
     }
 
     /** Returns the steps that delete these znodes, children first, each with the expected version. */
-    static List<Batches.Step> removing(Iterable<Znode> znodes, ToIntFunction<Znode> version) {
-        List<Znode> sorted = new ArrayList<>();
+    static List<Batches.Step> removing(Iterable<FetchedZnode> znodes, ToIntFunction<FetchedZnode> version) {
+        List<FetchedZnode> sorted = new ArrayList<>();
         znodes.forEach(sorted::add);
-        sorted.sort(Comparator.comparing(Znode::path, ZnodePaths.ORDER).reversed());
+        sorted.sort(Comparator.comparing(FetchedZnode::path, ZnodePaths.ORDER).reversed());
         return sorted.stream()
                 .map(znode -> new Batches.Step(Op.delete(znode.path(), version.applyAsInt(znode)), znode.path(), 0))
                 .toList();

@@ -1,8 +1,8 @@
 package io.paddock.shell.command;
 
 import io.paddock.shell.output.Json;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.SubtreeReader.Detail;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ final class TreeCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String root = call.pathOrHere(0);
         int deepest = ZnodePaths.depth(root) + call.intValue("-L", 1_000_000);
-        NavigableMap<String, Znode> znodes =
+        NavigableMap<String, FetchedZnode> znodes =
                 Subtree.read(call, call.zooKeeper(), root, Detail.STAT, path -> ZnodePaths.depth(path) <= deepest);
         if (call.output().isJson()) {
             call.output()
@@ -40,13 +40,13 @@ final class TreeCommand implements ShellCommand {
     }
 
     /** A znode comes before those under it. */
-    private static void draw(Invocation call, String root, NavigableMap<String, Znode> znodes) {
+    private static void draw(Invocation call, String root, NavigableMap<String, FetchedZnode> znodes) {
         Map<String, String> lastChildren = new HashMap<>();
         znodes.keySet().forEach(path -> lastChildren.put(ZnodePaths.parent(path), path));
         // The prefix of the lines below the latest znode of each level.
         List<String> margins = new ArrayList<>(List.of(""));
         int rootDepth = ZnodePaths.depth(root);
-        for (Znode znode : znodes.tailMap(root, false).values()) {
+        for (FetchedZnode znode : znodes.tailMap(root, false).values()) {
             String path = znode.path();
             int level = ZnodePaths.depth(path) - rootDepth;
             boolean isLast = path.equals(lastChildren.get(ZnodePaths.parent(path)));
@@ -57,14 +57,14 @@ final class TreeCommand implements ShellCommand {
         }
     }
 
-    private static String remark(Invocation call, Znode znode) {
+    private static String remark(Invocation call, FetchedZnode znode) {
         if (!call.has("-s")) {
             return "";
         }
         return " (" + znode.stat().getDataLength() + (znode.isEphemeral() ? ", ephemeral)" : ")");
     }
 
-    private static Json json(Znode znode) {
+    private static Json json(FetchedZnode znode) {
         return Json.object("path", Json.string(znode.path()))
                 .and("bytes", Json.number(znode.stat().getDataLength()))
                 .and("ephemeral", Json.bool(znode.isEphemeral()));

@@ -26,7 +26,7 @@ final class UpgradeCommand implements ShellCommand {
      * @param written the format that it writes
      * @param known the newest format that it supports
      */
-    private record Formats(ServerStatus server, String release, int written, int known) {}
+    private record Formats(ServerReport server, String release, int written, int known) {}
 
     @Override
     public Syntax syntax() {
@@ -62,17 +62,17 @@ final class UpgradeCommand implements ShellCommand {
         }
     }
 
-    private static List<Formats> formats(Invocation call, List<ServerStatus> servers)
+    private static List<Formats> formats(Invocation call, List<ServerReport> servers)
             throws KeeperException, InterruptedException {
         List<Formats> all = new ArrayList<>();
-        for (ServerStatus server : servers) {
+        for (ServerReport server : servers) {
             all.add(server.isServing() ? formats(call, server) : new Formats(server, "-", 0, 0));
         }
         return all;
     }
 
     /** The first release does not report its formats. It supports only format 1. */
-    private static Formats formats(Invocation call, ServerStatus server) throws KeeperException, InterruptedException {
+    private static Formats formats(Invocation call, ServerReport server) throws KeeperException, InterruptedException {
         try (OtherSession session = call.session().openWithoutRoot(server.address())) {
             Optional<Map<String, String>> features = OperatorRequest.features(session.zooKeeper());
             if (features.isEmpty()) {
@@ -102,7 +102,7 @@ final class UpgradeCommand implements ShellCommand {
                 call.session().openWithoutRoot(all.get(0).server().address())) {
             OperatorRequest.send(session, "format", String.valueOf(newest));
         }
-        List<ServerStatus> servers = all.stream().map(Formats::server).toList();
+        List<ServerReport> servers = all.stream().map(Formats::server).toList();
         List<Formats> now = formats(call, servers);
         long begin = System.nanoTime();
         while (now.stream().anyMatch(one -> one.written() < newest)) {

@@ -42,7 +42,7 @@ public final class TargetFile {
             replace(file, contents);
             return;
         }
-        PrivateFiles.restrict(file);
+        OwnerOnlyFiles.restrict(file);
         try (OutputStream out =
                 Files.newOutputStream(file, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
             contents.writeTo(out);

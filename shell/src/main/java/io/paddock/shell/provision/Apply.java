@@ -3,8 +3,8 @@ package io.paddock.shell.provision;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Batches;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.Parents;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,8 +48,8 @@ public final class Apply {
             throw explain(e.step().path(), e.reason(), e.doneBefore(), plan);
         }
         int done = steps.size();
-        for (Change change : plan.changes()) {
-            if (change.kind() == Change.Kind.SET_ACL) {
+        for (PlanStep change : plan.changes()) {
+            if (change.kind() == PlanStep.Kind.SET_ACL) {
                 try {
                     // The client asks the list whether it contains null, which an immutable list refuses.
                     zooKeeper.setACL(
@@ -65,14 +65,14 @@ public final class Apply {
     }
 
     private List<Batches.Step> steps(Plan plan, Marker marker) {
-        Map<String, Znode> actual = plan.actual();
-        Znode markerThere = actual.get(scope.marker());
+        Map<String, FetchedZnode> actual = plan.actual();
+        FetchedZnode markerThere = actual.get(scope.marker());
         List<Batches.Step> steps = new ArrayList<>();
         if (markerThere != null) {
             int version = markerThere.stat().getVersion();
             steps.add(new Batches.Step(Op.check(scope.marker(), version), scope.marker(), 0));
         }
-        for (Change change : plan.changes()) {
+        for (PlanStep change : plan.changes()) {
             byte[] data = change.after().content().bytesOrNull();
             int size = change.after().content().size();
             switch (change.kind()) {
@@ -89,8 +89,8 @@ public final class Apply {
                 }
             }
         }
-        for (Change change : plan.changes()) {
-            if (change.kind() == Change.Kind.DELETE) {
+        for (PlanStep change : plan.changes()) {
+            if (change.kind() == PlanStep.Kind.DELETE) {
                 steps.add(new Batches.Step(
                         Op.delete(change.path(), change.before().version()), change.path(), 0));
             }

@@ -1,14 +1,14 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.file.InputFiles;
-import io.paddock.shell.file.PrivateFiles;
+import io.paddock.shell.file.OwnerOnlyFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Content;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,7 @@ public final class Backup {
     public static void write(Path file, String servers, Plan plan) {
         HiddenAcl.refuse(
                 plan.changes().stream()
-                        .filter(change -> change.kind() == Change.Kind.DELETE)
+                        .filter(change -> change.kind() == PlanStep.Kind.DELETE)
                         .map(change -> plan.actual().get(change.path()))
                         .toList(),
                 ", or keep no backup with --no-backup");
@@ -44,9 +44,9 @@ public final class Backup {
                         .and("root", Json.string(plan.root()))
                         .and("changes", Json.array(changes));
         try {
-            PrivateFiles.createFolders(file.toAbsolutePath().getParent());
+            OwnerOnlyFiles.createFolders(file.toAbsolutePath().getParent());
             // The first line contains only the format of the second one.
-            PrivateFiles.create(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
+            OwnerOnlyFiles.create(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (FileAlreadyExistsException e) {
             throw ShellFailure.usage("The backup " + file + " already exists");
         } catch (IOException e) {
@@ -69,28 +69,28 @@ public final class Backup {
      * Returns the plan that undoes an apply, even if that was interrupted. Fails if another client has changed a znode
      * since, unless forced.
      */
-    public static Plan undo(Path file, NavigableMap<String, Znode> actual, boolean isForced) {
+    public static Plan undo(Path file, NavigableMap<String, FetchedZnode> actual, boolean isForced) {
         SourceNode backup = read(file);
-        List<Change> writes = new ArrayList<>();
-        List<Change> removals = new ArrayList<>();
+        List<PlanStep> writes = new ArrayList<>();
+        List<PlanStep> removals = new ArrayList<>();
         List<SourceNode> entries = new ArrayList<>(field(backup, "changes").list());
         entries.sort((left, right) -> ZnodePaths.ORDER.compare(
                 field(left, "path").text(), field(right, "path").text()));
         for (SourceNode entry : entries) {
             Undo undo = Undo.of(entry);
-            boolean isRoot = undo.kind() == Change.Kind.CREATE
+            boolean isRoot = undo.kind() == PlanStep.Kind.CREATE
                     && undo.path().equals(field(backup, "root").text());
             if (isRoot) {
                 // The owner's marker shows that.
                 continue;
             }
             undo.change(actual.get(undo.path()), isForced)
-                    .ifPresent(change -> (change.kind() == Change.Kind.DELETE ? removals : writes).add(change));
+                    .ifPresent(change -> (change.kind() == PlanStep.Kind.DELETE ? removals : writes).add(change));
         }
         Collections.reverse(removals);
         writes.addAll(removals);
         String root = field(backup, "root").text();
-        Znode marker = actual.get(ZnodePaths.child(root, Marker.NAME));
+        FetchedZnode marker = actual.get(ZnodePaths.child(root, Marker.NAME));
         List<String> secrets = marker == null
                 ? List.of()
                 : Marker.read(marker.path(), marker.content()).secrets();
@@ -124,11 +124,11 @@ public final class Backup {
         return JsonSource.parse(file.toString(), lines[1]);
     }
 
-    private static Json json(Change change) {
+    private static Json json(PlanStep change) {
         Json json = Json.object("change", Json.string(change.kind().name()))
                 .and("path", Json.string(change.path()))
                 .and("secret", Json.bool(change.isSecret()));
-        if (change.kind() != Change.Kind.CREATE) {
+        if (change.kind() != PlanStep.Kind.CREATE) {
             Content content = change.before().content();
             Json before = Json.object("base64", content.isNull() ? Json.NULL : Json.string(content.base64()))
                     .and("acl", Json.string(AclText.text(change.before().acl())));

@@ -4,7 +4,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.SecretSource;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -55,11 +55,11 @@ public final class DesiredTree {
     }
 
     /** Returns the tree for a subtree that was read from an ensemble, with the same secrets. */
-    public static DesiredTree of(ZooKeeper zooKeeper, String root, Collection<Znode> read)
+    public static DesiredTree of(ZooKeeper zooKeeper, String root, Collection<FetchedZnode> read)
             throws KeeperException, InterruptedException {
         NavigableMap<String, Desired> znodes = emptyMap();
         Markers markers = Markers.of(read).andAbove(zooKeeper, root);
-        for (Znode znode : read) {
+        for (FetchedZnode znode : read) {
             String path = znode.path();
             if (!znode.isEphemeral() && !Marker.isWithinOne(path)) {
                 znodes.put(

@@ -1,11 +1,11 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.file.PrivateFiles;
+import io.paddock.shell.file.OwnerOnlyFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ public final class DirectoryExport {
     private DirectoryExport() {}
 
     /** Writes to a directory that does not exist, is empty, or contains an earlier export, which is replaced. */
-    public static void write(Path directory, String root, Collection<Znode> znodes) {
+    public static void write(Path directory, String root, Collection<FetchedZnode> znodes) {
         try {
             clear(directory);
             DirectoryExport export = new DirectoryExport();
@@ -33,14 +33,14 @@ public final class DirectoryExport {
             String text = "{\n  " + String.join(",\n  ", export.directives) + "\n}\n";
             Path file = directory.resolve(DirectorySource.DIRECTIVES);
             Files.deleteIfExists(file);
-            PrivateFiles.create(file, text.getBytes(StandardCharsets.UTF_8));
+            OwnerOnlyFiles.create(file, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw ShellFailure.refused("Cannot write the export to " + directory + ": " + FileFailures.reason(e));
         }
     }
 
     private static void clear(Path directory) throws IOException {
-        PrivateFiles.createFolders(directory);
+        OwnerOnlyFiles.createFolders(directory);
         boolean isExport = Files.exists(directory.resolve(DirectorySource.DIRECTIVES));
         for (Path file : list(directory)) {
             boolean isOurs = !file.getFileName().toString().startsWith(".");
@@ -68,10 +68,10 @@ public final class DirectoryExport {
     }
 
     private void directory(Path directory, Export.Node node) throws IOException {
-        PrivateFiles.createFolders(directory);
+        OwnerOnlyFiles.createFolders(directory);
         Content content = node.znode().content();
         if (!content.isNull()) {
-            PrivateFiles.create(directory.resolve(DirectorySource.DATA), content.bytesOrNull());
+            OwnerOnlyFiles.create(directory.resolve(DirectorySource.DATA), content.bytesOrNull());
         }
         directive(node, false);
         for (Export.Node child : node.children()) {
@@ -82,7 +82,7 @@ public final class DirectoryExport {
                 directory(file, child);
             } else {
                 if (!data.isNull()) {
-                    PrivateFiles.create(file, data.bytesOrNull());
+                    OwnerOnlyFiles.create(file, data.bytesOrNull());
                 }
                 directive(child, data.isNull());
             }

@@ -2,7 +2,7 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.AclText;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +46,7 @@ public final class Export {
     }
 
     /** Returns the znodes below a root as text. */
-    public static String text(Format format, String root, Collection<Znode> znodes) {
+    public static String text(Format format, String root, Collection<FetchedZnode> znodes) {
         Node tree = tree(root, znodes);
         return switch (format) {
             case YAML -> YamlText.of(tree);
@@ -56,7 +56,7 @@ public final class Export {
     }
 
     /** A znode with its children. */
-    record Node(String path, Znode znode, List<Node> children) {
+    record Node(String path, FetchedZnode znode, List<Node> children) {
         String name() {
             return ZnodePaths.name(path);
         }
@@ -70,10 +70,10 @@ public final class Export {
         }
     }
 
-    static Node tree(String root, Collection<Znode> znodes) {
+    static Node tree(String root, Collection<FetchedZnode> znodes) {
         int deepest = ZnodePaths.depth(root) + SourceNode.LEVELS_MAX;
         Map<String, Node> nodes = new HashMap<>();
-        for (Znode znode : znodes) {
+        for (FetchedZnode znode : znodes) {
             boolean isRoot = znode.path().equals(root);
             boolean isLeftOut = znode.isEphemeral() || (!isRoot && Marker.isWithinOne(znode.path()));
             if (!isLeftOut && ZnodePaths.depth(znode.path()) > deepest) {

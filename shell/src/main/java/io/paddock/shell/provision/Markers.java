@@ -2,7 +2,7 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,9 +27,9 @@ public final class Markers {
     private Markers() {}
 
     /** Returns the markers among the given znodes. */
-    public static Markers of(Collection<Znode> read) {
+    public static Markers of(Collection<FetchedZnode> read) {
         Markers markers = new Markers();
-        for (Znode znode : read) {
+        for (FetchedZnode znode : read) {
             if (ZnodePaths.name(znode.path()).equals(Marker.NAME)) {
                 markers.add(znode.path(), znode.content());
             }

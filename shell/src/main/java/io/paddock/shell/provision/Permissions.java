@@ -2,7 +2,7 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ final class Permissions {
         this.identities = scope.identities();
     }
 
-    void check(List<Change> changes, Map<String, Znode> actual) {
+    void check(List<PlanStep> changes, Map<String, FetchedZnode> actual) {
         boolean isSuper = identities.stream().anyMatch(id -> id.getId().startsWith("super:"));
         if (isSuper) {
             return;
@@ -37,7 +37,7 @@ final class Permissions {
         // A new znode has its ACL at once, which applies to the creation of its children.
         Map<String, List<ACL>> acls = new HashMap<>();
         actual.forEach((path, znode) -> acls.put(path, znode.acl()));
-        for (Change change : changes) {
+        for (PlanStep change : changes) {
             switch (change.kind()) {
                 case CREATE -> {
                     check(change, ZnodePaths.parent(change.path()), ZooDefs.Perms.CREATE, acls);
@@ -50,7 +50,7 @@ final class Permissions {
         }
     }
 
-    private void check(Change change, String path, int permission, Map<String, List<ACL>> acls) {
+    private void check(PlanStep change, String path, int permission, Map<String, List<ACL>> acls) {
         List<ACL> acl = acls.getOrDefault(path, List.of());
         if (acl.isEmpty() || isAllowed(acl, permission)) {
             return;

@@ -1,6 +1,6 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import java.util.List;
 import java.util.NavigableMap;
 
@@ -16,9 +16,9 @@ import java.util.NavigableMap;
  */
 public record Plan(
         String root,
-        List<Change> changes,
+        List<PlanStep> changes,
         List<String> extra,
-        NavigableMap<String, Znode> actual,
+        NavigableMap<String, FetchedZnode> actual,
         List<String> secrets,
         boolean isMarkerStale) {
     /** Copies the lists. */
@@ -33,7 +33,7 @@ public record Plan(
         return changes.isEmpty();
     }
 
-    long count(Change.Kind kind) {
+    long count(PlanStep.Kind kind) {
         return changes.stream().filter(change -> change.kind() == kind).count();
     }
 }

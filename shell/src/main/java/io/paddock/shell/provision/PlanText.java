@@ -34,9 +34,9 @@ public final class PlanText {
         lines.add(
                 plan.isEmpty()
                         ? "No differences"
-                        : plan.count(Change.Kind.CREATE) + " only right, "
-                                + (plan.count(Change.Kind.SET) + plan.count(Change.Kind.SET_ACL)) + " different, "
-                                + plan.count(Change.Kind.DELETE) + " only left");
+                        : plan.count(PlanStep.Kind.CREATE) + " only right, "
+                                + (plan.count(PlanStep.Kind.SET) + plan.count(PlanStep.Kind.SET_ACL)) + " different, "
+                                + plan.count(PlanStep.Kind.DELETE) + " only left");
         return lines;
     }
 
@@ -59,18 +59,18 @@ public final class PlanText {
     /** Returns the same as a JSON object. */
     public static Json totalsJson(Plan plan) {
         return Json.object("root", Json.string(plan.root()))
-                .and("toCreate", Json.number(plan.count(Change.Kind.CREATE)))
-                .and("toChange", Json.number(plan.count(Change.Kind.SET) + plan.count(Change.Kind.SET_ACL)))
-                .and("toDelete", Json.number(plan.count(Change.Kind.DELETE)));
+                .and("toCreate", Json.number(plan.count(PlanStep.Kind.CREATE)))
+                .and("toChange", Json.number(plan.count(PlanStep.Kind.SET) + plan.count(PlanStep.Kind.SET_ACL)))
+                .and("toDelete", Json.number(plan.count(PlanStep.Kind.DELETE)));
     }
 
     private static String sum(Plan plan) {
-        return plan.count(Change.Kind.CREATE) + " to create, "
-                + (plan.count(Change.Kind.SET) + plan.count(Change.Kind.SET_ACL)) + " to change, "
-                + plan.count(Change.Kind.DELETE) + " to delete";
+        return plan.count(PlanStep.Kind.CREATE) + " to create, "
+                + (plan.count(PlanStep.Kind.SET) + plan.count(PlanStep.Kind.SET_ACL)) + " to change, "
+                + plan.count(PlanStep.Kind.DELETE) + " to delete";
     }
 
-    private static String line(Change change) {
+    private static String line(PlanStep change) {
         return switch (change.kind()) {
             case CREATE -> "+ " + change.path() + " " + shown(change, change.after()) + aclUnlessOpen(change.after());
             case SET ->
@@ -88,7 +88,7 @@ public final class PlanText {
         return acl.equals(Export.OPEN) ? "" : " acl " + acl;
     }
 
-    private static String shown(Change change, State state) {
+    private static String shown(PlanStep change, State state) {
         Content content = state.content();
         if (change.isSecret()) {
             return SECRET;
@@ -108,7 +108,7 @@ public final class PlanText {
                 + Digest.of(content).substring(0, Digest.SHORT) + ")";
     }
 
-    private static Json json(Change change) {
+    private static Json json(PlanStep change) {
         Json json = Json.object("change", Json.string(change.kind().name().toLowerCase(Locale.ROOT)))
                 .and("path", Json.string(change.path()));
         return switch (change.kind()) {
@@ -123,7 +123,7 @@ public final class PlanText {
         return Json.string(AclText.text(state.acl()));
     }
 
-    private static Json value(Change change, State state) {
+    private static Json value(PlanStep change, State state) {
         Content content = state.content();
         if (change.isSecret()) {
             return Json.object("secret", Json.bool(true));

@@ -2,9 +2,9 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Content;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.SubtreeReader;
-import io.paddock.shell.tree.Znode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ public final class Planner {
     }
 
     /** Returns the current znodes below the root, without protected ones. Empty if the root does not exist. */
-    public NavigableMap<String, Znode> read(ZooKeeper zooKeeper, IntConsumer progress)
+    public NavigableMap<String, FetchedZnode> read(ZooKeeper zooKeeper, IntConsumer progress)
             throws KeeperException, InterruptedException {
         if (scope.isProtected(scope.root())) {
             throw ShellFailure.refused(scope.root() + " is protected");
@@ -54,7 +54,7 @@ public final class Planner {
     }
 
     /** Returns the source that owns the subtree, according to its marker. */
-    public Optional<String> owner(NavigableMap<String, Znode> actual) {
+    public Optional<String> owner(NavigableMap<String, FetchedZnode> actual) {
         return marker(actual).map(Marker::source);
     }
 
@@ -65,8 +65,8 @@ public final class Planner {
      * @param actual the current znodes
      * @param markers the markers in the subtree and above
      */
-    public Plan plan(DesiredTree desired, NavigableMap<String, Znode> actual, Markers markers) {
-        List<Change> changes = writes(desired, actual, markers);
+    public Plan plan(DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Markers markers) {
+        List<PlanStep> changes = writes(desired, actual, markers);
         Set<String> roots = rootsOfOthers(actual);
         List<String> extra = extra(desired, actual, roots);
         // Without a marker, the subtree belongs to the owner of the surrounding one, unless it does not exist yet.
@@ -89,10 +89,10 @@ public final class Planner {
      * Returns all differences regardless of owners and permissions. As in every source, ephemerals and markers do not
      * count.
      */
-    public Plan differences(DesiredTree desired, NavigableMap<String, Znode> actual, Markers markers) {
-        NavigableMap<String, Znode> lasting = new TreeMap<>(actual);
+    public Plan differences(DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Markers markers) {
+        NavigableMap<String, FetchedZnode> lasting = new TreeMap<>(actual);
         lasting.values().removeIf(znode -> znode.isEphemeral() || Marker.isWithinOne(znode.path()));
-        List<Change> changes = writes(desired, lasting, markers);
+        List<PlanStep> changes = writes(desired, lasting, markers);
         List<String> extra = lasting.keySet().stream()
                 .filter(path -> !desired.znodes().containsKey(ZnodePaths.relative(scope.root(), path)))
                 .toList();
@@ -100,8 +100,8 @@ public final class Planner {
         return new Plan(scope.root(), changes, List.of(), actual, List.of(), false);
     }
 
-    private List<Change> writes(DesiredTree desired, NavigableMap<String, Znode> actual, Markers markers) {
-        List<Change> changes = new ArrayList<>();
+    private List<PlanStep> writes(DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Markers markers) {
+        List<PlanStep> changes = new ArrayList<>();
         for (Map.Entry<String, Desired> entry : desired.znodes().entrySet()) {
             String path = ZnodePaths.under(scope.root(), entry.getKey());
             check(path, entry.getValue(), actual);
@@ -110,17 +110,18 @@ public final class Planner {
         return changes;
     }
 
-    private static List<Change> removals(List<String> paths, NavigableMap<String, Znode> actual, Markers markers) {
+    private static List<PlanStep> removals(
+            List<String> paths, NavigableMap<String, FetchedZnode> actual, Markers markers) {
         return paths.stream()
                 .sorted(ZnodePaths.ORDER.reversed())
-                .map(path -> new Change(
-                        Change.Kind.DELETE, path, State.of(actual.get(path)), State.ABSENT, markers.isSecret(path)))
+                .map(path -> new PlanStep(
+                        PlanStep.Kind.DELETE, path, State.of(actual.get(path)), State.ABSENT, markers.isSecret(path)))
                 .toList();
     }
 
     /** Returns the secrets of the source, and earlier ones that remain and that the source does not mention. */
     private List<String> secretsFromThenOn(
-            DesiredTree desired, NavigableMap<String, Znode> actual, List<Change> changes) {
+            DesiredTree desired, NavigableMap<String, FetchedZnode> actual, List<PlanStep> changes) {
         NavigableSet<String> secrets = new TreeSet<>();
         desired.znodes().forEach((path, one) -> {
             if (one.isSecret()) {
@@ -128,7 +129,7 @@ public final class Planner {
             }
         });
         Set<String> removed = changes.stream()
-                .filter(change -> change.kind() == Change.Kind.DELETE)
+                .filter(change -> change.kind() == PlanStep.Kind.DELETE)
                 .map(change -> ZnodePaths.relative(scope.root(), change.path()))
                 .collect(Collectors.toSet());
         marker(actual).map(Marker::secrets).orElse(List.of()).stream()
@@ -141,19 +142,19 @@ public final class Planner {
         return scope.isAdopting() || owner.isEmpty() || owner.get().equals(scope.source());
     }
 
-    private boolean isMarked(NavigableMap<String, Znode> actual, List<String> secrets) {
+    private boolean isMarked(NavigableMap<String, FetchedZnode> actual, List<String> secrets) {
         return marker(actual)
                 .filter(marker -> marker.source().equals(scope.source())
                         && marker.secrets().equals(secrets))
                 .isPresent();
     }
 
-    private Optional<Marker> marker(NavigableMap<String, Znode> actual) {
+    private Optional<Marker> marker(NavigableMap<String, FetchedZnode> actual) {
         return Optional.ofNullable(actual.get(scope.marker()))
                 .map(znode -> Marker.read(scope.marker(), znode.content()));
     }
 
-    private void check(String path, Desired desired, Map<String, Znode> actual) {
+    private void check(String path, Desired desired, Map<String, FetchedZnode> actual) {
         if (scope.isProtected(path) && !path.equals("/")) {
             throw SourceNode.failure(desired.where(), path + " is protected");
         }
@@ -166,28 +167,29 @@ public final class Planner {
                     path + " would have " + desired.content().size() + " bytes; at most " + scope.dataBytesMax()
                             + " are allowed");
         }
-        Znode there = actual.get(path);
+        FetchedZnode there = actual.get(path);
         if (there != null && there.isEphemeral()) {
             throw SourceNode.failure(desired.where(), path + " is ephemeral: it belongs to a session");
         }
     }
 
-    private void add(List<Change> changes, Desired desired, boolean isKnownSecret, String path, Znode actualOrNull) {
+    private void add(
+            List<PlanStep> changes, Desired desired, boolean isKnownSecret, String path, FetchedZnode actualOrNull) {
         boolean isSecret = desired.isSecret() || isKnownSecret;
         List<ACL> acl = desired.isAclGiven() ? resolve(desired) : ZooDefs.Ids.OPEN_ACL_UNSAFE;
         if (actualOrNull == null) {
-            changes.add(
-                    new Change(Change.Kind.CREATE, path, State.ABSENT, State.wanted(desired.content(), acl), isSecret));
+            changes.add(new PlanStep(
+                    PlanStep.Kind.CREATE, path, State.ABSENT, State.wanted(desired.content(), acl), isSecret));
             return;
         }
         State before = State.of(actualOrNull);
         Content content = desired.isContentGiven() ? desired.content() : before.content();
         if (!content.equals(before.content())) {
-            changes.add(new Change(Change.Kind.SET, path, before, State.wanted(content, before.acl()), isSecret));
+            changes.add(new PlanStep(PlanStep.Kind.SET, path, before, State.wanted(content, before.acl()), isSecret));
         }
         List<ACL> comparable = HiddenAcl.isHidden(before.acl()) ? HiddenAcl.hide(acl) : acl;
         if (desired.isAclGiven() && !sorted(comparable).equals(sorted(before.acl()))) {
-            changes.add(new Change(Change.Kind.SET_ACL, path, before, State.wanted(content, acl), isSecret));
+            changes.add(new PlanStep(PlanStep.Kind.SET_ACL, path, before, State.wanted(content, acl), isSecret));
         }
     }
 
@@ -215,7 +217,7 @@ public final class Planner {
     }
 
     /** Returns the roots of subtrees below this one that other sources own. */
-    private Set<String> rootsOfOthers(NavigableMap<String, Znode> actual) {
+    private Set<String> rootsOfOthers(NavigableMap<String, FetchedZnode> actual) {
         return actual.keySet().stream()
                 .filter(path -> ZnodePaths.name(path).equals(Marker.NAME) && !path.equals(scope.marker()))
                 .map(ZnodePaths::parent)
@@ -223,9 +225,10 @@ public final class Planner {
     }
 
     /** Returns the znodes that are not in the source, without those that the source must not delete. */
-    private List<String> extra(DesiredTree desired, NavigableMap<String, Znode> actual, Set<String> rootsOfOthers) {
+    private List<String> extra(
+            DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Set<String> rootsOfOthers) {
         List<String> kept = new ArrayList<>();
-        actual.values().stream().filter(Znode::isEphemeral).forEach(znode -> kept.add(znode.path()));
+        actual.values().stream().filter(FetchedZnode::isEphemeral).forEach(znode -> kept.add(znode.path()));
         kept.addAll(rootsOfOthers);
         kept.addAll(scope.protectedPaths());
         Set<String> aboveKept = ZnodePaths.withThoseAbove(kept);
@@ -244,7 +247,7 @@ public final class Planner {
         return extra;
     }
 
-    private void refuseUnowned(List<String> extra, NavigableMap<String, Znode> actual) {
+    private void refuseUnowned(List<String> extra, NavigableMap<String, FetchedZnode> actual) {
         if (!scope.isAdopting() && owner(actual).isEmpty()) {
             throw ShellFailure.refused(scope.root() + " is not owned by a source yet: --prune would remove "
                     + extra.size() + " znodes such as " + extra.get(0) + "; --adopt takes it over");
@@ -252,7 +255,7 @@ public final class Planner {
     }
 
     /** Refuses to change what another source owns, here and further down. */
-    private void refuseOthers(List<Change> changes, Optional<String> owner, Set<String> rootsOfOthers) {
+    private void refuseOthers(List<PlanStep> changes, Optional<String> owner, Set<String> rootsOfOthers) {
         if (scope.isAdopting() || changes.isEmpty()) {
             return;
         }
@@ -260,7 +263,7 @@ public final class Planner {
             throw ShellFailure.refused(scope.root() + " is owned by the source '" + owner.get() + "', not by '"
                     + scope.source() + "'; --adopt takes it over");
         }
-        for (Change change : changes) {
+        for (PlanStep change : changes) {
             ZnodePaths.innermost(rootsOfOthers, change.path()).ifPresent(root -> refuseWithin(root, change.path()));
         }
     }

@@ -16,10 +16,10 @@ public final class PublicPlan {
         // The data and the ACL of a znode change in separate steps.
         Set<String> protectedPaths = plan.changes().stream()
                 .filter(change -> isProtected(change.before()) || isProtected(change.after()))
-                .map(Change::path)
+                .map(PlanStep::path)
                 .collect(Collectors.toSet());
-        List<Change> changes = plan.changes().stream()
-                .map(change -> new Change(
+        List<PlanStep> changes = plan.changes().stream()
+                .map(change -> new PlanStep(
                         change.kind(),
                         change.path(),
                         withoutHashes(change.before()),

@@ -1,7 +1,7 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import java.util.List;
 import org.apache.zookeeper.data.ACL;
 
@@ -22,7 +22,7 @@ public record State(Content content, List<ACL> acl, int version, int aclVersion)
         acl = List.copyOf(acl);
     }
 
-    static State of(Znode znode) {
+    static State of(FetchedZnode znode) {
         return new State(
                 znode.content(),
                 znode.acl(),

@@ -2,7 +2,7 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.AclText;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import java.util.Optional;
 
 /**
@@ -15,20 +15,20 @@ import java.util.Optional;
  * @param afterAcl the ACL that was written
  * @param isSecret whether the data must not be printed
  */
-record Undo(Change.Kind kind, String path, State before, String afterDigest, String afterAcl, boolean isSecret) {
+record Undo(PlanStep.Kind kind, String path, State before, String afterDigest, String afterAcl, boolean isSecret) {
     static Undo of(SourceNode entry) {
-        Change.Kind kind = Change.Kind.valueOf(Backup.field(entry, "change").text());
+        PlanStep.Kind kind = PlanStep.Kind.valueOf(Backup.field(entry, "change").text());
         return new Undo(
                 kind,
                 Backup.field(entry, "path").text(),
-                kind == Change.Kind.CREATE ? State.ABSENT : Backup.state(Backup.field(entry, "before")),
+                kind == PlanStep.Kind.CREATE ? State.ABSENT : Backup.state(Backup.field(entry, "before")),
                 Backup.field(entry, "afterDigest").text(),
                 Backup.field(entry, "afterAcl").text(),
                 Backup.field(entry, "secret").text().equals("true"));
     }
 
     /** Returns the reverse change. Empty if the znode has its previous state already. */
-    Optional<Change> change(Znode nowOrNull, boolean isForced) {
+    Optional<PlanStep> change(FetchedZnode nowOrNull, boolean isForced) {
         return switch (kind) {
             case CREATE -> remove(nowOrNull, isForced);
             case DELETE -> make(nowOrNull, isForced);
@@ -37,24 +37,24 @@ record Undo(Change.Kind kind, String path, State before, String afterDigest, Str
         };
     }
 
-    private Optional<Change> remove(Znode now, boolean isForced) {
+    private Optional<PlanStep> remove(FetchedZnode now, boolean isForced) {
         if (now == null) {
             return Optional.empty();
         }
         refuseUnless(isForced || Digest.of(now.content()).equals(afterDigest));
-        return Optional.of(new Change(Change.Kind.DELETE, path, State.of(now), State.ABSENT, isSecret));
+        return Optional.of(new PlanStep(PlanStep.Kind.DELETE, path, State.of(now), State.ABSENT, isSecret));
     }
 
-    private Optional<Change> make(Znode now, boolean isForced) {
+    private Optional<PlanStep> make(FetchedZnode now, boolean isForced) {
         if (now == null) {
-            return Optional.of(new Change(Change.Kind.CREATE, path, State.ABSENT, before, isSecret));
+            return Optional.of(new PlanStep(PlanStep.Kind.CREATE, path, State.ABSENT, before, isSecret));
         }
         boolean isAsBefore = now.content().equals(before.content());
         refuseUnless(isForced || isAsBefore);
         return isAsBefore ? Optional.empty() : Optional.of(data(now));
     }
 
-    private Optional<Change> resetData(Znode now, boolean isForced) {
+    private Optional<PlanStep> resetData(FetchedZnode now, boolean isForced) {
         refuseUnless(now != null);
         if (now.content().equals(before.content())) {
             return Optional.empty();
@@ -63,18 +63,19 @@ record Undo(Change.Kind kind, String path, State before, String afterDigest, Str
         return Optional.of(data(now));
     }
 
-    private Optional<Change> resetAcl(Znode now, boolean isForced) {
+    private Optional<PlanStep> resetAcl(FetchedZnode now, boolean isForced) {
         refuseUnless(now != null);
         if (now.acl().equals(before.acl())) {
             return Optional.empty();
         }
         refuseUnless(isForced || AclText.text(now.acl()).equals(afterAcl));
         State after = State.wanted(now.content(), before.acl());
-        return Optional.of(new Change(Change.Kind.SET_ACL, path, State.of(now), after, isSecret));
+        return Optional.of(new PlanStep(PlanStep.Kind.SET_ACL, path, State.of(now), after, isSecret));
     }
 
-    private Change data(Znode now) {
-        return new Change(Change.Kind.SET, path, State.of(now), State.wanted(before.content(), now.acl()), isSecret);
+    private PlanStep data(FetchedZnode now) {
+        return new PlanStep(
+                PlanStep.Kind.SET, path, State.of(now), State.wanted(before.content(), now.acl()), isSecret);
     }
 
     private void refuseUnless(boolean isAsExpected) {

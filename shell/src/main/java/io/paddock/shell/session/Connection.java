@@ -45,7 +45,7 @@ final class Connection implements Watcher {
     private Phase phase = Phase.CONNECTING;
 
     /** Starts to connect, and returns at once. Throws an exception for an invalid connect string. */
-    Connection(SessionSettings settings, Listener listener) {
+    Connection(ConnectSettings settings, Listener listener) {
         this.listener = listener;
         try {
             this.zooKeeper = new SizeCheckingClient(settings, this);

@@ -11,11 +11,11 @@ import org.apache.zookeeper.ZooKeeper;
  * <p>Used by the thread that runs commands; the client's event thread calls back. A lost session is not replaced.
  */
 public final class OtherSession implements AutoCloseable {
-    private volatile SessionSettings settings;
+    private volatile ConnectSettings settings;
     private volatile Connection connection;
     private volatile long lostAtNanos;
 
-    OtherSession(SessionSettings settings) {
+    OtherSession(ConnectSettings settings) {
         this.settings = settings;
         this.connection = new Connection(settings, new Events());
     }
@@ -34,7 +34,7 @@ public final class OtherSession implements AutoCloseable {
     }
 
     private void overTlsIfWanted() throws InterruptedException {
-        SessionSettings known = ServerDiagnosis.settle(settings, ServerDiagnosis.PROBE_TIMEOUT_MS);
+        ConnectSettings known = ServerDiagnosis.settle(settings, ServerDiagnosis.PROBE_TIMEOUT_MS);
         if (known.encryption() != settings.encryption() && known.encryption() == Encryption.TLS) {
             connection.close();
             settings = known;

@@ -36,7 +36,7 @@ final class RequestSize {
      * Fails if the server refuses a request because of its length. Call it after the connection was lost during the
      * request.
      */
-    static void refuse(SessionSettings settings, int bytes) {
+    static void refuse(ConnectSettings settings, int bytes) {
         if (bytes + REST_BYTES > USUAL_MAX && !isAllowed(settings, bytes)) {
             String limit =
                     isAllowed(settings, USUAL_MAX + 1) ? "the limit of the server is lower" : "the limit is 1 MB";
@@ -45,7 +45,7 @@ final class RequestSize {
     }
 
     /** Returns whether the first server that answers accepts a request of this length. */
-    static boolean isAllowed(SessionSettings settings, int bytes) {
+    static boolean isAllowed(ConnectSettings settings, int bytes) {
         List<InetSocketAddress> addresses = new ConnectStringParser(settings.servers()).getServerAddresses();
         for (InetSocketAddress address : addresses) {
             try (Socket plain = ServerSockets.connect(address, TIMEOUT_MS);

@@ -22,11 +22,11 @@ import org.apache.zookeeper.client.StaticHostProvider;
 final class SameEnsemble {
     private SameEnsemble() {}
 
-    static boolean test(SessionSettings one, SessionSettings other) throws InterruptedException {
+    static boolean test(ConnectSettings one, ConnectSettings other) throws InterruptedException {
         try (OtherSession session = new OtherSession(one)) {
             ZooKeeper made = session.zooKeeper();
             BlockingQueue<Boolean> answers = new LinkedBlockingQueue<>();
-            SessionSettings known = ServerDiagnosis.settle(other, ServerDiagnosis.PROBE_TIMEOUT_MS);
+            ConnectSettings known = ServerDiagnosis.settle(other, ServerDiagnosis.PROBE_TIMEOUT_MS);
             ZooKeeper taken = takeUp(made, known, event -> {
                 switch (event.getState()) {
                     case SyncConnected -> answers.add(true);
@@ -49,7 +49,7 @@ final class SameEnsemble {
         }
     }
 
-    private static ZooKeeper takeUp(ZooKeeper session, SessionSettings settings, Watcher watcher) {
+    private static ZooKeeper takeUp(ZooKeeper session, ConnectSettings settings, Watcher watcher) {
         try {
             return new ZooKeeper(
                     settings.servers(),

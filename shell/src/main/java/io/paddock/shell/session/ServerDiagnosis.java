@@ -29,7 +29,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
     private static final int PROBES_MAX = 5;
 
     /** One clause for each of the first servers: the name does not resolve, the port refuses, and so on. */
-    static String of(SessionSettings settings) {
+    static String of(ConnectSettings settings) {
         List<String> findings = new ArrayList<>();
         for (InetSocketAddress address : addresses(settings)) {
             findings.add(name(address) + " "
@@ -44,7 +44,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
      *
      * @param timeoutMs how long each server has for each step
      */
-    static SessionSettings settle(SessionSettings settings, int timeoutMs) {
+    static ConnectSettings settle(ConnectSettings settings, int timeoutMs) {
         Encryption shown = settings.encryption();
         boolean isHopeless = true;
         List<String> findings = new ArrayList<>();
@@ -62,7 +62,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
     }
 
     /** Asks one server, which has so long for each step. */
-    static ServerDiagnosis of(SessionSettings settings, InetSocketAddress address, int timeoutMs) {
+    static ServerDiagnosis of(ConnectSettings settings, InetSocketAddress address, int timeoutMs) {
         // A server logs attempts with TLS on a plain port as mistakes of its clients.
         if (settings.encryption() != Encryption.TLS && answersPlainText(settings, address, timeoutMs)) {
             return withoutTls(settings);
@@ -76,7 +76,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         }
     }
 
-    private static boolean answersPlainText(SessionSettings settings, InetSocketAddress address, int timeoutMs) {
+    private static boolean answersPlainText(ConnectSettings settings, InetSocketAddress address, int timeoutMs) {
         try {
             return !ServerSockets.ask(settings, address, "ruok", false, timeoutMs)
                     .isEmpty();
@@ -85,7 +85,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         }
     }
 
-    private static ServerDiagnosis overTls(SessionSettings settings, Socket plain, InetSocketAddress address) {
+    private static ServerDiagnosis overTls(ConnectSettings settings, Socket plain, InetSocketAddress address) {
         try (Socket encrypted = ServerSockets.encrypted(settings, plain, address)) {
             return afterHandshake(settings, encrypted);
         } catch (SocketTimeoutException e) {
@@ -100,7 +100,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         return String.valueOf(e.getMessage()).startsWith("Unsupported or unrecognized SSL message");
     }
 
-    private static ServerDiagnosis withoutTls(SessionSettings settings) {
+    private static ServerDiagnosis withoutTls(ConnectSettings settings) {
         return settings.encryption() == Encryption.TLS
                 ? new ServerDiagnosis(
                         "does not use TLS on this port, but zookeeper.client.secure is true", Encryption.PLAIN, true)
@@ -111,7 +111,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
      * With TLS 1.3 the server looks at the client's certificate when the client has finished. It answers any four-letter word,
      * unless it refuses the certificate.
      */
-    private static ServerDiagnosis afterHandshake(SessionSettings settings, Socket encrypted) {
+    private static ServerDiagnosis afterHandshake(ConnectSettings settings, Socket encrypted) {
         try {
             encrypted.getOutputStream().write("ruok\n".getBytes(StandardCharsets.US_ASCII));
             encrypted.getOutputStream().flush();
@@ -127,7 +127,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
                 : new ServerDiagnosis("accepts connections but is not serving yet", Encryption.TLS, false);
     }
 
-    private static ServerDiagnosis refusedByServer(SessionSettings settings) {
+    private static ServerDiagnosis refusedByServer(ConnectSettings settings) {
         String key = new ClientX509Util().getSslKeystoreLocationProperty();
         String store = settings.clientConfig().getProperty(key);
         String reason = store == null
@@ -136,7 +136,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         return new ServerDiagnosis(reason, Encryption.TLS, true);
     }
 
-    private static ServerDiagnosis refusedByUs(SessionSettings settings, IOException e) {
+    private static ServerDiagnosis refusedByUs(ConnectSettings settings, IOException e) {
         ClientX509Util tls = new ClientX509Util();
         String key = tls.getSslTruststoreLocationProperty();
         String store = settings.clientConfig().getProperty(key);
@@ -163,7 +163,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         return false;
     }
 
-    private static List<InetSocketAddress> addresses(SessionSettings settings) {
+    private static List<InetSocketAddress> addresses(ConnectSettings settings) {
         List<InetSocketAddress> all = new ConnectStringParser(settings.servers()).getServerAddresses();
         return all.subList(0, Math.min(PROBES_MAX, all.size()));
     }

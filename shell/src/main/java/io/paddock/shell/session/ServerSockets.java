@@ -30,7 +30,7 @@ final class ServerSockets {
      *
      * @param isTls whether to use TLS
      */
-    static String ask(SessionSettings settings, InetSocketAddress address, String word, boolean isTls, int timeoutMs)
+    static String ask(ConnectSettings settings, InetSocketAddress address, String word, boolean isTls, int timeoutMs)
             throws IOException {
         try (Socket plain = connect(address, timeoutMs);
                 Socket socket = isTls ? encrypted(settings, plain, address) : plain) {
@@ -45,7 +45,7 @@ final class ServerSockets {
      * Like {@link #ask(SessionSettings, InetSocketAddress, String, boolean, int)}, with TLS if the server requires it.
      * If the server does not answer, fails with the reason.
      */
-    static String ask(SessionSettings settings, InetSocketAddress address, String word) throws IOException {
+    static String ask(ConnectSettings settings, InetSocketAddress address, String word) throws IOException {
         boolean isTls = settings.encryption() == Encryption.TLS;
         String answer = "";
         try {
@@ -90,7 +90,7 @@ final class ServerSockets {
     }
 
     /** Starts TLS on a connection, and completes the handshake. */
-    static Socket encrypted(SessionSettings settings, Socket plain, InetSocketAddress address) throws IOException {
+    static Socket encrypted(ConnectSettings settings, Socket plain, InetSocketAddress address) throws IOException {
         ZKClientConfig config = settings.withEncryption(Encryption.TLS).clientConfig();
         ClientX509Util tls = new ClientX509Util();
         try {

@@ -41,7 +41,7 @@ public final class ShellSession {
     private volatile boolean isPrintingWatches = true;
 
     @GuardedBy("this")
-    private SessionSettings settings;
+    private ConnectSettings settings;
 
     @GuardedBy("this")
     private Optional<Connection> connection = Optional.empty();
@@ -50,7 +50,7 @@ public final class ShellSession {
     private boolean isClosedByUser;
 
     /** Creates a session that connects when it is first used. */
-    public ShellSession(SessionSettings settings, Output output) {
+    public ShellSession(ConnectSettings settings, Output output) {
         this.settings = settings;
         this.output = output;
     }
@@ -88,7 +88,7 @@ public final class ShellSession {
                 return current;
             }
             // A busy server needs longer for a handshake, so each attempt gives it twice the time.
-            SessionSettings known = ServerDiagnosis.settle(settings(), (int) Math.min(probeMs, leftMs));
+            ConnectSettings known = ServerDiagnosis.settle(settings(), (int) Math.min(probeMs, leftMs));
             probeMs *= 2;
             shown = known.encryption();
             if (shown == Encryption.TLS && settings().encryption() != shown) {
@@ -157,10 +157,10 @@ public final class ShellSession {
     }
 
     private OtherSession open(InetSocketAddress server, String root) {
-        SessionSettings known = settings();
+        ConnectSettings known = settings();
         List<Credential> credentials = new ArrayList<>(known.credentials());
         credentials.addAll(addedCredentials);
-        SessionSettings one = known.withServers(name(server) + root).withCredentials(credentials);
+        ConnectSettings one = known.withServers(name(server) + root).withCredentials(credentials);
         return new OtherSession(addresses().contains(server) ? one.withEncryption(known.encryption()) : one);
     }
 
@@ -281,12 +281,12 @@ public final class ShellSession {
     }
 
     /** Records a watch, so that a new session sets it again. */
-    public void watching(String path, WatchKind kind) {
+    public void watching(String path, ShellWatchKind kind) {
         watches.add(path, kind);
     }
 
     /** Removes watches from the records. */
-    public void notWatching(String path, Collection<WatchKind> kinds) {
+    public void notWatching(String path, Collection<ShellWatchKind> kinds) {
         watches.remove(path, kinds);
     }
 
@@ -300,7 +300,7 @@ public final class ShellSession {
         isPrintingWatches = on;
     }
 
-    private synchronized SessionSettings settings() {
+    private synchronized ConnectSettings settings() {
         return settings;
     }
 

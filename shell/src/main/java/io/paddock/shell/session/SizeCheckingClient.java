@@ -27,12 +27,12 @@ import org.apache.zookeeper.proto.RequestHeader;
  */
 @SuppressWarnings("try") // The client's close() may be interrupted.
 final class SizeCheckingClient extends ZooKeeperAdmin {
-    private final SessionSettings settings;
+    private final ConnectSettings settings;
 
     /** The longest request that a server has announced to accept. */
     private volatile int bytesAllowed;
 
-    SizeCheckingClient(SessionSettings settings, Watcher watcher) throws IOException {
+    SizeCheckingClient(ConnectSettings settings, Watcher watcher) throws IOException {
         super(settings.servers(), settings.sessionTimeoutMs(), watcher, settings.readOnly(), settings.clientConfig());
         this.settings = settings;
     }

@@ -14,16 +14,16 @@ import org.apache.zookeeper.Watcher.Event.EventType;
  */
 final class WatchRegistry {
     /** A watch. */
-    record Entry(String path, WatchKind kind) {}
+    record Entry(String path, ShellWatchKind kind) {}
 
     @GuardedBy("this")
     private final Set<Entry> entries = new LinkedHashSet<>();
 
-    synchronized void add(String path, WatchKind kind) {
+    synchronized void add(String path, ShellWatchKind kind) {
         entries.add(new Entry(path, kind));
     }
 
-    synchronized void remove(String path, Collection<WatchKind> kinds) {
+    synchronized void remove(String path, Collection<ShellWatchKind> kinds) {
         entries.removeIf(entry -> entry.path().equals(path) && kinds.contains(entry.kind()));
     }
 

@@ -4,7 +4,7 @@ import io.paddock.backupfile.BackupDescription;
 import io.paddock.backupfile.BackupWriter;
 import io.paddock.backupfile.SavedAclEntry;
 import io.paddock.backupfile.SavedZnode;
-import io.paddock.shell.file.PrivateFiles;
+import io.paddock.shell.file.OwnerOnlyFiles;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.BufferedOutputStream;
 import java.io.DataOutput;
@@ -48,7 +48,7 @@ public final class ZooKeeperFiles {
         acls.put(List.of(new SavedAclEntry(ZooDefs.Perms.ALL, "world", "anyone")), OPEN_ACL);
         // Verifies the whole file before anything is written.
         BackupDescription info = source.read(znode -> acls.computeIfAbsent(znode.acl(), any -> (long) acls.size()));
-        PrivateFiles.createFolders(folder);
+        OwnerOnlyFiles.createFolders(folder);
         writeLog(folder.resolve("log." + Long.toHexString(info.zxid() + 1)));
         Path snapshot = folder.resolve("snapshot." + Long.toHexString(info.zxid()));
         writeSnapshot(source, acls, snapshot);
@@ -67,7 +67,7 @@ public final class ZooKeeperFiles {
 
     /** Without transactions: only the header. */
     private static void writeLog(Path file) throws IOException {
-        try (DataOutputStream out = new DataOutputStream(PrivateFiles.create(file))) {
+        try (DataOutputStream out = new DataOutputStream(OwnerOnlyFiles.create(file))) {
             writeHeader(out, LOG_MAGIC);
         }
     }
@@ -81,7 +81,7 @@ public final class ZooKeeperFiles {
     private static void writeSnapshot(SnapshotFile source, Map<List<SavedAclEntry>, Long> acls, Path file)
             throws IOException {
         try (CheckedOutputStream out =
-                new CheckedOutputStream(new BufferedOutputStream(PrivateFiles.create(file)), new Adler32())) {
+                new CheckedOutputStream(new BufferedOutputStream(OwnerOnlyFiles.create(file)), new Adler32())) {
             DataOutput archive = new DataOutputStream(out);
             writeHeader(archive, SNAPSHOT_MAGIC);
             archive.writeInt(0);

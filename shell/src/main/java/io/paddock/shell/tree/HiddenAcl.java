@@ -30,8 +30,8 @@ public final class HiddenAcl {
     }
 
     /** Fails where an ACL of these is not to be seen in full, since it would be written elsewhere as something else. */
-    public static void refuse(Collection<Znode> znodes, String wayOut) {
-        for (Znode znode : znodes) {
+    public static void refuse(Collection<FetchedZnode> znodes, String wayOut) {
+        for (FetchedZnode znode : znodes) {
             if (isHidden(znode.acl())) {
                 throw new ShellFailure(
                         ExitStatus.NOT_AUTHORISED,

@@ -48,8 +48,8 @@ public final class SubtreeReader {
     }
 
     /** The znodes of a subtree by path, in the order of {@link ZnodePaths#ORDER}. Fails with NoNode without its root. */
-    public NavigableMap<String, Znode> read(String root) throws KeeperException, InterruptedException {
-        NavigableMap<String, Znode> found = new TreeMap<>(ZnodePaths.ORDER);
+    public NavigableMap<String, FetchedZnode> read(String root) throws KeeperException, InterruptedException {
+        NavigableMap<String, FetchedZnode> found = new TreeMap<>(ZnodePaths.ORDER);
         List<String> level = List.of(root);
         while (!level.isEmpty()) {
             List<String> next = new ArrayList<>();
@@ -63,14 +63,14 @@ public final class SubtreeReader {
         return found;
     }
 
-    private void readPart(String root, List<String> paths, NavigableMap<String, Znode> found, List<String> next)
+    private void readPart(String root, List<String> paths, NavigableMap<String, FetchedZnode> found, List<String> next)
             throws KeeperException, InterruptedException {
         List<Answers> asked = new ArrayList<>();
         for (String path : paths) {
             asked.add(ask(path));
         }
         for (Answers answers : asked) {
-            Optional<Znode> znode = answers.znode(root);
+            Optional<FetchedZnode> znode = answers.znode(root);
             if (znode.isPresent()) {
                 String path = znode.get().path();
                 found.put(path, znode.get());
@@ -85,7 +85,7 @@ public final class SubtreeReader {
     }
 
     private Answers ask(String path) {
-        CompletableFuture<Znode> data = new CompletableFuture<>();
+        CompletableFuture<FetchedZnode> data = new CompletableFuture<>();
         CompletableFuture<List<ACL>> acl = new CompletableFuture<>();
         CompletableFuture<List<String>> children = new CompletableFuture<>();
         if (detail != Detail.STAT) {
@@ -93,7 +93,7 @@ public final class SubtreeReader {
                     path,
                     false,
                     (rc, p, ctx, bytes, stat) ->
-                            settle(data, rc, p, () -> new Znode(p, Content.ofNullable(bytes), List.of(), stat)),
+                            settle(data, rc, p, () -> new FetchedZnode(p, Content.ofNullable(bytes), List.of(), stat)),
                     null);
         }
         if (detail == Detail.ALL) {
@@ -104,7 +104,7 @@ public final class SubtreeReader {
         }
         Children2Callback listed = (rc, p, ctx, names, stat) -> {
             if (detail == Detail.STAT) {
-                settle(data, rc, p, () -> new Znode(p, Content.NULL, List.of(), stat));
+                settle(data, rc, p, () -> new FetchedZnode(p, Content.NULL, List.of(), stat));
             }
             settle(children, rc, p, () -> List.copyOf(names));
         };
@@ -123,15 +123,15 @@ public final class SubtreeReader {
     /** The pending replies for one znode. */
     private record Answers(
             String path,
-            CompletableFuture<Znode> data,
+            CompletableFuture<FetchedZnode> data,
             CompletableFuture<List<ACL>> acl,
             CompletableFuture<List<String>> children) {
         /** All of it, or nothing where the znode has gone. */
-        Optional<Znode> znode(String root) throws KeeperException, InterruptedException {
+        Optional<FetchedZnode> znode(String root) throws KeeperException, InterruptedException {
             try {
-                Znode znode = data.get();
+                FetchedZnode znode = data.get();
                 children.get();
-                return Optional.of(new Znode(path, znode.content(), acl.get(), znode.stat()));
+                return Optional.of(new FetchedZnode(path, znode.content(), acl.get(), znode.stat()));
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof KeeperException failure)) {
                     throw new IllegalStateException("expected an error of the client", e);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,14 +30,14 @@ public class RoundTripTest {
     void aFileOfAnyFormatIsReadBackAsTheTreeItWasWrittenFrom() {
         Random random = new Random(SEED);
         for (int i = 0; i < 150; i++) {
-            NavigableMap<String, Znode> tree = randomTree(random);
+            NavigableMap<String, FetchedZnode> tree = randomTree(random);
             Export.Format format = FORMATS.get(i % FORMATS.size());
 
             assertAll("seed " + SEED + ": " + format + ", " + tree.keySet(), () -> assertReadBack(tree, format));
         }
     }
 
-    private static void assertReadBack(NavigableMap<String, Znode> tree, Export.Format format) {
+    private static void assertReadBack(NavigableMap<String, FetchedZnode> tree, Export.Format format) {
         String text = Export.text(format, "/r", tree.values());
 
         SourceNode parsed = switch (format) {
@@ -53,7 +53,7 @@ public class RoundTripTest {
     void aDirectoryIsReadBackAsTheTreeItWasWrittenFrom(@TempDir Path folder) throws IOException {
         Random random = new Random(SEED);
         for (int i = 0; i < 40; i++) {
-            NavigableMap<String, Znode> tree = randomTree(random);
+            NavigableMap<String, FetchedZnode> tree = randomTree(random);
             Path directory = Files.createDirectory(folder.resolve("tree" + i));
 
             assertAll("seed " + SEED + ": " + tree.keySet(), () -> {
@@ -65,9 +65,9 @@ public class RoundTripTest {
     }
 
     /** Draws a tree with every kind of name, data and ACL under a root {@code /r}. */
-    public static NavigableMap<String, Znode> randomTree(Random random) {
-        List<Znode> znodes = Stream.generate(
-                        () -> new Znode(path(random), content(random), AclText.parse(acl(random)), new Stat()))
+    public static NavigableMap<String, FetchedZnode> randomTree(Random random) {
+        List<FetchedZnode> znodes = Stream.generate(
+                        () -> new FetchedZnode(path(random), content(random), AclText.parse(acl(random)), new Stat()))
                 .limit(random.nextInt(9))
                 .toList();
         return tree(znodes, content(random));
@@ -122,12 +122,13 @@ public class RoundTripTest {
     }
 
     /** With the znodes above, which a tree has. */
-    private static NavigableMap<String, Znode> tree(List<Znode> znodes, Content rootContent) {
-        NavigableMap<String, Znode> tree = new TreeMap<>(ZnodePaths.ORDER);
-        tree.put("/r", new Znode("/r", rootContent, AclText.parse("world:anyone:cdrwa"), new Stat()));
-        for (Znode znode : znodes) {
+    private static NavigableMap<String, FetchedZnode> tree(List<FetchedZnode> znodes, Content rootContent) {
+        NavigableMap<String, FetchedZnode> tree = new TreeMap<>(ZnodePaths.ORDER);
+        tree.put("/r", new FetchedZnode("/r", rootContent, AclText.parse("world:anyone:cdrwa"), new Stat()));
+        for (FetchedZnode znode : znodes) {
             for (String path = ZnodePaths.parent(znode.path()); !path.equals("/r"); path = ZnodePaths.parent(path)) {
-                tree.putIfAbsent(path, new Znode(path, Content.NULL, AclText.parse("world:anyone:cdrwa"), new Stat()));
+                tree.putIfAbsent(
+                        path, new FetchedZnode(path, Content.NULL, AclText.parse("world:anyone:cdrwa"), new Stat()));
             }
             tree.put(znode.path(), znode);
         }
@@ -138,7 +139,7 @@ public class RoundTripTest {
         return new DesiredTree.Reading(Map.of(), isSubstituting, Path.of("."));
     }
 
-    private static void assertSame(NavigableMap<String, Znode> tree, DesiredTree desired, String text) {
+    private static void assertSame(NavigableMap<String, FetchedZnode> tree, DesiredTree desired, String text) {
         NavigableMap<String, String> expected = new TreeMap<>();
         tree.values()
                 .forEach(znode -> expected.put(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.Znode;
+import io.paddock.shell.tree.FetchedZnode;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -172,11 +172,12 @@ class SavedFilesTest {
         }
     }
 
-    private static List<Znode> deepTree(int levels) {
-        List<Znode> znodes = new ArrayList<>();
+    private static List<FetchedZnode> deepTree(int levels) {
+        List<FetchedZnode> znodes = new ArrayList<>();
         StringBuilder path = new StringBuilder("/");
         for (int level = 0; level <= levels; level++) {
-            znodes.add(new Znode(path.toString(), Content.of("x"), AclText.parse("world:anyone:cdrwa"), new Stat()));
+            znodes.add(new FetchedZnode(
+                    path.toString(), Content.of("x"), AclText.parse("world:anyone:cdrwa"), new Stat()));
             path.append(level == 0 ? "a" : "/a");
         }
         return znodes;

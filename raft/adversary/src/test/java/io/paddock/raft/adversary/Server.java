@@ -1,7 +1,7 @@
 package io.paddock.raft.adversary;
 
 import io.paddock.raft.LogPosition;
-import io.paddock.raft.MembersWitness;
+import io.paddock.raft.MembershipCallbacks;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftSettings;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A server of the ensemble, with a disk that outlives its processes. */
-final class Server implements MembersWitness {
+final class Server implements MembershipCallbacks {
 
     private static final int IN_FLIGHT_MAX = 8;
     private static final int PAUSE_MS_MAX = 150;

@@ -47,7 +47,7 @@ public final class BuildRatis {
         changes.roots().forEach(this::need);
         while (!waiting.isEmpty()) {
             String name = waiting.remove();
-            write(Names.relocated(name) + ".class", changed(name));
+            write(RelocatedNames.relocated(name) + ".class", changed(name));
         }
         checkReached();
         for (Changes.CopiedFile file : changes.files()) {
@@ -64,7 +64,10 @@ public final class BuildRatis {
                 String digest = sha256(original(name));
                 if (!digest.equals(entry.getValue())) {
                     Set<String> methods = changes.methodsOf(name);
-                    wrong.append("\n  ").append(Names.dotted(name)).append(' ').append(digest);
+                    wrong.append("\n  ")
+                            .append(RelocatedNames.dotted(name))
+                            .append(' ')
+                            .append(digest);
                     wrong.append(methods.isEmpty() ? "" : ", of which we change " + String.join(", ", methods));
                 }
             }
@@ -78,7 +81,7 @@ public final class BuildRatis {
     private void checkReached() throws IOException {
         for (String name : changes.opened().keySet()) {
             if (!seen.contains(name)) {
-                throw new IOException("changes.txt changes " + Names.dotted(name) + ", which no root needs");
+                throw new IOException("changes.txt changes " + RelocatedNames.dotted(name) + ", which no root needs");
             }
         }
     }
@@ -94,7 +97,7 @@ public final class BuildRatis {
     private static byte[] original(String name) throws IOException {
         try (InputStream in = BuildRatis.class.getClassLoader().getResourceAsStream(name + ".class")) {
             if (in == null) {
-                throw new IOException("Ratis has no class " + Names.dotted(name));
+                throw new IOException("Ratis has no class " + RelocatedNames.dotted(name));
             }
             return in.readAllBytes();
         }
@@ -119,7 +122,7 @@ public final class BuildRatis {
 
     private byte[] changed(String name) throws IOException {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        ClassVisitor relocated = new ClassRemapper(writer, new Names(this::need));
+        ClassVisitor relocated = new ClassRemapper(writer, new RelocatedNames(this::need));
         new ClassReader(original(name)).accept(new ChangedClass(relocated, name, changes), 0);
         return writer.toByteArray();
     }

@@ -89,7 +89,7 @@ final class ChangedClass extends ClassVisitor {
     @Override
     public void visitEnd() {
         if (!missing.isEmpty()) {
-            throw new IllegalStateException("changes.txt changes methods or calls that " + Names.dotted(name)
+            throw new IllegalStateException("changes.txt changes methods or calls that " + RelocatedNames.dotted(name)
                     + " does not have: " + String.join(", ", missing));
         }
         super.visitEnd();

@@ -111,12 +111,12 @@ record Changes(
 
     /** A class of Ratis, as class files name it. */
     private static String upstream(String name) {
-        return Names.UPSTREAM + name.replace('.', '/');
+        return RelocatedNames.UPSTREAM + name.replace('.', '/');
     }
 
     /** A class of ours, or a method with its class. */
     private static String ours(String name) {
-        return Names.OURS + name.replace('.', '/');
+        return RelocatedNames.OURS + name.replace('.', '/');
     }
 
     /** The class with the static method that replaces a method, or null. */

@@ -21,7 +21,7 @@ public final class AdminPages {
      *
      * @param path what their paths begin with, without a slash at its end
      */
-    public AdminPages(String path, ProcessWords words) {
+    public AdminPages(String path, ProcessFourLetterCommands words) {
         this.path = path;
         this.process = new ProcessCommands(words);
         this.commands = process;

@@ -11,12 +11,12 @@ import java.io.PrintWriter;
  * is. Any thread may ask; {@code dirs} and {@code conf} may touch the disk, so event loops had better not.
  */
 public final class FourLetterCommands implements FourLetterAnswers {
-    private final ProcessWords process;
+    private final ProcessFourLetterCommands process;
     private final ServerStatus status;
     private final ServerStatistics statistics;
 
     /** Answers for this server; {@code process} for all that needs no more than that. */
-    public FourLetterCommands(ProcessWords process, ServerStatus status, ServerStatistics statistics) {
+    public FourLetterCommands(ProcessFourLetterCommands process, ServerStatus status, ServerStatistics statistics) {
         this.process = process;
         this.status = status;
         this.statistics = statistics;

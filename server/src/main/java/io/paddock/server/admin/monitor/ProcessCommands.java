@@ -3,14 +3,14 @@ package io.paddock.server.admin.monitor;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Answers HTTP commands before the server serves clients, as {@link ProcessWords} answers four-letter commands. */
+/** Answers HTTP commands before the server serves clients, as {@link ProcessFourLetterCommands} answers four-letter commands. */
 final class ProcessCommands implements AdminCommands {
     private static final String TRACE_MASK = "tracemask";
     private static final String TRACE_MASK_ASKED = "traceMask";
 
-    private final ProcessWords words;
+    private final ProcessFourLetterCommands words;
 
-    ProcessCommands(ProcessWords words) {
+    ProcessCommands(ProcessFourLetterCommands words) {
         this.words = words;
     }
 

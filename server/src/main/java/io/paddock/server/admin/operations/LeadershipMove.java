@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class LeadershipMove {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipMove.class);
-    private static final int PATIENCE_S = 10;
+    private static final int WAIT_TIMEOUT_S = 10;
 
     private final int self;
     private final RaftNode raft;
@@ -50,7 +50,7 @@ public final class LeadershipMove {
         }
         CompletionStage<Boolean> moved = raft.transferLeadership(target.get());
         try {
-            boolean isDone = moved.toCompletableFuture().get(PATIENCE_S, TimeUnit.SECONDS);
+            boolean isDone = moved.toCompletableFuture().get(WAIT_TIMEOUT_S, TimeUnit.SECONDS);
             return isDone ? ErrorCode.OK : ErrorCode.OPERATION_TIMEOUT;
         } catch (ExecutionException | TimeoutException failed) {
             LOG.info("the leadership was not transferred", failed);

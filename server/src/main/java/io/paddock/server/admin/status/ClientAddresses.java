@@ -13,12 +13,12 @@ import java.util.function.Supplier;
  *
  * @param members returns the members; may wait for the other servers
  */
-public record ClientAddresses(Supplier<List<Members.Member>> members) {
+public record ClientAddresses(Supplier<List<MemberFigures.Member>> members) {
 
     /** Returns the lines. */
     public Answer read() {
         StringBuilder lines = new StringBuilder();
-        for (Members.Member member : members.get()) {
+        for (MemberFigures.Member member : members.get()) {
             lines.append(member.id()).append('=').append(member.address()).append('\n');
         }
         return new Answer(ErrorCode.OK, Bytes.of(lines.toString().getBytes(StandardCharsets.UTF_8)));

@@ -20,7 +20,7 @@ import java.util.function.LongFunction;
 /** Asks the members of the ensemble about their clients and backups, and answers their questions. Thread-safe. */
 public final class Inquiries {
 
-    private static final int PATIENCE_MS = 2000;
+    private static final int WAIT_TIMEOUT_MS = 2000;
     private static final int HEX = 16;
     private static final byte[] UNKNOWN = {};
 
@@ -83,7 +83,7 @@ public final class Inquiries {
                 .thenApply(text -> text.length == 0 ? Optional.<Answer>empty() : Optional.of(Answer.decoded(text)))
                 .toCompletableFuture()
                 .copy()
-                .completeOnTimeout(Optional.empty(), PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(Optional.empty(), WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .exceptionally(unreachable -> Optional.empty());
     }
 

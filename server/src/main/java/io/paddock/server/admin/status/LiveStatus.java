@@ -162,7 +162,7 @@ public final class LiveStatus implements ServerStatus {
                         ? inet
                         : InetSocketAddress.createUnresolved("local", 0),
                 connection.isSecure(),
-                connection.isWord() ? 0 : INTEREST_READ,
+                connection.isFourLetterCommand() ? 0 : INTEREST_READ,
                 pipeline.queued(),
                 pipeline.sessionId(),
                 pipeline.timeoutMs(),

@@ -5,4 +5,4 @@ import io.paddock.server.storage.backup.Backups;
 
 /** Everything that the HTTP API reports about the ensemble. */
 public record Overview(
-        Members members, SessionOverview sessions, Elections elections, Backups backups, Inquiries inquiries) {}
+        MemberFigures members, SessionOverview sessions, Elections elections, Backups backups, Inquiries inquiries) {}

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public final class EnsembleTime {
 
     /** The time that a new leader waits for the clocks of the others. */
-    private static final long PATIENCE_MS = 200;
+    private static final long WAIT_TIMEOUT_MS = 200;
 
     private final int self;
     private final ServerClocks clocks;
@@ -40,7 +40,7 @@ public final class EnsembleTime {
 
     /** This server becomes the leader. {@code lastMs} is the latest time in the log. May wait for the clocks of the others. */
     public void lead(RaftNode raft, long lastMs) {
-        clocks.awaitFirst(others(raft), PATIENCE_MS);
+        clocks.awaitFirst(others(raft), WAIT_TIMEOUT_MS);
         log.lead(lastMs);
     }
 

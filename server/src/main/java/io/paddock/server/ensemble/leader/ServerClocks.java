@@ -122,8 +122,8 @@ public final class ServerClocks {
         });
     }
 
-    /** Reads the clocks of the other servers unless some are known. Waits for the answers up to {@code patienceMs}. */
-    public void awaitFirst(Set<Integer> others, long patienceMs) {
+    /** Reads the clocks of the other servers unless some are known. Waits for the answers up to {@code timeoutMs}. */
+    public void awaitFirst(Set<Integer> others, long timeoutMs) {
         CompletableFuture<Void> first;
         synchronized (this) {
             if (!offsets.isEmpty() || others.isEmpty()) {
@@ -133,7 +133,7 @@ public final class ServerClocks {
             first = reading;
         }
         try {
-            first.get(patienceMs, TimeUnit.MILLISECONDS);
+            first.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException silent) {

@@ -39,7 +39,7 @@ public final class SessionDuties implements EntryApplier.SessionListener {
     private static final int EPHEMERALS_AT_ONCE = 10_000;
 
     private static final int HEX = 16;
-    private static final int OPERATOR_PATIENCE_S = 10;
+    private static final int OPERATOR_TIMEOUT_S = 10;
 
     private final PublishedState published;
     private final WriteBatcher batcher;
@@ -176,7 +176,7 @@ public final class SessionDuties implements EntryApplier.SessionListener {
         CompletableFuture<ErrorCode> ended = new CompletableFuture<>();
         batcher.add(ServerRequester.write(self, command, outcome -> ended.complete(outcome.error())));
         batcher.move();
-        return ended.completeOnTimeout(ErrorCode.OPERATION_TIMEOUT, OPERATOR_PATIENCE_S, TimeUnit.SECONDS)
+        return ended.completeOnTimeout(ErrorCode.OPERATION_TIMEOUT, OPERATOR_TIMEOUT_S, TimeUnit.SECONDS)
                 .join();
     }
 

@@ -82,7 +82,7 @@ final class Admission {
     /** Returns when enough servers confirm that this one is new, or when a loss is recorded. */
     private Map<Integer, Testimony> askWhetherNew() throws IOException, InterruptedException {
         int others = settings.others().size();
-        long patienceNanos = TimeUnit.MILLISECONDS.toNanos(settings.patienceMs());
+        long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(settings.timeoutMs());
         long withoutMajorityNanos = System.nanoTime();
         for (int round = 0; ; round++) {
             Map<Integer, Testimony> answers = askAll();
@@ -99,7 +99,7 @@ final class Admission {
             if (isSomebodyStarting || others - unsure.size() < (others + 1) / 2) {
                 withoutMajorityNanos = System.nanoTime();
             }
-            if (answers.size() == others || System.nanoTime() - withoutMajorityNanos >= patienceNanos) {
+            if (answers.size() == others || System.nanoTime() - withoutMajorityNanos >= timeoutNanos) {
                 decideWithout(unsure, answers);
                 return answers;
             }

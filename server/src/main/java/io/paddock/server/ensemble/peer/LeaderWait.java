@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class LeaderWait {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWait.class);
-    private static final long PATIENCE_MS = 3_000;
+    private static final long WAIT_TIMEOUT_MS = 3_000;
     private static final long AGAIN_MS = 10_000;
     private static final long ANSWER_MS = 4_000;
     private static final String ELECTION = "a leader election; all other servers answer";
@@ -65,7 +65,7 @@ final class LeaderWait {
         if (!now) {
             lastText = "";
             isElectionSlow = false;
-            askAfter(PATIENCE_MS);
+            askAfter(WAIT_TIMEOUT_MS);
         }
     }
 

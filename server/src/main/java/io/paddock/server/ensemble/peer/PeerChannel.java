@@ -3,7 +3,7 @@ package io.paddock.server.ensemble.peer;
 import io.paddock.raft.CheckpointSource;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.LogPosition;
-import io.paddock.raft.MembersWitness;
+import io.paddock.raft.MembershipCallbacks;
 import io.paddock.raft.PeerGuard;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
  * <p>Call {@link #start} and {@link #admit} first. Then start Raft with this object as its source of checkpoints and
  * witness of the members. Call {@link #follow} after every change of the leader, and {@link #close} after closing Raft.
  */
-public final class PeerChannel implements CheckpointSource, MembersWitness, AutoCloseable {
+public final class PeerChannel implements CheckpointSource, MembershipCallbacks, AutoCloseable {
 
     private static final long STATUS_TIMEOUT_MS = 3_000;
     private static final long PROBE_TIMEOUT_MS = 4_000;

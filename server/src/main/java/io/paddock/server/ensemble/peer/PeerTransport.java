@@ -19,7 +19,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.raft.PeerTls;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.IdleConnections;
-import io.paddock.server.process.PassingThreads;
+import io.paddock.server.process.OnDemandThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -61,7 +61,7 @@ final class PeerTransport {
         this.disk = Executors.newCachedThreadPool(new DefaultThreadFactory("peer-disk", true));
         // A handshake may have to check whether a certificate was revoked. Their number is limited, because anybody can
         // start one.
-        this.handshakes = PassingThreads.atMost(HANDSHAKES_AT_ONCE, new DefaultThreadFactory("peer-handshake", true));
+        this.handshakes = OnDemandThreads.atMost(HANDSHAKES_AT_ONCE, new DefaultThreadFactory("peer-handshake", true));
     }
 
     /** Returns the event loop. */

@@ -102,7 +102,7 @@ public final class ConfigNode {
     private static EnsembleText parse(String text) {
         try {
             EnsembleText ensemble = EnsembleText.parse(text);
-            Members.raft(ensemble.members());
+            RaftMembers.raft(ensemble.members());
             return ensemble;
         } catch (IllegalArgumentException wrong) {
             LOG.warn("{} does not contain a valid configuration", ZnodePath.CONFIG, wrong);

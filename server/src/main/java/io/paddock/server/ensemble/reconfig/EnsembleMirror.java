@@ -28,7 +28,7 @@ public final class EnsembleMirror {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleMirror.class);
     /** The server that requested a change normally writes it. The leader waits this long before it does so. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long WAIT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ConfigNode config;
     private final ListedServers listed;
@@ -80,7 +80,7 @@ public final class EnsembleMirror {
     private boolean differsForLong(List<RaftMember> members, boolean isNew) {
         long now = System.nanoTime();
         boolean isNews = !differing.equals(Optional.of(members));
-        boolean isDue = isNews ? isNew : now - differingNanos > PATIENCE_NANOS;
+        boolean isDue = isNews ? isNew : now - differingNanos > WAIT_TIMEOUT_NANOS;
         if (isNews || isDue) {
             differing = Optional.of(members);
             differingNanos = now;
@@ -95,8 +95,8 @@ public final class EnsembleMirror {
         return members.stream()
                 .map(member -> {
                     EnsembleMember line = lines.get(member.id());
-                    RaftMember known = line == null ? member : listed.current(Members.raft(line));
-                    return Members.written(Members.isSame(known, member) ? known : member);
+                    RaftMember known = line == null ? member : listed.current(RaftMembers.raft(line));
+                    return RaftMembers.written(RaftMembers.isSame(known, member) ? known : member);
                 })
                 .toList();
     }

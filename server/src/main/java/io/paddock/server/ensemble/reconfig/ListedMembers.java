@@ -56,7 +56,7 @@ public final class ListedMembers {
         this.self = self;
         this.listed = servers.listed();
         this.servers = servers;
-        this.roster = RaftMember.roster(Members.raft(listed));
+        this.roster = RaftMember.roster(RaftMembers.raft(listed));
         this.mayChange = servers.areBinding();
         this.config = config;
         this.peers = peers;
@@ -86,7 +86,7 @@ public final class ListedMembers {
 
     private void bring(List<RaftMember> members, MembersLeader changes) {
         EnsembleText told = config.read().ensemble();
-        if (!Members.areSame(Members.raft(told.members()), members)) {
+        if (!RaftMembers.areSame(RaftMembers.raft(told.members()), members)) {
             // The znode will be written soon, and the next change has to start from it.
             return;
         }
@@ -110,8 +110,8 @@ public final class ListedMembers {
 
     /** Returns the reason why the members cannot be changed now. */
     private Optional<String> hindrance(List<RaftMember> members) {
-        Map<Integer, RaftMember> asked = new TreeMap<>(Members.byId(members));
-        asked.putAll(Members.byId(Members.raft(listed)));
+        Map<Integer, RaftMember> asked = new TreeMap<>(RaftMembers.byId(members));
+        asked.putAll(RaftMembers.byId(RaftMembers.raft(listed)));
         asked.remove(self);
         Map<Integer, CompletionStage<Optional<Greeting>>> visits = new TreeMap<>();
         asked.forEach((id, member) ->

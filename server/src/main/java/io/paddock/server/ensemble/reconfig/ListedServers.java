@@ -124,9 +124,9 @@ public final class ListedServers {
         if (known.isEmpty() || remembered.raftPort() == RaftMember.NO_PORT) {
             return remembered;
         }
-        RaftMember now = Members.raft(known.get(known.size() - 1));
-        boolean isMoved =
-                areBinding || known.stream().anyMatch(line -> Members.raft(line).isAtSameAddressesAs(remembered));
+        RaftMember now = RaftMembers.raft(known.get(known.size() - 1));
+        boolean isMoved = areBinding
+                || known.stream().anyMatch(line -> RaftMembers.raft(line).isAtSameAddressesAs(remembered));
         RaftMember address = isMoved ? now : remembered;
         return new RaftMember(
                 remembered.id(),

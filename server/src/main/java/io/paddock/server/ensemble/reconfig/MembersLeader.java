@@ -38,10 +38,10 @@ public final class MembersLeader {
      * Raft itself gives up on a new server that does not answer. This limit covers the time for bringing a server up to
      * date.
      */
-    private static final long STEP_PATIENCE_MS = Duration.ofMinutes(10).toMillis();
+    private static final long STEP_TIMEOUT_MS = Duration.ofMinutes(10).toMillis();
 
-    private static final long QUORUM_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long BUSY_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long QUORUM_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long BUSY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final int self;
@@ -112,8 +112,8 @@ public final class MembersLeader {
             // This server may be behind the one that sent the request.
             return told.version() < request.version() ? ChangeAnswer.AGAIN : ChangeAnswer.OUTDATED;
         }
-        List<RaftMember> before = Members.raft(told.members());
-        List<RaftMember> wanted = Members.raft(sorted(request.wanted()));
+        List<RaftMember> before = RaftMembers.raft(told.members());
+        List<RaftMember> wanted = RaftMembers.raft(sorted(request.wanted()));
         List<RaftMember> now = listed.current(raft.members());
         if (movesAMember(before, wanted)) {
             LOG.warn("a member's address cannot be changed: remove it, and add it at its new address");
@@ -141,7 +141,7 @@ public final class MembersLeader {
     }
 
     private static boolean movesAMember(List<RaftMember> before, List<RaftMember> wanted) {
-        Map<Integer, RaftMember> known = Members.byId(before);
+        Map<Integer, RaftMember> known = RaftMembers.byId(before);
         return wanted.stream()
                 .anyMatch(member ->
                         known.containsKey(member.id()) && !member.isAtSameAddressesAs(known.get(member.id())));
@@ -151,7 +151,7 @@ public final class MembersLeader {
     private boolean awaitQuorum(List<RaftMember> now, List<RaftMember> wanted) {
         long begin = System.nanoTime();
         boolean isThere = isQuorumThere(now, wanted);
-        while (!isThere && System.nanoTime() - begin < QUORUM_PATIENCE_NANOS) {
+        while (!isThere && System.nanoTime() - begin < QUORUM_TIMEOUT_NANOS) {
             LockSupport.parkNanos(PAUSE_NANOS);
             isThere = isQuorumThere(now, wanted);
         }
@@ -168,7 +168,7 @@ public final class MembersLeader {
                 .filter(peer -> peer.silentMs() <= silenceMs)
                 .map(PeerState::id)
                 .forEach(there::add);
-        Map<Integer, RaftMember> members = Members.byId(now);
+        Map<Integer, RaftMember> members = RaftMembers.byId(now);
         Map<RaftMember, CompletionStage<Optional<PeerChannel.Greeting>>> visits = wanted.stream()
                 .filter(member -> !members.containsKey(member.id()))
                 .collect(Collectors.toMap(
@@ -217,7 +217,7 @@ public final class MembersLeader {
     private MembersOutcome step(List<RaftMember> stop) throws InterruptedException {
         long begin = System.nanoTime();
         MembersOutcome outcome = MembersOutcome.BUSY;
-        while (outcome == MembersOutcome.BUSY && System.nanoTime() - begin < BUSY_PATIENCE_NANOS) {
+        while (outcome == MembersOutcome.BUSY && System.nanoTime() - begin < BUSY_TIMEOUT_NANOS) {
             List<RaftMember> remembered = raft.members();
             outcome = await(raft.setMembers(remembered, asRemembered(stop, remembered)), MembersOutcome.NOT_LEADER);
             if (outcome == MembersOutcome.BUSY) {
@@ -229,7 +229,7 @@ public final class MembersLeader {
 
     /** Raft does not change the address of a member. */
     private static List<RaftMember> asRemembered(List<RaftMember> members, List<RaftMember> remembered) {
-        Map<Integer, RaftMember> known = Members.byId(remembered);
+        Map<Integer, RaftMember> known = RaftMembers.byId(remembered);
         return members.stream()
                 .map(member -> {
                     RaftMember old = known.getOrDefault(member.id(), member);
@@ -247,7 +247,7 @@ public final class MembersLeader {
     private static <T> T await(CompletionStage<T> stage, T otherwise) throws InterruptedException {
         CompletableFuture<T> future = stage.toCompletableFuture();
         try {
-            return future.get(STEP_PATIENCE_MS, TimeUnit.MILLISECONDS);
+            return future.get(STEP_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException failed) {
             LOG.info("the outcome of a step of the membership change is unknown", failed);
             return otherwise;

@@ -28,8 +28,8 @@ record MembersPath(List<List<RaftMember>> stops) {
      *     first
      */
     static MembersPath of(List<RaftMember> from, List<RaftMember> to, int last) {
-        Map<Integer, RaftMember> before = Members.byId(from);
-        Map<Integer, RaftMember> after = Members.byId(to);
+        Map<Integer, RaftMember> before = RaftMembers.byId(from);
+        Map<Integer, RaftMember> after = RaftMembers.byId(to);
         Builder path = new Builder(from);
         to.stream().filter(member -> !before.containsKey(member.id())).forEach(path::put);
         for (RaftMember member : to) {
@@ -55,9 +55,9 @@ record MembersPath(List<List<RaftMember>> stops) {
      * state.
      */
     static boolean isBetween(List<RaftMember> from, List<RaftMember> to, List<RaftMember> here) {
-        Map<Integer, RaftMember> before = Members.byId(from);
-        Map<Integer, RaftMember> after = Members.byId(to);
-        Map<Integer, RaftMember> now = Members.byId(here);
+        Map<Integer, RaftMember> before = RaftMembers.byId(from);
+        Map<Integer, RaftMember> after = RaftMembers.byId(to);
+        Map<Integer, RaftMember> now = RaftMembers.byId(here);
         Set<Integer> ids = new TreeSet<>(before.keySet());
         ids.addAll(after.keySet());
         ids.addAll(now.keySet());
@@ -69,7 +69,7 @@ record MembersPath(List<List<RaftMember>> stops) {
         if (one == null || other == null) {
             return one == null && other == null;
         }
-        return Members.isSame(one, other);
+        return RaftMembers.isSame(one, other);
     }
 
     private static final class Builder {

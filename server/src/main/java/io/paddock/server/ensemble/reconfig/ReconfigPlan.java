@@ -167,7 +167,7 @@ record ReconfigPlan(ErrorCode error, List<EnsembleMember> members) {
         }
         try {
             EnsembleMember member = EnsembleMember.parse((int) id, text);
-            Members.raft(member);
+            RaftMembers.raft(member);
             return member;
         } catch (IllegalArgumentException e) {
             throw new WrongException(ErrorCode.BAD_ARGUMENTS, e.getMessage());

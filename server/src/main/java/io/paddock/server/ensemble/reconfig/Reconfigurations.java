@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class Reconfigurations implements EnsembleChanger {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconfigurations.class);
-    private static final long PATIENCE_NANOS = Duration.ofMinutes(2).toNanos();
-    private static final long ANSWER_PATIENCE_MS = Duration.ofMinutes(10).toMillis();
+    private static final long WAIT_TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
+    private static final long ANSWER_TIMEOUT_MS = Duration.ofMinutes(10).toMillis();
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final int self;
@@ -106,7 +106,7 @@ public final class Reconfigurations implements EnsembleChanger {
         long begin = System.nanoTime();
         ChangeAnswer answer = ask(request);
         while (answer == ChangeAnswer.AGAIN
-                && System.nanoTime() - begin < PATIENCE_NANOS
+                && System.nanoTime() - begin < WAIT_TIMEOUT_NANOS
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(PAUSE_NANOS);
             answer = ask(request);
@@ -125,7 +125,7 @@ public final class Reconfigurations implements EnsembleChanger {
         try {
             byte[] answer = peers.requestChange(leader.getAsInt(), request.encode())
                     .toCompletableFuture()
-                    .get(ANSWER_PATIENCE_MS, TimeUnit.MILLISECONDS);
+                    .get(ANSWER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             return ChangeAnswer.decode(answer);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

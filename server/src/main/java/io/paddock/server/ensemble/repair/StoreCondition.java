@@ -9,7 +9,7 @@ import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.peer.IdentityMarker;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.peer.RestartException;
-import io.paddock.server.ensemble.reconfig.Members;
+import io.paddock.server.ensemble.reconfig.RaftMembers;
 import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.DataDirectory;
@@ -57,7 +57,7 @@ public final class StoreCondition implements Membership.OwnData {
         this.data = data;
         this.files = new DamagedFiles(data);
         this.voters = RaftMember.voters(
-                config.ensemble().members().stream().map(Members::raft).toList());
+                config.ensemble().members().stream().map(RaftMembers::raft).toList());
     }
 
     /**

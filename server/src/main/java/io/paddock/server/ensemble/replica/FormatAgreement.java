@@ -34,7 +34,7 @@ public final class FormatAgreement {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_WHILE_MOVING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long WAIT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final int self;
     private final Release own;
@@ -97,7 +97,7 @@ public final class FormatAgreement {
         }
         long begin = System.nanoTime();
         while (!askFor(wanted)) {
-            if (System.nanoTime() - begin > PATIENCE_NANOS) {
+            if (System.nanoTime() - begin > WAIT_TIMEOUT_NANOS) {
                 return ErrorCode.OPERATION_TIMEOUT;
             }
             TimeUnit.NANOSECONDS.sleep(PAUSE_WHILE_MOVING_NANOS);

@@ -7,8 +7,8 @@ import io.paddock.machine.StateBuilder;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.backup.BackupRestore;
 import io.paddock.server.storage.backup.CurrentTree;
-import io.paddock.server.storage.backup.SnapshotRestore;
 import io.paddock.server.storage.backup.TrialVerdict;
 import io.paddock.server.storage.backup.TrialVerdict.Stage;
 import io.paddock.server.storage.backup.UploadNeeds;
@@ -122,11 +122,8 @@ public final class RestoreTrial {
         Path folder = work.resolve("store");
         Position now = position.get();
         try (StateStore next = opener.open(folder)) {
-            SnapshotRestore.build(
-                    unchanged,
-                    now,
-                    SnapshotRestore.Procedure.VERIFIED,
-                    new StateBuilder(next, now.term(), now.index()));
+            BackupRestore.build(
+                    unchanged, now, BackupRestore.Procedure.VERIFIED, new StateBuilder(next, now.term(), now.index()));
         }
         try (StateStore built = opener.open(folder)) {
             LOG.info(

@@ -7,9 +7,9 @@ import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.StateBuilder;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.backup.BackupRestore;
+import io.paddock.server.storage.backup.BackupRestore.Procedure;
 import io.paddock.server.storage.backup.CurrentTree;
-import io.paddock.server.storage.backup.SnapshotRestore;
-import io.paddock.server.storage.backup.SnapshotRestore.Procedure;
 import io.paddock.server.storage.backup.UploadedFile;
 import io.paddock.store.Position;
 import io.paddock.store.StateStore;
@@ -65,8 +65,7 @@ public final class StateRestorer {
         try (StateStore next = opener.open(work)) {
             StateBuilder state = new StateBuilder(next, position.term(), position.index());
             addOrigins(machine, batch, upload, state);
-            SnapshotRestore.build(
-                    tree, position, isVerified(batch) ? Procedure.VERIFIED : Procedure.OF_FORMAT_3, state);
+            BackupRestore.build(tree, position, isVerified(batch) ? Procedure.VERIFIED : Procedure.OF_FORMAT_3, state);
             refusal = "";
         } catch (InvalidBackupException damaged) {
             LOG.warn("the backup was not restored: {}", damaged.getMessage());

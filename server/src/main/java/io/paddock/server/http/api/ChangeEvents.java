@@ -44,8 +44,8 @@ public final class ChangeEvents implements EventFormat {
     @Override
     public byte[] end(End reason) {
         Failure failure = switch (reason) {
-            case LOST -> Changes.lost();
-            case UNAVAILABLE -> Changes.unavailable();
+            case LOST -> ChangeStream.lost();
+            case UNAVAILABLE -> ChangeStream.unavailable();
         };
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("error", failure.error());

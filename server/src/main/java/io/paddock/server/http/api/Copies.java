@@ -81,7 +81,7 @@ final class Copies {
         fields.put("path", to);
         fields.put("copied", steps.size());
         fields.put("ephemerals", ephemerals);
-        return Json.reply(201, fields, Map.of("location", Names.ZNODES + Names.encoded(to)));
+        return Json.reply(201, fields, Map.of("location", ApiNames.ZNODES + ApiNames.encoded(to)));
     }
 
     /** Fails with the error of the step that has failed, if any. */

@@ -29,7 +29,7 @@ final class CrossSite {
         boolean isWrite = !request.method().equals("GET") && !request.method().equals("HEAD");
         if (isWrite && FORMS.contains(type.replaceFirst(";.*", "").strip())) {
             throw new Failure(
-                    415, "CrossSite", "send Content-Type: " + Names.RAW + ", because a form can send " + type);
+                    415, "CrossSite", "send Content-Type: " + ApiNames.RAW + ", because a form can send " + type);
         }
     }
 }

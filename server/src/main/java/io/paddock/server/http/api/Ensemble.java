@@ -4,7 +4,7 @@ import io.paddock.acl.Permission;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.admin.status.Answer;
-import io.paddock.server.admin.status.Members;
+import io.paddock.server.admin.status.MemberFigures;
 import io.paddock.server.admin.status.Question;
 import io.paddock.server.admin.status.Question.Topic;
 import io.paddock.server.admin.status.SessionOverview;
@@ -38,7 +38,7 @@ final class Ensemble {
     private Ensemble() {}
 
     static HttpReply servers(Exchange exchange) {
-        Members members = exchange.overview().members();
+        MemberFigures members = exchange.overview().members();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("self", members.self());
         fields.put("servers", members.collect().stream().map(Ensemble::server).toList());
@@ -50,7 +50,7 @@ final class Ensemble {
         return Json.reply(200, fields, Map.of());
     }
 
-    private static Map<String, Object> server(Members.Member member) {
+    private static Map<String, Object> server(MemberFigures.Member member) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", member.id());
         fields.put("address", member.address());

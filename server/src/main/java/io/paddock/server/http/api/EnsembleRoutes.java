@@ -35,13 +35,13 @@ final class EnsembleRoutes {
                                 + " answers is false if the client's server is silent; address and watches are then empty.",
                         Ensemble::session),
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "DELETE",
                                 SESSIONS + "/{session}",
                                 "endSession",
                                 "Ends a session and deletes its ephemerals. Only for operators.",
                                 List.of(Parameter.SESSION),
-                                Operation.Body.NONE,
+                                ApiOperation.Body.NONE,
                                 "Nothing."),
                         Ensemble::endSession),
                 read(
@@ -60,13 +60,13 @@ final class EnsembleRoutes {
                                 + " files of the other servers.",
                         Ensemble::backups),
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "POST",
                                 BACKUPS,
                                 "saveBackup",
                                 "Starts a backup of the whole tree on this server. Only for operators.",
                                 List.of(),
-                                Operation.Body.NONE,
+                                ApiOperation.Body.NONE,
                                 "The same as listBackups. saving is true until the backup is complete or has failed."),
                         Ensemble::save));
     }
@@ -79,6 +79,6 @@ final class EnsembleRoutes {
             String replies,
             Route.Handler handler) {
         return new Route(
-                new Operation("GET", template, name, summary, parameters, Operation.Body.NONE, replies), handler);
+                new ApiOperation("GET", template, name, summary, parameters, ApiOperation.Body.NONE, replies), handler);
     }
 }

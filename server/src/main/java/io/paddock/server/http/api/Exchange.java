@@ -28,13 +28,13 @@ import java.util.concurrent.TimeoutException;
  */
 final class Exchange implements AutoCloseable {
 
-    private static final int PATIENCE_S = 10;
+    private static final int WAIT_TIMEOUT_S = 10;
     /** Longer replies count against the memory budget. */
     private static final int LONG_BYTES = 32 << 10;
     /** The number of copies of a long reply in memory: received, decoded, as text, as JSON, and encoded. */
     private static final int COPIES = 6;
 
-    private final Operation operation;
+    private final ApiOperation operation;
     private final HttpRequest request;
     private final Backend server;
     private final Sessions.Key key;
@@ -46,7 +46,7 @@ final class Exchange implements AutoCloseable {
      *
      * @param key the session that executes the request, which opens when it is needed
      */
-    Exchange(Operation operation, HttpRequest request, Backend server, Sessions.Key key) throws Failure {
+    Exchange(ApiOperation operation, HttpRequest request, Backend server, Sessions.Key key) throws Failure {
         this.operation = operation;
         this.request = request;
         this.server = server;
@@ -63,7 +63,7 @@ final class Exchange implements AutoCloseable {
                 throw Failure.badRequest("this operation does not support " + condition.text());
             }
         }
-        if (operation.body().equals(Operation.Body.NONE) && request.body().length > 0) {
+        if (operation.body().equals(ApiOperation.Body.NONE) && request.body().length > 0) {
             throw Failure.badRequest("this operation takes no body");
         }
     }
@@ -74,7 +74,7 @@ final class Exchange implements AutoCloseable {
     }
 
     private boolean has(Parameter header) {
-        return !request.header(Names.lower(header.text())).isEmpty();
+        return !request.header(ApiNames.lower(header.text())).isEmpty();
     }
 
     /** Returns the path of the znode. Only for a sequential znode, it may end with a slash. */
@@ -119,7 +119,7 @@ final class Exchange implements AutoCloseable {
             throw new IllegalStateException(operation.name() + " does not list " + parameter);
         }
         String value = parameter.place() == Place.HEADER
-                ? request.header(Names.lower(parameter.text()))
+                ? request.header(ApiNames.lower(parameter.text()))
                 : request.parameters().getOrDefault(parameter.text(), "");
         if (!value.isEmpty()
                 && !parameter.choices().isEmpty()
@@ -212,10 +212,10 @@ final class Exchange implements AutoCloseable {
             throw new Failure(
                     Failure.UNAVAILABLE,
                     Failure.nameOf(ErrorCode.OPERATION_TIMEOUT),
-                    "no reply within " + PATIENCE_S + " s; a write may still be executed");
+                    "no reply within " + WAIT_TIMEOUT_S + " s; a write may still be executed");
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw new Failure(Failure.UNAVAILABLE, Names.CONNECTION_LOSS, "the server is stopping");
+            throw new Failure(Failure.UNAVAILABLE, ApiNames.CONNECTION_LOSS, "the server is stopping");
         }
     }
 
@@ -297,7 +297,7 @@ final class Exchange implements AutoCloseable {
     }
 
     private static long end() {
-        return System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        return System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_TIMEOUT_S);
     }
 
     private static Failure failure(DisconnectedException ended) {
@@ -308,12 +308,12 @@ final class Exchange implements AutoCloseable {
             case REFUSED ->
                 new Failure(
                         Failure.UNAVAILABLE,
-                        Names.CONNECTION_LOSS,
+                        ApiNames.CONNECTION_LOSS,
                         "the server cannot open a session now, because it has no leader or too many clients");
             case ENDED ->
                 new Failure(
                         Failure.UNAVAILABLE,
-                        Names.CONNECTION_LOSS,
+                        ApiNames.CONNECTION_LOSS,
                         ended.wasSent()
                                 ? "the session ended before the reply; a write may have been executed"
                                 : "the session has ended; the request was not executed");

@@ -105,7 +105,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
 
     private static Sessions.Key key(Backend server, HttpRequest request) throws Failure {
         Caller caller = Caller.of(request, server.gate().access().certificates());
-        String lease = request.header(Names.lower(Parameter.LEASE.text()));
+        String lease = request.header(ApiNames.lower(Parameter.LEASE.text()));
         return new Sessions.Key(caller, lease.isEmpty() ? Optional.empty() : Optional.of(Lease.of(lease)));
     }
 
@@ -135,7 +135,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
     }
 
     private static Failure unavailable(String message) {
-        return new Failure(Failure.UNAVAILABLE, Names.CONNECTION_LOSS, message);
+        return new Failure(Failure.UNAVAILABLE, ApiNames.CONNECTION_LOSS, message);
     }
 
     @Override

@@ -43,7 +43,7 @@ final class Json {
             return failure(new Failure(
                     Failure.TOO_LONG,
                     "ReplyTooLong",
-                    "the reply is too long for JSON; request fewer children, or data with Accept: " + Names.RAW));
+                    "the reply is too long for JSON; request fewer children, or data with Accept: " + ApiNames.RAW));
         }
         Map<String, String> all = headers(headers);
         all.put("content-type", "application/json");
@@ -52,7 +52,7 @@ final class Json {
 
     /** Returns the data of a znode unchanged. */
     static HttpReply raw(Bytes data, ClientStat stat) {
-        Map<String, String> headers = headers(Map.of("etag", etag(stat), "content-type", Names.RAW));
+        Map<String, String> headers = headers(Map.of("etag", etag(stat), "content-type", ApiNames.RAW));
         return new HttpReply(200, headers, data.array());
     }
 

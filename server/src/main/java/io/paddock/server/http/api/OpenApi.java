@@ -16,9 +16,9 @@ final class OpenApi {
 
     private OpenApi() {}
 
-    static String document(List<Operation> operations) {
+    static String document(List<ApiOperation> operations) {
         Map<String, Map<String, Object>> paths = new LinkedHashMap<>();
-        for (Operation described : operations) {
+        for (ApiOperation described : operations) {
             paths.computeIfAbsent(described.template(), first -> new LinkedHashMap<>())
                     .put(described.method().toLowerCase(Locale.ROOT), operation(described));
         }
@@ -31,14 +31,14 @@ final class OpenApi {
         return JsonText.of(document).orElseThrow();
     }
 
-    private static Map<String, Object> operation(Operation described) {
+    private static Map<String, Object> operation(ApiOperation described) {
         Map<String, Object> operation = new LinkedHashMap<>();
         operation.put("operationId", described.name());
         operation.put("summary", described.summary());
         operation.put(
                 "parameters",
                 described.parameters().stream().map(OpenApi::parameter).toList());
-        if (!described.body().equals(Operation.Body.NONE)) {
+        if (!described.body().equals(ApiOperation.Body.NONE)) {
             operation.put(
                     "requestBody",
                     Map.of(

@@ -4,7 +4,7 @@ import io.paddock.server.http.transport.HttpReply;
 import java.io.IOException;
 
 /** An operation of the API, and the code that executes it. */
-record Route(Operation operation, Handler handler) {
+record Route(ApiOperation operation, Handler handler) {
 
     /** Executes an operation. */
     interface Handler {

@@ -30,13 +30,13 @@ final class Routes {
 
     private static List<Route> login() {
         return List.of(new Route(
-                new Operation(
+                new ApiOperation(
                         "GET",
                         "/v1/login",
                         "readLogin",
                         "Returns whether you are the super user or an operator.",
                         List.of(),
-                        Operation.Body.NONE,
+                        ApiOperation.Body.NONE,
                         "super and operator, and whether this server lets operators save and restore the whole tree."),
                 Rights::describe));
     }
@@ -44,9 +44,9 @@ final class Routes {
     private static List<Route> znodes() {
         return List.of(
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "GET",
-                                Names.ZNODES + "/{path}",
+                                ApiNames.ZNODES + "/{path}",
                                 "readZnode",
                                 "Returns the stat and data of a znode, and its children in pages.",
                                 List.of(
@@ -57,30 +57,30 @@ final class Routes {
                                         Parameter.AFTER,
                                         Parameter.LINEARIZABLE,
                                         Parameter.LEASE),
-                                Operation.Body.NONE,
+                                ApiOperation.Body.NONE,
                                 "With Accept: application/octet-stream, only the data."),
                         Znodes::get),
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "DELETE",
-                                Names.ZNODES + "/{path}",
+                                ApiNames.ZNODES + "/{path}",
                                 "deleteZnode",
                                 "Deletes a znode, and on request its descendants.",
                                 List.of(Parameter.PATH, Parameter.IF_MATCH, Parameter.RECURSIVE, Parameter.LEASE),
-                                Operation.Body.NONE,
+                                ApiOperation.Body.NONE,
                                 "Nothing."),
                         Znodes::delete));
     }
 
     private static List<Route> search() {
         return List.of(new Route(
-                new Operation(
+                new ApiOperation(
                         "GET",
                         "/v1/search/{path}",
                         "findZnodes",
                         "Finds znodes below a znode by a part of their name.",
                         List.of(Parameter.PATH, Parameter.NAME, Parameter.LIMIT, Parameter.AFTER, Parameter.LEASE),
-                        Operation.Body.NONE,
+                        ApiOperation.Body.NONE,
                         "The paths, and the number of visited znodes. A search takes at most a second; to continue, request the next"
                                 + " page."),
                 Search::run));
@@ -89,9 +89,9 @@ final class Routes {
     private static List<Route> writes() {
         return List.of(
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "PUT",
-                                Names.ZNODES + "/{path}",
+                                ApiNames.ZNODES + "/{path}",
                                 "putZnode",
                                 "Sets the data of a znode, or creates the znode.",
                                 List.of(
@@ -104,13 +104,13 @@ final class Routes {
                                         Parameter.LEASE,
                                         Parameter.TTL,
                                         Parameter.ACL),
-                                Operation.Body.DATA,
+                                ApiOperation.Body.DATA,
                                 "The stat. Status 201 if the znode was created."),
                         Znodes::put),
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "POST",
-                                Names.ZNODES + "/{path}",
+                                ApiNames.ZNODES + "/{path}",
                                 "createZnode",
                                 "Creates a znode.",
                                 List.of(
@@ -122,7 +122,7 @@ final class Routes {
                                         Parameter.LEASE,
                                         Parameter.TTL,
                                         Parameter.ACL),
-                                Operation.Body.DATA,
+                                ApiOperation.Body.DATA,
                                 "The path with its number, and the stat."),
                         Znodes::post));
     }
@@ -130,37 +130,37 @@ final class Routes {
     private static List<Route> copies() {
         return List.of(
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "GET",
                                 "/v1/acls/{path}",
                                 "readAcl",
                                 "Returns the ACL of a znode.",
                                 List.of(Parameter.PATH, Parameter.LEASE),
-                                Operation.Body.NONE,
+                                ApiOperation.Body.NONE,
                                 "The ACL, and your permissions on the znode and its parent. Only users with the permission a see"
                                         + " the hashes of passwords."),
                         Acls::get),
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "POST",
                                 "/v1/copies/{path}",
                                 "copyZnode",
                                 "Creates a copy of a znode with its ACL, and on request of its descendants. Leaves out ephemerals.",
                                 List.of(Parameter.PATH, Parameter.FROM, Parameter.RECURSIVE, Parameter.LEASE),
-                                Operation.Body.NONE,
+                                ApiOperation.Body.NONE,
                                 "The number of copied znodes, and of ephemerals."),
                         Copies::copy));
     }
 
     private static List<Route> transactions() {
         return List.of(new Route(
-                new Operation(
+                new ApiOperation(
                         "POST",
                         "/v1/transactions",
                         "runTransaction",
                         "Executes all steps or none.",
                         List.of(Parameter.LEASE),
-                        new Operation.Body(
+                        new ApiOperation.Body(
                                 "application/json",
                                 "An object with a list of steps. A step has create, set, delete or check with the path. version is"
                                         + " the expected one. data has the encoding text or base64. A creation may have sequential,"
@@ -172,51 +172,51 @@ final class Routes {
     private static List<Route> leases() {
         return List.of(
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "POST",
                                 LEASES,
                                 "openLease",
                                 "Opens a session for ephemerals.",
                                 List.of(Parameter.TIMEOUT),
-                                Operation.Body.NONE,
+                                ApiOperation.Body.NONE,
                                 "The lease, which is a secret, and its timeout in ms."),
                         Leases::open),
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "PUT",
                                 LEASES,
                                 "renewLease",
                                 "Resets the timeout of a lease.",
                                 List.of(Parameter.LEASE),
-                                Operation.Body.NONE,
+                                ApiOperation.Body.NONE,
                                 "The timeout in ms."),
                         Leases::renew),
                 new Route(
-                        new Operation(
+                        new ApiOperation(
                                 "DELETE",
                                 LEASES,
                                 "closeLease",
                                 "Ends a lease, and deletes its ephemerals.",
                                 List.of(Parameter.LEASE),
-                                Operation.Body.NONE,
+                                ApiOperation.Body.NONE,
                                 "Nothing."),
                         Leases::close));
     }
 
     private static List<Route> changes() {
         return List.of(new Route(
-                new Operation(
+                new ApiOperation(
                         "GET",
-                        Names.CHANGES + "/{path}",
+                        ApiNames.CHANGES + "/{path}",
                         "followChanges",
                         "Streams all changes of a znode and its descendants, in order.",
                         List.of(Parameter.PATH, Parameter.SINCE, Parameter.HISTORY, Parameter.LAST_EVENT_ID),
-                        Operation.Body.NONE,
+                        ApiOperation.Body.NONE,
                         "An endless stream of Server-Sent Events."),
-                Changes::follow));
+                ChangeStream::follow));
     }
 
-    List<Operation> operations() {
+    List<ApiOperation> operations() {
         return routes.stream().map(Route::operation).toList();
     }
 

@@ -30,7 +30,7 @@ final class Znodes {
         String path = exchange.path(false);
         String encoding = exchange.text(Parameter.ENCODING).orElse("auto");
         Optional<String> details = exchange.text(Parameter.CHILDREN);
-        boolean isRaw = exchange.accepts(Names.RAW);
+        boolean isRaw = exchange.accepts(ApiNames.RAW);
         boolean hasData = isRaw || !encoding.equals("none");
         if (isRaw && details.isPresent()) {
             throw Failure.badRequest("raw data has no children: accept application/json");
@@ -187,7 +187,7 @@ final class Znodes {
         return Json.reply(
                 201,
                 Json.fields(path, stat),
-                Map.of("etag", Json.etag(stat), "location", Names.ZNODES + Names.encoded(path)));
+                Map.of("etag", Json.etag(stat), "location", ApiNames.ZNODES + ApiNames.encoded(path)));
     }
 
     private static HttpReply changed(String path, ClientStat stat) {

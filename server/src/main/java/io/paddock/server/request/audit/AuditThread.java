@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class AuditThread {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditThread.class);
-    private static final int PATIENCE_S = 5;
+    private static final int WAIT_TIMEOUT_S = 5;
 
     private final ExecutorService executor;
 
@@ -38,8 +38,9 @@ public final class AuditThread {
     public void finish() {
         executor.shutdown();
         try {
-            if (!executor.awaitTermination(PATIENCE_S, TimeUnit.SECONDS)) {
-                LOG.warn("the audit log is incomplete: its last lines could not be written within {} s", PATIENCE_S);
+            if (!executor.awaitTermination(WAIT_TIMEOUT_S, TimeUnit.SECONDS)) {
+                LOG.warn(
+                        "the audit log is incomplete: its last lines could not be written within {} s", WAIT_TIMEOUT_S);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -59,7 +59,7 @@ public final class RequestPipeline implements ConnectedClient {
     private final Outbox outbox;
     private final Owner owner;
     private final RequestQueue queue;
-    private final LastingMemory lasting;
+    private final RetainedMemory lasting;
     private final LongReplies.OfConnection longReplies;
     private final ConnectionStatistics statistics = new ConnectionStatistics();
 
@@ -92,7 +92,7 @@ public final class RequestPipeline implements ConnectedClient {
                 new ClientReads(this, parts.state(), parts.features()),
                 link,
                 this::look);
-        this.lasting = new LastingMemory(parts.state(), parts.budget(), parts.statistics(), this);
+        this.lasting = new RetainedMemory(parts.state(), parts.budget(), parts.statistics(), this);
         this.longReplies = parts.longReplies().new OfConnection();
         this.link = link;
         this.loop = link.loop();

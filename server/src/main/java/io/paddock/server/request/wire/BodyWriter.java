@@ -33,7 +33,7 @@ public final class BodyWriter {
 
     private final ByteBuf buffer;
     private final LongParts longParts;
-    private final RecordWriter out;
+    private final JuteWriter out;
     private final int begin;
     private final boolean defersLongParts;
 
@@ -52,7 +52,7 @@ public final class BodyWriter {
         this.defersLongParts = defersLongParts;
         this.buffer = buffer;
         this.longParts = longParts;
-        this.out = new RecordWriter(buffer);
+        this.out = new JuteWriter(buffer);
     }
 
     /** Writes the header of a reply. */

@@ -23,7 +23,7 @@ public record Handshake(
      * @throws MalformedRequestException if it is invalid
      */
     public static Handshake read(ByteBuf frame) throws IOException {
-        RecordReader in = new RecordReader(frame);
+        JuteReader in = new JuteReader(frame);
         in.readInt("protocolVersion");
         long lastZxidSeen = in.readLong("lastZxidSeen");
         int timeoutMs = in.readInt("timeOut");

@@ -31,9 +31,9 @@ public final class Reply {
     private final long zxid;
     private final ErrorCode error;
     private final int bytes;
-    private final RecordReader body;
+    private final JuteReader body;
 
-    private Reply(int xid, long zxid, ErrorCode error, int bytes, RecordReader body) {
+    private Reply(int xid, long zxid, ErrorCode error, int bytes, JuteReader body) {
         this.xid = xid;
         this.zxid = zxid;
         this.error = error;
@@ -48,7 +48,7 @@ public final class Reply {
      * @throws IOException if it is too short
      */
     public static Reply of(byte[] frame) throws IOException {
-        RecordReader in = new RecordReader(Unpooled.wrappedBuffer(frame));
+        JuteReader in = new JuteReader(Unpooled.wrappedBuffer(frame));
         return new Reply(in.readInt("xid"), in.readLong("zxid"), error(in.readInt("err")), frame.length, in);
     }
 
@@ -64,7 +64,7 @@ public final class Reply {
     public record Connected(int timeoutMs, long sessionId, Bytes password) {
         /** Decodes the reply. The frame begins after its length. */
         public static Connected read(ByteBuf frame) throws IOException {
-            RecordReader in = new RecordReader(frame);
+            JuteReader in = new JuteReader(frame);
             in.readInt("protocolVersion");
             return new Connected(in.readInt("timeOut"), in.readLong("sessionId"), Bytes.of(in.readBuffer("passwd")));
         }

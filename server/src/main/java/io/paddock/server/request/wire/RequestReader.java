@@ -60,7 +60,7 @@ public final class RequestReader {
     /** Decodes the body of a request. Reads all of {@code body}, or a part of it if it is malformed. */
     public static Call read(OpCode code, ByteBuf body) {
         try {
-            return read(code, new RecordReader(body));
+            return read(code, new JuteReader(body));
         } catch (MalformedRequestException malformed) {
             return takesZxid(code, malformed.fault())
                     ? failedWrite()
@@ -89,7 +89,7 @@ public final class RequestReader {
         };
     }
 
-    private static Call read(OpCode code, RecordReader in) throws IOException {
+    private static Call read(OpCode code, JuteReader in) throws IOException {
         return switch (code) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL ->
                 new Call.Write(single(code, in));
@@ -136,7 +136,7 @@ public final class RequestReader {
      * A null path is a bad argument for setData and setACL. In other records, including a multi, it is a malformed
      * request (ZooKeeper 3.9.5).
      */
-    private static Command single(OpCode code, RecordReader in) throws IOException {
+    private static Command single(OpCode code, JuteReader in) throws IOException {
         switch (code) {
             case CREATE_TTL -> {
                 CreateTTLRequest request = fill(new CreateTTLRequest(), in);
@@ -158,7 +158,7 @@ public final class RequestReader {
         }
     }
 
-    private static Command command(OpCode code, RecordReader in) throws IOException {
+    private static Command command(OpCode code, JuteReader in) throws IOException {
         switch (code) {
             case CREATE_TTL -> {
                 CreateTTLRequest request = fill(new CreateTTLRequest(), in);
@@ -211,7 +211,7 @@ public final class RequestReader {
         };
     }
 
-    private static Call multi(RecordReader in) throws IOException {
+    private static Call multi(JuteReader in) throws IOException {
         List<Command> parts = new ArrayList<>();
         for (MultiHeader header = fill(new MultiHeader(), in);
                 !header.getDone();
@@ -234,7 +234,7 @@ public final class RequestReader {
      * A part of a multi. Creates follow special rules in ZooKeeper 3.9.5: the flags determine what is created,
      * regardless of the type. Invalid flags or a missing TTL make the whole record malformed.
      */
-    private static Command part(OpCode code, RecordReader in) throws IOException {
+    private static Command part(OpCode code, JuteReader in) throws IOException {
         if (code == OpCode.CREATE || code == OpCode.CREATE2 || code == OpCode.CREATE_CONTAINER) {
             CreateRequest request = fill(new CreateRequest(), in);
             checkPart(request);
@@ -274,7 +274,7 @@ public final class RequestReader {
      * ZooKeeper 3.9.5 decodes the same record as for a multi. With writes in it, the record is valid, and fails at the
      * first part. A null path fails at that part.
      */
-    private static Call multiRead(RecordReader in) throws IOException {
+    private static Call multiRead(JuteReader in) throws IOException {
         List<Call> parts = new ArrayList<>();
         int writes = 0;
         boolean isSpoiled = false;
@@ -309,7 +309,7 @@ public final class RequestReader {
         return new Call.MultiRead(parts, isSpoiled || writes > 0);
     }
 
-    private static void skipPart(OpCode code, RecordReader in) throws IOException {
+    private static void skipPart(OpCode code, JuteReader in) throws IOException {
         try {
             part(code, in);
         } catch (MalformedRequestException malformed) {
@@ -319,7 +319,7 @@ public final class RequestReader {
         }
     }
 
-    private static Call lookup(OpCode code, RecordReader in) throws IOException {
+    private static Call lookup(OpCode code, JuteReader in) throws IOException {
         if (code == OpCode.GET_DATA) {
             GetDataRequest request = fill(new GetDataRequest(), in);
             return new Call.GetData(text(request.getPath()), request.getWatch());
@@ -329,7 +329,7 @@ public final class RequestReader {
         return new Call.GetChildren(text(request.getPath()), request.getWatch(), code == OpCode.GET_CHILDREN2);
     }
 
-    private static Call setWatches(OpCode code, RecordReader in) throws IOException {
+    private static Call setWatches(OpCode code, JuteReader in) throws IOException {
         PathLists lists = new PathLists();
         if (code == OpCode.SET_WATCHES) {
             SetWatches request = fill(new SetWatches(), in);
@@ -353,7 +353,7 @@ public final class RequestReader {
                 lists.isSpoiled());
     }
 
-    private static Call addWatch(RecordReader in) throws IOException {
+    private static Call addWatch(JuteReader in) throws IOException {
         AddWatchRequest request = fill(new AddWatchRequest(), in);
         if (request.getMode() != 0 && request.getMode() != 1) {
             throw new MalformedRequestException("invalid watch mode " + request.getMode());
@@ -373,7 +373,7 @@ public final class RequestReader {
         return path == null ? NO_PATH : path;
     }
 
-    private static Call reconfig(RecordReader in) throws IOException {
+    private static Call reconfig(JuteReader in) throws IOException {
         ReconfigRequest request = fill(new ReconfigRequest(), in);
         return new Call.Reconfig(
                 request.getNewMembers() != null,
@@ -416,7 +416,7 @@ public final class RequestReader {
         return text;
     }
 
-    private static <R extends Record> R fill(R record, RecordReader in) throws IOException {
+    private static <R extends Record> R fill(R record, JuteReader in) throws IOException {
         record.deserialize(in, "request");
         return record;
     }

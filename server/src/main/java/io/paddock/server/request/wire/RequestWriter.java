@@ -166,7 +166,7 @@ public final class RequestWriter {
 
     private static ByteBuf frame(Record... records) {
         ByteBuf frame = Unpooled.buffer(FRAME_BYTES).writeInt(0);
-        RecordWriter out = new RecordWriter(frame);
+        JuteWriter out = new JuteWriter(frame);
         try {
             for (Record record : records) {
                 record.serialize(out, "record");

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** The batches that this server has made and not applied yet, oldest first. Thread-safe. */
 final class UnappliedBatches {
 
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long WAIT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     @GuardedBy("this")
     private final Deque<Unapplied> batches = new ArrayDeque<>();
@@ -126,6 +126,6 @@ final class UnappliedBatches {
 
     /** Returns whether nothing was heard of the oldest batch for long. */
     synchronized boolean isOverdue() {
-        return !batches.isEmpty() && System.nanoTime() - silentSinceNanos > PATIENCE_NANOS;
+        return !batches.isEmpty() && System.nanoTime() - silentSinceNanos > WAIT_TIMEOUT_NANOS;
     }
 }

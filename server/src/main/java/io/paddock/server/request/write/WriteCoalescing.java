@@ -94,9 +94,9 @@ final class WriteCoalescing {
      * @param waiting the number of waiting writes
      */
     void done(int waiting, long nowNanos) {
-        long patience = Math.min(WAIT_NANOS_MAX, TIMES * (nowNanos - sentNanos));
+        long timeout = Math.min(WAIT_NANOS_MAX, TIMES * (nowNanos - sentNanos));
         int counted = others;
-        goal = new Goal(goal(counted == UNANSWERED ? waiting : counted), nowNanos + patience);
+        goal = new Goal(goal(counted == UNANSWERED ? waiting : counted), nowNanos + timeout);
     }
 
     private double goal(int waiting) {

@@ -7,7 +7,7 @@ import io.paddock.path.ZnodePath;
 import io.paddock.quota.QuotaPaths;
 import io.paddock.quota.QuotaTable;
 import io.paddock.quota.QuotaText;
-import io.paddock.server.storage.backup.SnapshotRestore.Procedure;
+import io.paddock.server.storage.backup.BackupRestore.Procedure;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;

@@ -51,7 +51,7 @@ public final class UploadNeeds {
                 new BackupReader(new UploadedFile(current), ReadingRules.forRequestsOf(requestBytesMax))) {
             BackupCheck.run(backup, ZnodePath::isLegal, scratch, needs::count);
             // The number of the next upload must have 18 digits too.
-            if (backup.number("zxid") >= SnapshotRestore.ZXID_BOUND_OF_FORMAT_3 / 2) {
+            if (backup.number("zxid") >= BackupRestore.ZXID_BOUND_OF_FORMAT_3 / 2) {
                 needs.obstacle = "such a high zxid";
             }
         }
@@ -104,7 +104,7 @@ public final class UploadNeeds {
         return tableBytes;
     }
 
-    /** Returns what {@link SnapshotRestore.Procedure#OF_FORMAT_3} may restore wrongly, or an empty text. */
+    /** Returns what {@link BackupRestore.Procedure#OF_FORMAT_3} may restore wrongly, or an empty text. */
     public String obstacleInFormat3() {
         return obstacle;
     }

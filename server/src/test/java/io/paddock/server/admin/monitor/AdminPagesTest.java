@@ -26,7 +26,7 @@ class AdminPagesTest {
     @BeforeEach
     void createPages() throws ConfigException {
         server = new ObservedServer(ObservedServer.STANDALONE);
-        pages = new AdminPages("/commands", new ProcessWords(server.config(), server::environment));
+        pages = new AdminPages("/commands", new ProcessFourLetterCommands(server.config(), server::environment));
     }
 
     @ParameterizedTest

@@ -315,7 +315,7 @@ class FourLetterCommandsTest {
     }
 
     private List<String> allowed() {
-        ProcessWords words = process();
+        ProcessFourLetterCommands words = process();
         return Arrays.stream(FourLetterCommand.values())
                 .filter(words::isAllowed)
                 .map(FourLetterCommand::text)
@@ -336,8 +336,8 @@ class FourLetterCommandsTest {
         return new FourLetterCommands(process(), server, statistics);
     }
 
-    private ProcessWords process() {
-        return new ProcessWords(server.config(), server::environment);
+    private ProcessFourLetterCommands process() {
+        return new ProcessFourLetterCommands(server.config(), server::environment);
     }
 
     private static String golden(String name) throws IOException {

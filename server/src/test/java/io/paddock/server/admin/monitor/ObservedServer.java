@@ -2,10 +2,10 @@ package io.paddock.server.admin.monitor;
 
 import io.paddock.compact.TextSet;
 import io.paddock.compact.Texts;
+import io.paddock.server.config.ConfigEnvironment;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.config.Surroundings;
 import io.paddock.server.config.ZooCfgParser;
 import io.paddock.server.metrics.ConnectionStatistics;
 import java.net.InetAddress;
@@ -52,7 +52,7 @@ public final class ObservedServer implements ServerStatus {
     private final ConnectionStatistics asker = new ConnectionStatistics();
 
     public ObservedServer(String zooCfg) throws ConfigException {
-        Surroundings surroundings = new Surroundings(Map.of(), path -> Optional.of("1"), 1 << 30);
+        ConfigEnvironment surroundings = new ConfigEnvironment(Map.of(), path -> Optional.of("1"), 1 << 30);
         config = ZooCfgParser.parse("zoo.cfg", zooCfg, surroundings).config();
         client.packetsReceived(139);
         // The replies below make it 139.

@@ -23,7 +23,7 @@ class ListedServersTest {
     }
 
     private static RaftMember member(String line) {
-        return Members.raft(EnsembleMember.parse(1, line));
+        return RaftMembers.raft(EnsembleMember.parse(1, line));
     }
 
     @Test

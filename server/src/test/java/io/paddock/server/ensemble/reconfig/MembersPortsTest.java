@@ -20,7 +20,7 @@ class MembersPortsTest {
         EnsembleMember member = new EnsembleMember(
                 1, new HostPort("h", raftPort), new HostPort("h", peerPort), Role.PARTICIPANT, HostPort.NONE);
 
-        assertThatThrownBy(() -> Members.raft(member))
+        assertThatThrownBy(() -> RaftMembers.raft(member))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("server 1 has the invalid port 0");
     }

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 final class ApiServer implements AutoCloseable {
 
     static final int DATA_BYTES_MAX = 100_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final int port = FreePorts.next();
@@ -43,7 +43,7 @@ final class ApiServer implements AutoCloseable {
     /** Starts a server that accepts every user, and waits until it writes the newest format. */
     ApiServer(Path folder) throws IOException, ConfigException, InterruptedException {
         this(folder, "");
-        Deadline.in(PATIENCE).await("the new server writes the newest format", this::isNewestFormat);
+        Deadline.in(TIMEOUT).await("the new server writes the newest format", this::isNewestFormat);
     }
 
     /** Starts a server with further lines in its configuration. */
@@ -87,7 +87,7 @@ final class ApiServer implements AutoCloseable {
                         serving.countDown();
                     }
                 });
-        if (!serving.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!serving.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("the server does not serve");
         }
     }
@@ -133,7 +133,7 @@ final class ApiServer implements AutoCloseable {
         int space = request.indexOf(' ');
         HttpRequest.Builder builder = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + port + "/v1" + request.substring(space + 1)))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .method(
                         request.substring(0, space),
                         body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));

@@ -121,7 +121,7 @@ class HiddenZnodesTest {
                 "client.portUnification=true",
                 "ssl.trustStore.location=src/test/resources/io/paddock/server/security/tls/identity.pem",
                 "ssl.keyStore.location=src/test/resources/io/paddock/server/security/tls/identity.pem")) {
-            for (Operation operation : new Routes().operations()) {
+            for (ApiOperation operation : new Routes().operations()) {
                 String path = operation.template().replace("/v1", "").replaceFirst("\\{.*", "0x1");
 
                 assertThat(strict.send(operation.method() + " " + path, "").statusCode())

@@ -86,7 +86,7 @@ class HttpApiTest {
     @ParameterizedTest
     @ValueSource(strings = {"a b+c", "<img src=x onerror=alert(1)>", "%41?&#=;", "\"\\", "zażółć 木"})
     void aNameMayHaveAnyCharacterThatZooKeeperAllows(String name) throws Exception {
-        String path = "/znodes" + Names.encoded("/names/" + name);
+        String path = "/znodes" + ApiNames.encoded("/names/" + name);
 
         HttpResponse<String> created = send("POST " + path + "?parents=true", name);
         HttpResponse<String> read = send("GET " + path, "");
@@ -293,7 +293,7 @@ class HttpApiTest {
     void theDocumentListsAllOperationsAndTheServerOffersThem() throws Exception {
         String document = compact(server.sendAs("", "GET /openapi.json", new byte[0]));
 
-        for (Operation operation : new Routes().operations()) {
+        for (ApiOperation operation : new Routes().operations()) {
             assertThat(document)
                     .contains("\"" + operation.template() + "\":{", "\"operationId\":\"" + operation.name() + "\"");
             operation

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Over real sockets. */
 class HttpListenerTest {
-    private static final int PATIENCE_MS = 60_000;
+    private static final int WAIT_TIMEOUT_MS = 60_000;
     private static final int CONNECTIONS_MAX = 100;
     private static final String HEAD = "HTTP/1\\.1 (\\d+) ";
 
@@ -38,7 +38,7 @@ class HttpListenerTest {
 
     @BeforeEach
     void open() throws IOException {
-        listener = open(PATIENCE_MS);
+        listener = open(WAIT_TIMEOUT_MS);
     }
 
     private SocketBudget sockets = new SocketBudget(1_000);
@@ -129,8 +129,8 @@ class HttpListenerTest {
 
     @Test
     void aSilentClientIsDisconnected() throws IOException {
-        try (HttpListener impatient = open(1);
-                Socket silent = connect(impatient)) {
+        try (HttpListener shortTimeout = open(1);
+                Socket silent = connect(shortTimeout)) {
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
         }
     }
@@ -195,7 +195,7 @@ class HttpListenerTest {
 
     private static Socket connect(HttpListener to) throws IOException {
         Socket socket = new Socket(to.address().getAddress(), to.address().getPort());
-        socket.setSoTimeout(PATIENCE_MS);
+        socket.setSoTimeout(WAIT_TIMEOUT_MS);
         return socket;
     }
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChangeFeedTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int READERS_MAX = 100;
     private static final Identity ME = new Identity("digest", "me");
     private static final Acl MINE = new Acl(List.of(new AclEntry(Permission.READ, "digest", "me")));
@@ -57,7 +57,7 @@ class ChangeFeedTest {
                 new PlainFormat(),
                 () -> true,
                 Thread::new);
-        Deadline.in(PATIENCE).await("the feed is open", feed::isReady);
+        Deadline.in(TIMEOUT).await("the feed is open", feed::isReady);
     }
 
     @AfterEach
@@ -182,7 +182,7 @@ class ChangeFeedTest {
 
         void awaitAll() throws InterruptedException {
             List<String> expected = expected();
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await(
                             "the reader has " + expected.size() + " events",
                             () -> received().size() >= expected.size());
@@ -246,7 +246,7 @@ class ChangeFeedTest {
 
         slow.pause(false);
 
-        Deadline.in(PATIENCE).await("the stream of the slow reader ends", slow::isClosed);
+        Deadline.in(TIMEOUT).await("the stream of the slow reader ends", slow::isClosed);
         List<String> received = slow.received();
         assertThat(received).last().isEqualTo("LOST");
         assertThat(received.subList(0, received.size() - 1))
@@ -262,7 +262,7 @@ class ChangeFeedTest {
         position = new Position(2, 100, 100, 0, 0, 1, 1);
         feed.replaced(position);
 
-        Deadline.in(PATIENCE).await("the stream ends", client::isClosed);
+        Deadline.in(TIMEOUT).await("the stream ends", client::isClosed);
         assertThat(client.received()).last().isEqualTo("LOST");
         assertThat(feed.oldest()).isEqualTo(Cursor.after(100));
     }

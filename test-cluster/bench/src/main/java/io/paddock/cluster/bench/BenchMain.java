@@ -8,7 +8,7 @@ import io.paddock.cluster.bench.report.JsonReport;
 import io.paddock.cluster.bench.report.Machine;
 import io.paddock.cluster.bench.report.ResultTable;
 import io.paddock.cluster.bench.report.SvgReport;
-import io.paddock.cluster.bench.servers.Contender;
+import io.paddock.cluster.bench.servers.ComparedSystem;
 import io.paddock.cluster.bench.servers.OwnServers;
 import io.paddock.cluster.bench.servers.PaddockServers;
 import io.paddock.cluster.bench.servers.RunningServers;
@@ -106,25 +106,25 @@ public final class BenchMain {
     static String title(Options options, List<String> sides) {
         List<String> what = new ArrayList<>();
         int servers = options.setup().size();
-        if (options.servers().isEmpty() && !grows(options, Series.Of.SERVERS)) {
+        if (options.servers().isEmpty() && !grows(options, ParameterSeries.Of.SERVERS)) {
             what.add(servers + (servers == 1 ? " server" : " servers"));
         }
-        if (!grows(options, Series.Of.SIZE)) {
+        if (!grows(options, ParameterSeries.Of.SIZE)) {
             what.add(options.keyspace().valueBytes() + " bytes a value");
         }
-        if (!grows(options, Series.Of.SESSIONS)) {
+        if (!grows(options, ParameterSeries.Of.SESSIONS)) {
             what.add(options.sessions() + " sessions");
         }
         return String.join(" and ", sides) + ": " + String.join(", ", what);
     }
 
-    private static boolean grows(Options options, Series.Of what) {
-        return options.series().map(Series::of).filter(what::equals).isPresent();
+    private static boolean grows(Options options, ParameterSeries.Of what) {
+        return options.series().map(ParameterSeries::of).filter(what::equals).isPresent();
     }
 
     private int runSpecial(Special special) throws IOException, InterruptedException {
         List<OwnServers> sides = new ArrayList<>();
-        for (Contender side : sides()) {
+        for (ComparedSystem side : sides()) {
             sides.add((OwnServers) side);
         }
         SpecialPlan.Amounts amounts = new SpecialPlan.Amounts(
@@ -142,8 +142,8 @@ public final class BenchMain {
     }
 
     /** Returns the sides to measure, the base of the ratios first. */
-    private List<Contender> sides() {
-        List<Contender> sides = new ArrayList<>();
+    private List<ComparedSystem> sides() {
+        List<ComparedSystem> sides = new ArrayList<>();
         if (options.against().equals(ZOOKEEPER)) {
             sides.add(new ZooKeeperServers(options.setup()));
         } else if (!options.against().isEmpty()) {

@@ -8,7 +8,7 @@ import io.paddock.cluster.bench.measure.BenchFailure;
 import io.paddock.cluster.bench.measure.Figures;
 import io.paddock.cluster.bench.measure.Metric;
 import io.paddock.cluster.bench.measure.Results;
-import io.paddock.cluster.bench.servers.Contender;
+import io.paddock.cluster.bench.servers.ComparedSystem;
 import io.paddock.cluster.bench.servers.OwnServers;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -25,12 +25,12 @@ final class Contest {
     private record Case(String label, Row row, int servers, int sessions, Keyspace keyspace) {}
 
     private final Options options;
-    private final List<Contender> sides;
+    private final List<ComparedSystem> sides;
     private final PrintStream progress;
     private final Results results = new Results();
     private int failures;
 
-    Contest(Options options, List<Contender> sides, PrintStream progress) {
+    Contest(Options options, List<ComparedSystem> sides, PrintStream progress) {
         this.options = options;
         this.sides = List.copyOf(sides);
         this.progress = progress;
@@ -59,7 +59,7 @@ final class Contest {
         List<List<Case>> stages = stages();
         for (int round = 1; round <= options.rounds(); round++) {
             for (List<Case> stage : stages) {
-                for (Contender side : sides) {
+                for (ComparedSystem side : sides) {
                     runSide(ofSize(side, stage.get(0).servers()), stage, round);
                 }
             }
@@ -71,12 +71,12 @@ final class Contest {
         return failures;
     }
 
-    private static Contender ofSize(Contender side, int servers) {
+    private static ComparedSystem ofSize(ComparedSystem side, int servers) {
         return side instanceof OwnServers own ? own.with(own.setup().withSize(servers)) : side;
     }
 
-    private void runSide(Contender side, List<Case> stage, int round) {
-        try (Contender servers = side) {
+    private void runSide(ComparedSystem side, List<Case> stage, int round) {
+        try (ComparedSystem servers = side) {
             progress.printf(
                     Locale.ROOT,
                     "round %d of %d: %s%s%n",
@@ -144,7 +144,7 @@ final class Contest {
         if (options.series().isEmpty()) {
             return List.of(cases("", servers, sessions, keyspace));
         }
-        Series series = options.series().get();
+        ParameterSeries series = options.series().get();
         List<List<Case>> stages = new ArrayList<>();
         List<Case> together = new ArrayList<>();
         for (int value : series.values()) {

@@ -87,7 +87,7 @@ final class Options {
     private List<String> config = new ArrayList<>();
 
     @Option(names = "--series", paramLabel = "OF=N[,...]", description = "vary servers, sessions, size or children")
-    private Series series;
+    private ParameterSeries series;
 
     @Option(names = "--special", paramLabel = "NAME", description = "a special run instead of rows, see below")
     private Special special;
@@ -126,7 +126,7 @@ final class Options {
                     .setOverwrittenOptionsAllowed(true)
                     .setExpandAtFiles(false)
                     .registerConverter(int.class, text -> Amount.count(text, 0, "it"))
-                    .registerConverter(Series.class, Series::parse)
+                    .registerConverter(ParameterSeries.class, ParameterSeries::parse)
                     .registerConverter(Special.class, Options::specialNamed)
                     .parseArgs(arguments.toArray(String[]::new));
         } catch (ParameterException e) {
@@ -170,7 +170,7 @@ final class Options {
             refuseIf(is("--ensemble"), "--ensemble is for servers that are started; --servers names some that run");
             refuseIf(is("--special"), "--special starts, stops and kills servers, so it does not take --servers");
             refuseIf(
-                    is("--series") && series.of() == Series.Of.SERVERS,
+                    is("--series") && series.of() == ParameterSeries.Of.SERVERS,
                     "--series servers=... starts servers, so it does not take --servers");
         }
     }
@@ -229,7 +229,7 @@ final class Options {
     /** Returns the rows that the user named, else the usual rows of the series, else all rows. */
     List<Row> rows() {
         if (!is("--rows")) {
-            return series().map(Series::usualRows).orElse(List.of(Row.values()));
+            return series().map(ParameterSeries::usualRows).orElse(List.of(Row.values()));
         }
         return Arrays.stream(rows.split(",", -1))
                 .map(name -> Row.named(name)
@@ -273,7 +273,7 @@ final class Options {
         return is("--znodes") ? Optional.of(znodes) : Optional.empty();
     }
 
-    Optional<Series> series() {
+    Optional<ParameterSeries> series() {
         return Optional.ofNullable(series);
     }
 

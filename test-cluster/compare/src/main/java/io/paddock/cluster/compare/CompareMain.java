@@ -30,7 +30,7 @@ public final class CompareMain {
      * first. A failure that it causes is no finding. So after a failure, wait this long for an interrupt before
      * reporting it.
      */
-    private static final int INTERRUPT_PATIENCE_MS = 1000;
+    private static final int INTERRUPT_TIMEOUT_MS = 1000;
 
     private static final int SCRIPTS_PER_LINE = 100;
     private static final long MILLIS_PER_SECOND = 1000;
@@ -101,7 +101,7 @@ public final class CompareMain {
     }
 
     private boolean wasInterrupted() throws InterruptedException {
-        return interrupted.await(INTERRUPT_PATIENCE_MS, TimeUnit.MILLISECONDS);
+        return interrupted.await(INTERRUPT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
     private boolean compareAll() throws IOException, InterruptedException {

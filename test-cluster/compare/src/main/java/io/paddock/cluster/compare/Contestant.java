@@ -117,7 +117,7 @@ public sealed interface Contestant extends AutoCloseable {
     /** An ensemble that this process starts. */
     final class Fresh implements Contestant {
         private static final String CONFIG = "/zookeeper/config";
-        private static final Duration PATIENCE = Duration.ofSeconds(60);
+        private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
         private final EnsembleSettings settings;
         private LocalEnsemble ensemble;
@@ -137,7 +137,7 @@ public sealed interface Contestant extends AutoCloseable {
                 return ensemble;
             }
             try {
-                awaitMembersKnown(ensemble.awaitLeader(PATIENCE));
+                awaitMembersKnown(ensemble.awaitLeader(TIMEOUT));
                 return ensemble;
             } catch (IOException | InterruptedException | RuntimeException e) {
                 ensemble.keepFiles();
@@ -147,8 +147,8 @@ public sealed interface Contestant extends AutoCloseable {
         }
 
         private static void awaitMembersKnown(ServerProcess leader) throws IOException, InterruptedException {
-            Deadline deadline = Deadline.in(PATIENCE);
-            try (RawClient client = RawClient.openSession(leader.address(), (int) PATIENCE.toMillis())) {
+            Deadline deadline = Deadline.in(TIMEOUT);
+            try (RawClient client = RawClient.openSession(leader.address(), (int) TIMEOUT.toMillis())) {
                 deadline.await(leader + " lists the members", () -> tellsMembers(client, deadline));
                 client.call(Requests.closeSession(2), deadline);
             }
@@ -168,7 +168,7 @@ public sealed interface Contestant extends AutoCloseable {
         public Target target() throws InterruptedException {
             List<ServerProcess> servers = new ArrayList<>(ensemble.servers());
             if (servers.size() > 1) {
-                ServerProcess leader = ensemble.awaitLeader(PATIENCE);
+                ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
                 servers.remove(leader);
                 servers.add(0, leader);
             }
@@ -188,7 +188,7 @@ public sealed interface Contestant extends AutoCloseable {
                     .findFirst()
                     .orElseThrow();
             victim.kill9();
-            ensemble.awaitLeader(PATIENCE);
+            ensemble.awaitLeader(TIMEOUT);
             victim.start();
             ensemble.awaitServing();
             return target();

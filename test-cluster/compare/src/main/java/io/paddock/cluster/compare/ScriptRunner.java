@@ -1,8 +1,8 @@
 package io.paddock.cluster.compare;
 
-import io.paddock.cluster.script.Names;
 import io.paddock.cluster.script.Script;
 import io.paddock.cluster.script.Step;
+import io.paddock.cluster.script.SymbolValues;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.HandshakeReply;
 import java.io.IOException;
@@ -116,7 +116,7 @@ public final class ScriptRunner {
             }
             case EXPIRE -> expire(actor, step.session(), stage);
             case AWAIT_GONE -> {
-                String path = new Names(root, 0).actual(((Step.AwaitGone) step).path());
+                String path = new SymbolValues(root, 0).actual(((Step.AwaitGone) step).path());
                 List<Observation> seen = new ArrayList<>();
                 stage.awaitGone(path, () -> seen.addAll(settle(actor)));
                 yield seen;

@@ -1,9 +1,9 @@
 package io.paddock.cluster.compare;
 
-import io.paddock.cluster.script.Names;
 import io.paddock.cluster.script.Operation;
 import io.paddock.cluster.script.Quoting;
 import io.paddock.cluster.script.Step;
+import io.paddock.cluster.script.SymbolValues;
 import io.paddock.cluster.script.Value;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.time.DeadlinePassedException;
@@ -28,7 +28,7 @@ import java.util.Optional;
  * seen. Owned by one thread.
  */
 final class ScriptSession {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int BARRIER_XID = 2_000_000_000;
 
     /**
@@ -115,7 +115,7 @@ final class ScriptSession {
     /** Reconnects with the parameters of the step, then disconnects. Records nothing. */
     void touch(InetSocketAddress server, Step.Reattach step) throws IOException, InterruptedException {
         try (RawClient client = RawClient.connect(server)) {
-            client.handshake(handshake(step), Deadline.in(PATIENCE));
+            client.handshake(handshake(step), Deadline.in(TIMEOUT));
         }
     }
 
@@ -145,7 +145,7 @@ final class ScriptSession {
 
     /** Whether the connection ends before it delivers anything but events. */
     private static boolean isEndedNext(RawClient old) throws InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         try {
             Received next = old.take(deadline);
             while (next instanceof Received.Event) {
@@ -160,7 +160,7 @@ final class ScriptSession {
     private List<Observation> shake(InetSocketAddress next, Handshake handshake)
             throws IOException, InterruptedException {
         RawClient client = RawClient.connect(next);
-        Optional<HandshakeReply> reply = client.handshake(handshake, Deadline.in(PATIENCE));
+        Optional<HandshakeReply> reply = client.handshake(handshake, Deadline.in(TIMEOUT));
         if (reply.isEmpty()) {
             client.close();
             return List.of(observed("closed-without-answer"));
@@ -194,7 +194,7 @@ final class ScriptSession {
         if (connection.isEmpty()) {
             return List.of(observed("skipped"));
         }
-        Names names = names();
+        SymbolValues names = names();
         List<Request> requests = new ArrayList<>();
         for (Operation operation : operations) {
             requests.add(operation.request(nextXid++, names));
@@ -202,7 +202,7 @@ final class ScriptSession {
         trySend(connection.get(), requests);
         List<Observation> observations = new ArrayList<>();
         List<Request> waiting = new ArrayList<>(requests);
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         try {
             while (!waiting.isEmpty() && isConnected()) {
                 Received next = connection.get().take(deadline);
@@ -246,7 +246,7 @@ final class ScriptSession {
     /** Collects what arrives before the answer to {@link #sendBarrier}, or before the end of the connection. */
     List<Observation> awaitBarrier() throws InterruptedException {
         List<Observation> observations = new ArrayList<>();
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         try {
             while (isConnected()) {
                 Received next = connection.get().take(deadline);
@@ -331,8 +331,8 @@ final class ScriptSession {
         return new Observation(name, what, List.of());
     }
 
-    private Names names() {
-        return new Names(root, seenZxid);
+    private SymbolValues names() {
+        return new SymbolValues(root, seenZxid);
     }
 
     private static Bytes zeros() {

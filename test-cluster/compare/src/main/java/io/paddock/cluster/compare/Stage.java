@@ -1,9 +1,9 @@
 package io.paddock.cluster.compare;
 
-import io.paddock.cluster.script.Names;
 import io.paddock.cluster.script.Operation;
 import io.paddock.cluster.script.OperationKind;
 import io.paddock.cluster.script.Quoting;
+import io.paddock.cluster.script.SymbolValues;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.Handshake;
 import io.paddock.cluster.wire.HandshakeReply;
@@ -27,7 +27,7 @@ final class Stage implements AutoCloseable {
 
     private static final Operation CLOSE_SESSION = Operation.of(OperationKind.CLOSE_SESSION);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
     private static final String OPEN_ACL = "[31:world:anyone]";
     private static final int NO_NODE = -101;
@@ -116,7 +116,7 @@ final class Stage implements AutoCloseable {
 
     /** Waits until a znode is gone; meanwhile repeats the action that keeps other sessions alive. */
     void awaitGone(String path, Meanwhile meanwhile) throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         deadline.await(path + " is gone", () -> {
             try {
                 meanwhile.act();
@@ -129,11 +129,11 @@ final class Stage implements AutoCloseable {
 
     /** Reattaches a session, if it still exists, and closes it. */
     static void endSession(Target target, HandshakeReply session) throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         try (RawClient client = RawClient.connect(target.server(0))) {
             Optional<HandshakeReply> reply = client.handshake(Handshake.forSession(session, TIMEOUT_MS, 0), deadline);
             if (reply.filter(HandshakeReply::isAccepted).isPresent()) {
-                client.call(CLOSE_SESSION.request(1, new Names("/", 0)), deadline);
+                client.call(CLOSE_SESSION.request(1, new SymbolValues("/", 0)), deadline);
             }
         }
     }
@@ -171,11 +171,11 @@ final class Stage implements AutoCloseable {
 
     private Received.Reply call(Operation operation) throws IOException, InterruptedException {
         silence = Deadline.in(SILENCE_MAX);
-        return control.call(operation.request(nextXid++, names()), Deadline.in(PATIENCE));
+        return control.call(operation.request(nextXid++, names()), Deadline.in(TIMEOUT));
     }
 
-    private Names names() {
-        return new Names(root, 0);
+    private SymbolValues names() {
+        return new SymbolValues(root, 0);
     }
 
     /** An action to repeat while a script waits for an expiry. */

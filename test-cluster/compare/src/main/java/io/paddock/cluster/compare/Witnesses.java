@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 final class Witnesses {
     private static final int TIMEOUT_MS = 400_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final List<RawClient> clients = new ArrayList<>();
     private int nextXid = 1;
@@ -42,7 +42,7 @@ final class Witnesses {
 
     /** Returns when every server has applied what any server had applied at the call. */
     void catchUp() throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         Request sync = Requests.sync(nextXid++, "/");
         for (RawClient client : clients) {
             client.send(sync);
@@ -64,7 +64,7 @@ final class Witnesses {
         old.close();
         RawClient client = RawClient.connect(server);
         Optional<HandshakeReply> reply =
-                client.handshake(Handshake.forSession(old.session(), TIMEOUT_MS, 0), Deadline.in(PATIENCE));
+                client.handshake(Handshake.forSession(old.session(), TIMEOUT_MS, 0), Deadline.in(TIMEOUT));
         if (reply.filter(HandshakeReply::isAccepted).isEmpty()) {
             client.close();
             throw new IOException("expected " + server + " to know a session of the run but got " + reply);
@@ -74,7 +74,7 @@ final class Witnesses {
 
     /** Closes the sessions. */
     void end() throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         for (RawClient client : clients) {
             client.call(Requests.closeSession(nextXid++), deadline);
         }

@@ -10,63 +10,63 @@ enum FieldType {
     /** A path; {@code $} stands for the root of the run. */
     PATH {
         @Override
-        void encode(String word, Names names, WireWriter out) {
+        void encode(String word, SymbolValues names, WireWriter out) {
             out.buffer(Quoting.unquote(word).map(path -> Bytes.ofText(names.actual(path.text()))));
         }
     },
     /** Bytes, or text in which {@code $} has no special meaning. */
     DATA {
         @Override
-        void encode(String word, Names names, WireWriter out) {
+        void encode(String word, SymbolValues names, WireWriter out) {
             out.buffer(Quoting.unquote(word));
         }
     },
     /** Bytes without a length prefix. */
     RAW {
         @Override
-        void encode(String word, Names names, WireWriter out) {
+        void encode(String word, SymbolValues names, WireWriter out) {
             out.raw(Quoting.unquote(word).orElse(Bytes.EMPTY));
         }
     },
     /** A 32-bit integer. */
     INT {
         @Override
-        void encode(String word, Names names, WireWriter out) {
+        void encode(String word, SymbolValues names, WireWriter out) {
             out.int32(Integer.parseInt(word));
         }
     },
     /** A 64-bit integer. */
     LONG {
         @Override
-        void encode(String word, Names names, WireWriter out) {
+        void encode(String word, SymbolValues names, WireWriter out) {
             out.int64(Long.parseLong(word));
         }
     },
-    /** A zxid, see {@link Names#zxid}. */
+    /** A zxid, see {@link SymbolValues#zxid}. */
     ZXID {
         @Override
-        void encode(String word, Names names, WireWriter out) {
+        void encode(String word, SymbolValues names, WireWriter out) {
             out.int64(names.zxid(word));
         }
     },
     /** A boolean, written as 1 or 0. */
     FLAG {
         @Override
-        void encode(String word, Names names, WireWriter out) {
+        void encode(String word, SymbolValues names, WireWriter out) {
             out.bool(word.equals("1"));
         }
     },
     /** A list of paths. */
     PATHS {
         @Override
-        void encode(String word, Names names, WireWriter out) {
+        void encode(String word, SymbolValues names, WireWriter out) {
             encodeList(word, out, item -> PATH.encode(item, names, out));
         }
     },
     /** A list of {@code permissions:scheme:id}. */
     ACL {
         @Override
-        void encode(String word, Names names, WireWriter out) {
+        void encode(String word, SymbolValues names, WireWriter out) {
             encodeList(word, out, item -> {
                 String[] parts = item.split(":", ACL_PARTS);
                 out.int32(Integer.parseInt(parts[0]));
@@ -80,7 +80,7 @@ enum FieldType {
     private static final int NULL_COUNT = -1;
 
     /** Encodes the value that the word represents. */
-    abstract void encode(String word, Names names, WireWriter out);
+    abstract void encode(String word, SymbolValues names, WireWriter out);
 
     private static void encodeList(String word, WireWriter out, java.util.function.Consumer<String> each) {
         Optional<List<String>> items = Quoting.items(word);

@@ -102,7 +102,7 @@ public record Operation(OperationKind kind, List<String> arguments, List<Operati
     }
 
     /** Encodes the request. Some kinds use a fixed xid instead of the given one. */
-    public Request request(int xid, Names names) {
+    public Request request(int xid, SymbolValues names) {
         if (kind == OperationKind.CUT) {
             Request whole = parts.get(0).request(xid, names);
             return new Request(whole.xid(), whole.opCode(), cut(whole.body()));
@@ -122,7 +122,7 @@ public record Operation(OperationKind kind, List<String> arguments, List<Operati
         return Bytes.copyOf(Arrays.copyOf(whole.toArray(), length));
     }
 
-    private Bytes body(Names names) {
+    private Bytes body(SymbolValues names) {
         WireWriter out = new WireWriter();
         int first = kind == OperationKind.RAW ? 1 : 0;
         for (int i = first; i < arguments.size(); i++) {
@@ -138,7 +138,7 @@ public record Operation(OperationKind kind, List<String> arguments, List<Operati
     }
 
     /** Decodes a reply to this operation. Malformed parts and extra bytes become values of their own. */
-    public List<Value> read(Received.Reply reply, Names names) {
+    public List<Value> read(Received.Reply reply, SymbolValues names) {
         if (kind == OperationKind.CUT) {
             return parts.get(0).read(reply, names);
         }

@@ -14,14 +14,14 @@ enum ReplyPart {
     /** A path. */
     PATH {
         @Override
-        void decode(String prefix, Names names, WireReader in, List<Value> out) {
+        void decode(String prefix, SymbolValues names, WireReader in, List<Value> out) {
             out.add(Value.plain(prefix + "path", symbolic(in.text(), names)));
         }
     },
     /** The eleven numbers of a stat. */
     STAT {
         @Override
-        void decode(String prefix, Names names, WireReader in, List<Value> out) {
+        void decode(String prefix, SymbolValues names, WireReader in, List<Value> out) {
             out.add(Value.number(prefix + "czxid", Value.Type.ZXID, in.int64()));
             out.add(Value.number(prefix + "mzxid", Value.Type.ZXID, in.int64()));
             out.add(Value.number(prefix + "ctime", Value.Type.TIME, in.int64()));
@@ -38,21 +38,21 @@ enum ReplyPart {
     /** Bytes or null. */
     DATA {
         @Override
-        void decode(String prefix, Names names, WireReader in, List<Value> out) {
+        void decode(String prefix, SymbolValues names, WireReader in, List<Value> out) {
             out.add(Value.plain(prefix + "data", Quoting.quote(in.buffer())));
         }
     },
     /** A number. */
     NUMBER {
         @Override
-        void decode(String prefix, Names names, WireReader in, List<Value> out) {
+        void decode(String prefix, SymbolValues names, WireReader in, List<Value> out) {
             out.add(Value.plain(prefix + "number", in.int32()));
         }
     },
     /** Names of children or paths, sorted. */
     NAMES {
         @Override
-        void decode(String prefix, Names names, WireReader in, List<Value> out) {
+        void decode(String prefix, SymbolValues names, WireReader in, List<Value> out) {
             List<String> sorted = in.texts().stream()
                     .map(name -> Quoting.quote(names.symbolic(name)))
                     .sorted()
@@ -65,7 +65,7 @@ enum ReplyPart {
      */
     ACL {
         @Override
-        void decode(String prefix, Names names, WireReader in, List<Value> out) {
+        void decode(String prefix, SymbolValues names, WireReader in, List<Value> out) {
             List<List<String>> runs = new ArrayList<>();
             int lastPermissions = -1;
             int count = in.count();
@@ -86,7 +86,7 @@ enum ReplyPart {
     /** Identities of a connection, sorted. */
     IDENTITIES {
         @Override
-        void decode(String prefix, Names names, WireReader in, List<Value> out) {
+        void decode(String prefix, SymbolValues names, WireReader in, List<Value> out) {
             List<String> identities = new ArrayList<>();
             int count = in.count();
             for (int i = 0; i < count; i++) {
@@ -99,7 +99,7 @@ enum ReplyPart {
     /** The results of a multi, up to its end mark. */
     RESULTS {
         @Override
-        void decode(String prefix, Names names, WireReader in, List<Value> out) {
+        void decode(String prefix, SymbolValues names, WireReader in, List<Value> out) {
             for (int index = 0; ; index++) {
                 String each = index + ".";
                 int type = in.int32();
@@ -118,7 +118,7 @@ enum ReplyPart {
     /** All remaining bytes, unchanged. */
     BYTES {
         @Override
-        void decode(String prefix, Names names, WireReader in, List<Value> out) {
+        void decode(String prefix, SymbolValues names, WireReader in, List<Value> out) {
             out.add(Value.plain(prefix + "bytes", Quoting.quote(in.raw(in.remaining()))));
         }
     };
@@ -126,7 +126,7 @@ enum ReplyPart {
     private static final int ERROR = -1;
 
     /** Decodes this part and adds its values; their names start with the prefix. */
-    abstract void decode(String prefix, Names names, WireReader in, List<Value> out);
+    abstract void decode(String prefix, SymbolValues names, WireReader in, List<Value> out);
 
     private static List<ReplyPart> resultParts(int type) {
         return switch (type) {
@@ -141,7 +141,7 @@ enum ReplyPart {
         };
     }
 
-    private static String symbolic(Optional<String> path, Names names) {
+    private static String symbolic(Optional<String> path, SymbolValues names) {
         return Quoting.quote(path.map(text -> Bytes.ofText(names.symbolic(text))));
     }
 }

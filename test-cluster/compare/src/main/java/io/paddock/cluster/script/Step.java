@@ -146,7 +146,7 @@ public sealed interface Step {
      *
      * @param session its name
      * @param timeoutMs the requested time-out
-     * @param zxid the zxid the client claims to have seen, see {@link Names#zxid}
+     * @param zxid the zxid the client claims to have seen, see {@link SymbolValues#zxid}
      * @param password the session password to send
      * @param server the number of the server, counted from 0, modulo the number of servers
      */

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares ensembles of three while servers die, and checks that the comparison finds planted defects. */
 final class CompareEnsemblesTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path MALFORMED =
             Path.of("src", "test", "resources", "golden", "malformed-requests-take-a-zxid-or-have-half-an-effect");
     private static final int REQUESTS = 40;
@@ -169,11 +169,11 @@ final class CompareEnsemblesTest {
     }
 
     private static void delete(String path, InetSocketAddress server) throws IOException, InterruptedException {
-        try (RawClient client = RawClient.openSession(server, (int) PATIENCE.toMillis())) {
-            assertThat(client.call(Requests.delete(1, path), Deadline.in(PATIENCE))
+        try (RawClient client = RawClient.openSession(server, (int) TIMEOUT.toMillis())) {
+            assertThat(client.call(Requests.delete(1, path), Deadline.in(TIMEOUT))
                             .error())
                     .isZero();
-            client.call(Requests.closeSession(2), Deadline.in(PATIENCE));
+            client.call(Requests.closeSession(2), Deadline.in(TIMEOUT));
         }
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * times.
  */
 final class SessionTimersTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration WAIT_LIMIT = Duration.ofMinutes(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
     private static final String SIGN = "/sign";
     private static final int EPHEMERAL = 1;
@@ -40,7 +40,7 @@ final class SessionTimersTest {
     private static boolean outlivesItsLeader(ServerKind kind, Duration timeout)
             throws IOException, InterruptedException {
         try (LocalEnsemble ensemble = LocalEnsemble.start(Contestant.settings(kind, 3))) {
-            ServerProcess oldLeader = ensemble.awaitLeader(PATIENCE);
+            ServerProcess oldLeader = ensemble.awaitLeader(WAIT_LIMIT);
             Deadline most = Deadline.in(timeout.multipliedBy(2).dividedBy(3));
             Deadline first = Deadline.in(timeout);
             HandshakeReply session = abandonedSession(oldLeader, timeout);
@@ -50,10 +50,10 @@ final class SessionTimersTest {
             Deadline second = Deadline.in(timeout);
             oldLeader.kill9();
             boolean wasInTime = !first.hasPassed();
-            ServerProcess newLeader = ensemble.awaitLeader(PATIENCE);
+            ServerProcess newLeader = ensemble.awaitLeader(WAIT_LIMIT);
             soon().await("for the old leader the session would be over", over::hasPassed);
 
-            try (RawClient other = RawClient.openSession(newLeader.address(), (int) PATIENCE.toMillis())) {
+            try (RawClient other = RawClient.openSession(newLeader.address(), (int) WAIT_LIMIT.toMillis())) {
                 boolean isThere = !isGone(other);
                 boolean isAccepted = isAccepted(session, newLeader);
                 if (!wasInTime || second.hasPassed()) {
@@ -95,6 +95,6 @@ final class SessionTimersTest {
     }
 
     private static Deadline soon() {
-        return Deadline.in(PATIENCE);
+        return Deadline.in(WAIT_LIMIT);
     }
 }

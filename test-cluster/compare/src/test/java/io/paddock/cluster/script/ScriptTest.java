@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ScriptTest {
-    private static final Names NAMES = new Names("/run", 77);
+    private static final SymbolValues NAMES = new SymbolValues("/run", 77);
 
     @ParameterizedTest
     @ValueSource(

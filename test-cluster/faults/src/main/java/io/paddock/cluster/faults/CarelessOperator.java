@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 /** Faults in which an operator mistreats the folder of one voter or the list of servers, and sets nothing. No other fault may run meanwhile. */
 final class CarelessOperator {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration REQUEST = Duration.ofSeconds(10);
     private static final int STARTS = 2;
 
@@ -78,7 +78,7 @@ final class CarelessOperator {
                 read(victim.dataFolder().resolve("identity")).replaceAll("(?s).*incarnation=(\\d+).*", "$1");
         for (int witness : witnesses) {
             Path seen = server(witness).dataFolder().resolve("seen-servers");
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await(seen + " has this start", () -> read(seen).contains("server " + id + " " + incarnation));
         }
     }
@@ -182,13 +182,13 @@ final class CarelessOperator {
         if (isDamaged && !logsBeforeServing(logged, "the store of this server is damaged")) {
             servers.add("operators", "server " + id + " did not notice a damaged table, see " + victim.log());
         } else if (isDamaged) {
-            Deadline.in(PATIENCE).await(victim + " is repaired", () -> hasLogged(logged, "it votes again"));
+            Deadline.in(TIMEOUT).await(victim + " is repaired", () -> hasLogged(logged, "it votes again"));
         }
         awaitWrite(victim);
     }
 
     private boolean logsBeforeServing(int logged, String text) throws InterruptedException {
-        Deadline.in(PATIENCE)
+        Deadline.in(TIMEOUT)
                 .await(
                         victim + " logs '" + text + "', serves or stops",
                         () -> hasLogged(logged, text)
@@ -202,7 +202,7 @@ final class CarelessOperator {
     }
 
     private static void awaitWrite(ServerProcess server) throws InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         deadline.await(
                 server + " accepts a write",
                 () -> OneRequest.succeeds(server.address(), Requests.setData(1, "/", ""), Deadline.in(REQUEST)));

@@ -257,7 +257,7 @@ final class Disturber {
                 .filter(each -> each <= servers.voters())
                 .findFirst()
                 .orElseThrow();
-        Members members = new Members(servers.connectString());
+        MemberChanges members = new MemberChanges(servers.connectString());
         try {
             if (fault.kind() == FaultKind.LEAVE) {
                 members.remove(id);

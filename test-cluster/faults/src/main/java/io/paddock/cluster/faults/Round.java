@@ -6,8 +6,8 @@ import io.paddock.cluster.checker.ReplicaChecker;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.Setup.Feature;
 import io.paddock.cluster.faults.check.EventChecker;
-import io.paddock.cluster.faults.check.Operation;
 import io.paddock.cluster.faults.check.RegisterChecker;
+import io.paddock.cluster.faults.check.RegisterOperation;
 import io.paddock.cluster.faults.check.Seen;
 import io.paddock.cluster.faults.check.SumChecker;
 import io.paddock.cluster.faults.clients.AbandonedSessions;
@@ -167,7 +167,7 @@ final class Round {
         for (ServerProcess server : servers.all()) {
             clients.further(server.connectString()).readAll(options.nextStep());
         }
-        List<Operation> operations = operations();
+        List<RegisterOperation> operations = operations();
         report("sessions", clients.problems());
         report("locks", clients.lockProblems());
         report("restrictions", clients.restrictionProblems());
@@ -187,9 +187,9 @@ final class Round {
     }
 
     /** Returns all requests on registers. With linearizable reads, each read is as good as one after a sync. */
-    private List<Operation> operations() {
+    private List<RegisterOperation> operations() {
         return setup.has(Feature.LINEARIZABLE)
-                ? clients.operations().stream().map(Operation::asSynced).toList()
+                ? clients.operations().stream().map(RegisterOperation::asSynced).toList()
                 : clients.operations();
     }
 
@@ -241,7 +241,7 @@ final class Round {
     }
 
     private RoundResult result() {
-        List<Operation> operations = operations();
+        List<RegisterOperation> operations = operations();
         Set<Long> terms = new HashSet<>();
         operations.stream()
                 .flatMap(operation -> operation.seen().stream())
@@ -249,8 +249,8 @@ final class Round {
                 .forEach(seen -> terms.add(seen.zxid() >>> TERM_SHIFT));
         long[] writes = LongStream.concat(
                         operations.stream()
-                                .filter(each -> each.kind() == Operation.Kind.WRITE)
-                                .mapToLong(Operation::answeredNanos),
+                                .filter(each -> each.kind() == RegisterOperation.Kind.WRITE)
+                                .mapToLong(RegisterOperation::answeredNanos),
                         attempts.stream()
                                 .filter(Attempt::isAcknowledged)
                                 .mapToLong(each -> each.outcome().answeredNanos()))

@@ -107,7 +107,7 @@ final class Servers implements AutoCloseable {
                 .withConfig("maxSessionTimeout", Integer.toString(options.sessionTimeoutMs()))
                 .withConfig("reconfigEnabled", "true")
                 .withConfig("enforceQuota", "true")
-                .withConfig("DigestAuthenticationProvider.superDigest", Members.SUPER_DIGEST)
+                .withConfig("DigestAuthenticationProvider.superDigest", MemberChanges.SUPER_DIGEST)
                 // The faults include requests of operators, and some clients protect their znodes.
                 .withConfig("paddock.operators", "ip:0.0.0.0/0")
                 .withConfig("paddock.linearizableReads", Boolean.toString(setup.has(Feature.LINEARIZABLE)))

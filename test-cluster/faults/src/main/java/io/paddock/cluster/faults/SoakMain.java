@@ -24,7 +24,7 @@ public final class SoakMain {
     private final SoakOptions options;
     private final PrintStream out;
     private final PrintStream progress;
-    private final Summary summary = new Summary();
+    private final SoakSummary summary = new SoakSummary();
     private final long startNanos = System.nanoTime();
     private long seed;
     /** The report of the rounds so far, until the run prints it. */

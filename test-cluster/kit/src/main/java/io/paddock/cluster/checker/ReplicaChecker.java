@@ -1,6 +1,6 @@
 package io.paddock.cluster.checker;
 
-import io.paddock.cluster.admin.FourLetterWords;
+import io.paddock.cluster.admin.FourLetterClient;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public final class ReplicaChecker {
      *
      * @throws IllegalStateException as soon as two servers report different digests of the same index
      */
-    public static void awaitEqual(List<FourLetterWords> servers, Deadline deadline) throws InterruptedException {
+    public static void awaitEqual(List<FourLetterClient> servers, Deadline deadline) throws InterruptedException {
         long[] atLeast = {-1};
         deadline.await("all servers report equal digests of one index", () -> {
             List<NavigableMap<Long, String>> told = tell(servers);
@@ -43,9 +43,9 @@ public final class ReplicaChecker {
         });
     }
 
-    private static List<NavigableMap<Long, String>> tell(List<FourLetterWords> servers) {
+    private static List<NavigableMap<Long, String>> tell(List<FourLetterClient> servers) {
         List<NavigableMap<Long, String>> told = new ArrayList<>();
-        for (FourLetterWords server : servers) {
+        for (FourLetterClient server : servers) {
             try {
                 told.add(byIndex(server.digests()));
             } catch (IOException silent) {

@@ -15,9 +15,9 @@ import java.util.Optional;
  * the classes it has loaded to the archive.
  */
 final class ClassRecording {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** Writing the archive takes seconds of processor time, of which a busy machine gives little. */
-    private static final Duration WRITE_PATIENCE = Duration.ofMinutes(10);
+    private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(10);
 
     private static final int TICK_TIME_MS = 500;
     private static final int SESSION_TIMEOUT_MS = 10_000;
@@ -38,23 +38,23 @@ final class ClassRecording {
             if (kind == ServerKind.PADDOCK) {
                 moveLeadership(ensemble);
             }
-            recorded.stop(WRITE_PATIENCE);
+            recorded.stop(WRITE_TIMEOUT);
         }
     }
 
     /** Makes the other server the leader, so that each server has loaded the classes of both roles. */
     private static void moveLeadership(LocalEnsemble ensemble) throws IOException, InterruptedException {
-        ServerProcess leader = ensemble.awaitLeader(PATIENCE);
+        ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
         try (RawClient client = RawClient.openSession(leader.address(), SESSION_TIMEOUT_MS)) {
-            client.call(Requests.setData(1, "/zookeeper/paddock/leader", ""), Deadline.in(PATIENCE));
+            client.call(Requests.setData(1, "/zookeeper/paddock/leader", ""), Deadline.in(TIMEOUT));
         } catch (IOException lost) {
             // A server that loses the leadership may close its connections before it replies.
         }
-        ensemble.awaitLeader(PATIENCE);
+        ensemble.awaitLeader(TIMEOUT);
     }
 
     private static void serve(ServerProcess server) throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         try (RawClient client = RawClient.openSession(server.address(), SESSION_TIMEOUT_MS)) {
             List<Request> requests = List.of(
                     Requests.create(1, "/a", "one", 0),

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * hook does the same. Owned by one thread.
  */
 public final class LocalEnsemble implements AutoCloseable {
-    private static final Duration START_PATIENCE = Duration.ofMinutes(5);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     private final EnsembleSettings settings;
     private final Path folder;
@@ -191,7 +191,7 @@ public final class LocalEnsemble implements AutoCloseable {
 
     /** Waits until every running server serves clients. */
     public void awaitServing() throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(START_PATIENCE);
+        Deadline deadline = Deadline.in(START_TIMEOUT);
         for (ServerProcess server : servers) {
             if (server.isAlive()) {
                 server.awaitServing(deadline);
@@ -203,9 +203,9 @@ public final class LocalEnsemble implements AutoCloseable {
      * Waits until exactly one of the servers that answer reports that it is the leader or standalone, and returns it.
      * The caller must make sure that no paused server still considers itself the leader.
      */
-    public ServerProcess awaitLeader(Duration patience) throws InterruptedException {
+    public ServerProcess awaitLeader(Duration timeout) throws InterruptedException {
         List<ServerProcess> found = new ArrayList<>();
-        Deadline.in(patience).await("one server of " + connectString() + " leads, files in " + folder, () -> {
+        Deadline.in(timeout).await("one server of " + connectString() + " leads, files in " + folder, () -> {
             found.clear();
             servers.stream().filter(LocalEnsemble::isLeading).forEach(found::add);
             return found.size() == 1;

@@ -1,7 +1,7 @@
 package io.paddock.cluster.ensemble;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.paddock.cluster.admin.FourLetterWords;
+import io.paddock.cluster.admin.FourLetterClient;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  * process.
  */
 public final class ServerProcess {
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(60);
-    private static final Duration ASK_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(2);
 
     private final int id;
     private final EnsembleSettings settings;
@@ -62,8 +62,8 @@ public final class ServerProcess {
     }
 
     /** Returns a client for the server's four-letter commands. */
-    public FourLetterWords words() {
-        return new FourLetterWords(address(), ASK_PATIENCE);
+    public FourLetterClient words() {
+        return new FourLetterClient(address(), ASK_TIMEOUT);
     }
 
     /** Returns the data folder. */
@@ -204,14 +204,14 @@ public final class ServerProcess {
      * @throws IllegalStateException when it does not exit in time
      */
     public int stop() throws InterruptedException {
-        return stop(STOP_PATIENCE);
+        return stop(STOP_TIMEOUT);
     }
 
     /** Does the same as {@link #stop()}, with another time limit. */
-    int stop(Duration patience) throws InterruptedException {
+    int stop(Duration timeout) throws InterruptedException {
         running().destroy();
-        if (!running().waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new IllegalStateException("expected server " + id + " to stop on SIGTERM within " + patience);
+        if (!running().waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new IllegalStateException("expected server " + id + " to stop on SIGTERM within " + timeout);
         }
         return running().exitValue();
     }

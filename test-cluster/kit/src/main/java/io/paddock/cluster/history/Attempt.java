@@ -21,10 +21,10 @@ public record Attempt(
         String value,
         int expectedVersion,
         long calledNanos,
-        Outcome outcome) {
+        AttemptOutcome outcome) {
 
     /** Returns a copy with this outcome. */
-    Attempt ended(Outcome end) {
+    Attempt ended(AttemptOutcome end) {
         return new Attempt(client, number, kind, path, value, expectedVersion, calledNanos, end);
     }
 

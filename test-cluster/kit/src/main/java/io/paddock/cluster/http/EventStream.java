@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class EventStream implements AutoCloseable {
     private static final int RECEIVE_BYTES = 16 << 10;
-    private static final int PATIENCE_MS = 60_000;
+    private static final int WAIT_TIMEOUT_MS = 60_000;
 
     private final Socket socket;
     private final BufferedReader in;
@@ -60,8 +60,8 @@ public final class EventStream implements AutoCloseable {
         Socket socket = new Socket();
         try {
             socket.setReceiveBufferSize(RECEIVE_BYTES);
-            socket.setSoTimeout(PATIENCE_MS);
-            socket.connect(server, PATIENCE_MS);
+            socket.setSoTimeout(WAIT_TIMEOUT_MS);
+            socket.connect(server, WAIT_TIMEOUT_MS);
             String credentials = Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8));
             String request = "GET /v1/changes" + path + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Basic "
                     + credentials + (lastEventId.isEmpty() ? "" : "\r\nLast-Event-ID: " + lastEventId) + "\r\n\r\n";

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeoutException;
 public final class RawClient implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 30_000;
     private static final int FRAME_BYTES_MAX = 256 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final InetSocketAddress server;
     private final Socket socket;
@@ -63,7 +63,7 @@ public final class RawClient implements AutoCloseable {
      */
     public static RawClient openSession(InetSocketAddress server, int timeoutMs)
             throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 return openSessionOnce(server, timeoutMs);
@@ -84,7 +84,7 @@ public final class RawClient implements AutoCloseable {
     public static RawClient openSessionOnce(InetSocketAddress server, int timeoutMs)
             throws IOException, InterruptedException {
         RawClient client = connect(server);
-        Optional<HandshakeReply> reply = client.handshake(Handshake.forNewSession(timeoutMs), Deadline.in(PATIENCE));
+        Optional<HandshakeReply> reply = client.handshake(Handshake.forNewSession(timeoutMs), Deadline.in(TIMEOUT));
         if (reply.filter(HandshakeReply::isAccepted).isEmpty()) {
             client.close();
             throw new EOFException("expected " + server + " to give a session but got " + reply);

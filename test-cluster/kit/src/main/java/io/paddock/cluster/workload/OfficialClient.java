@@ -16,7 +16,7 @@ import org.apache.zookeeper.ZooKeeper;
  * <p>Closing the client ends the session. An interrupt during that is kept for the caller.
  */
 public final class OfficialClient implements AutoCloseable {
-    private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
 
     private final List<KeeperState> states = new CopyOnWriteArrayList<>();
     private final ZooKeeper zookeeper;
@@ -28,7 +28,7 @@ public final class OfficialClient implements AutoCloseable {
     /** Opens a session and waits until it is connected. */
     public static OfficialClient connect(String connectString, int timeoutMs) throws IOException, InterruptedException {
         OfficialClient client = new OfficialClient(connectString, timeoutMs);
-        Deadline.in(CONNECT_PATIENCE)
+        Deadline.in(CONNECT_TIMEOUT)
                 .await("a session on " + connectString, () -> client.states.contains(KeeperState.SyncConnected));
         return client;
     }

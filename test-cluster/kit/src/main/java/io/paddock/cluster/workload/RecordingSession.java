@@ -1,8 +1,8 @@
 package io.paddock.cluster.workload;
 
+import io.paddock.cluster.history.AttemptHistory;
+import io.paddock.cluster.history.AttemptOutcome;
 import io.paddock.cluster.history.Fate;
-import io.paddock.cluster.history.History;
-import io.paddock.cluster.history.Outcome;
 import io.paddock.cluster.history.WriteKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,22 +21,22 @@ import org.apache.zookeeper.data.Stat;
 final class RecordingSession {
     private final int client;
     private final ZooKeeper zookeeper;
-    private final History history;
+    private final AttemptHistory history;
 
-    RecordingSession(int client, ZooKeeper zookeeper, History history) {
+    RecordingSession(int client, ZooKeeper zookeeper, AttemptHistory history) {
         this.client = client;
         this.zookeeper = zookeeper;
         this.history = history;
     }
 
-    CompletableFuture<Outcome> set(WriteKind kind, String path, String value, int expectedVersion) {
+    CompletableFuture<AttemptOutcome> set(WriteKind kind, String path, String value, int expectedVersion) {
         Call call = new Call(kind, path, value, expectedVersion);
         zookeeper.setData(
                 path, bytes(value), expectedVersion, (rc, asked, ctx, stat) -> call.end(rc, path, stat), null);
         return call.answer;
     }
 
-    CompletableFuture<Outcome> setPair(String one, String other, String value, int expectedVersion) {
+    CompletableFuture<AttemptOutcome> setPair(String one, String other, String value, int expectedVersion) {
         Call call = new Call(WriteKind.PAIR, one, value, expectedVersion);
         List<Op> both = List.of(
                 Op.setData(one, bytes(value), expectedVersion), Op.setData(other, bytes(value), expectedVersion));
@@ -48,7 +48,7 @@ final class RecordingSession {
         return rc == Code.OK.intValue() ? ((OpResult.SetDataResult) results.get(0)).getStat() : new Stat();
     }
 
-    CompletableFuture<Outcome> create(WriteKind kind, String path, String value) {
+    CompletableFuture<AttemptOutcome> create(WriteKind kind, String path, String value) {
         Call call = new Call(kind, path, value, -1);
         CreateMode mode = kind == WriteKind.SEQUENCE ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.EPHEMERAL;
         zookeeper.create(
@@ -61,7 +61,7 @@ final class RecordingSession {
         return call.answer;
     }
 
-    CompletableFuture<Outcome> delete(String path) {
+    CompletableFuture<AttemptOutcome> delete(String path) {
         Call call = new Call(WriteKind.REMOVAL, path, "", -1);
         zookeeper.delete(path, -1, (rc, asked, ctx) -> call.end(rc, path, new Stat()), null);
         return call.answer;
@@ -74,17 +74,18 @@ final class RecordingSession {
     /** One write in flight. */
     private final class Call {
         private final int number;
-        private final CompletableFuture<Outcome> answer = new CompletableFuture<>();
+        private final CompletableFuture<AttemptOutcome> answer = new CompletableFuture<>();
 
         private Call(WriteKind kind, String path, String value, int expectedVersion) {
             number = history.begin(client, kind, path, value, expectedVersion);
         }
 
         private void end(int rc, String path, Stat stat) {
-            Outcome outcome = switch (Code.get(rc)) {
-                case OK -> Outcome.acknowledged(path, stat.getMzxid(), stat.getVersion());
-                case CONNECTIONLOSS, SESSIONEXPIRED, SESSIONMOVED, OPERATIONTIMEOUT, REQUESTTIMEOUT -> Outcome.UNKNOWN;
-                default -> Outcome.refused(rc);
+            AttemptOutcome outcome = switch (Code.get(rc)) {
+                case OK -> AttemptOutcome.acknowledged(path, stat.getMzxid(), stat.getVersion());
+                case CONNECTIONLOSS, SESSIONEXPIRED, SESSIONMOVED, OPERATIONTIMEOUT, REQUESTTIMEOUT ->
+                    AttemptOutcome.UNKNOWN;
+                default -> AttemptOutcome.refused(rc);
             };
             if (outcome.fate() != Fate.UNKNOWN) {
                 history.end(client, number, outcome);

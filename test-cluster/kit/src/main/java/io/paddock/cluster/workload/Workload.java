@@ -3,7 +3,7 @@ package io.paddock.cluster.workload;
 import io.paddock.cluster.checker.FinalNode;
 import io.paddock.cluster.checker.FinalState;
 import io.paddock.cluster.history.Attempt;
-import io.paddock.cluster.history.History;
+import io.paddock.cluster.history.AttemptHistory;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,11 +19,11 @@ import org.apache.zookeeper.ZooKeeper;
 /** Several clients that write at the same time, each to its own znodes and to shared ones. Owned by one thread. */
 public final class Workload implements AutoCloseable {
     private static final int READER_TIMEOUT_MS = 30_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /** Between two rounds that nobody waits for. */
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    private final History history = new History();
+    private final AttemptHistory history = new AttemptHistory();
     private final List<WritingClient> clients = new ArrayList<>();
 
     private Workload() {}
@@ -53,7 +53,7 @@ public final class Workload implements AutoCloseable {
     /** Starts again when the connection is lost, because the servers may still elect a leader after an earlier fault. */
     private static void makeNodes(String connectString, int clients)
             throws IOException, InterruptedException, KeeperException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         try (OfficialClient maker = OfficialClient.connect(connectString, READER_TIMEOUT_MS)) {
             while (true) {
                 try {
@@ -123,7 +123,7 @@ public final class Workload implements AutoCloseable {
 
     /** Starts again when the connection is lost, because an election may interrupt the read on a busy machine. */
     private static List<FinalNode> readBehindASync(ZooKeeper zookeeper) throws KeeperException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 zookeeper.sync(WorkNodes.ROOT);

@@ -1,8 +1,8 @@
 package io.paddock.cluster.workload;
 
+import io.paddock.cluster.history.AttemptHistory;
+import io.paddock.cluster.history.AttemptOutcome;
 import io.paddock.cluster.history.Fate;
-import io.paddock.cluster.history.History;
-import io.paddock.cluster.history.Outcome;
 import io.paddock.cluster.history.WriteKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -47,7 +47,7 @@ final class WritingClient {
     private int registerVersion;
     private int pairVersion;
 
-    WritingClient(int id, OfficialClient client, History history, Duration longPause) {
+    WritingClient(int id, OfficialClient client, AttemptHistory history, Duration longPause) {
         this.longPauseNanos = longPause.toNanos();
         this.id = id;
         this.client = client;
@@ -136,7 +136,7 @@ final class WritingClient {
      */
     private boolean round() {
         String value = id + ":" + rounds++;
-        List<CompletableFuture<Outcome>> answers = new ArrayList<>();
+        List<CompletableFuture<AttemptOutcome>> answers = new ArrayList<>();
         answers.add(session.set(WriteKind.REGISTER, WorkNodes.register(id), value + "a", registerVersion));
         answers.add(session.create(WriteKind.SEQUENCE, WorkNodes.sequence(id), value));
         answers.add(session.set(WriteKind.REGISTER, WorkNodes.register(id), value + "b", registerVersion + 1));

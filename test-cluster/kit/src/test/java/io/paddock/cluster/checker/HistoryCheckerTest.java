@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.cluster.history.Attempt;
+import io.paddock.cluster.history.AttemptOutcome;
 import io.paddock.cluster.history.Fate;
-import io.paddock.cluster.history.Outcome;
 import io.paddock.cluster.history.WriteKind;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +122,7 @@ final class HistoryCheckerTest {
     }
 
     private static Attempt unknownSet(int number, int expected, String value) {
-        return attempt(number, WriteKind.REGISTER, "/r", value, expected, Outcome.UNKNOWN);
+        return attempt(number, WriteKind.REGISTER, "/r", value, expected, AttemptOutcome.UNKNOWN);
     }
 
     private static Attempt made(int number, String value, long zxid, int sequence) {
@@ -130,20 +130,20 @@ final class HistoryCheckerTest {
     }
 
     private static Attempt unknownCreate(int number, String value) {
-        return attempt(number, WriteKind.SEQUENCE, "/s/n", value, -1, Outcome.UNKNOWN);
+        return attempt(number, WriteKind.SEQUENCE, "/s/n", value, -1, AttemptOutcome.UNKNOWN);
     }
 
-    private static Outcome done(String path, long zxid, int version) {
-        return new Outcome(Fate.ACKNOWLEDGED, 0, path, zxid, version, 0);
+    private static AttemptOutcome done(String path, long zxid, int version) {
+        return new AttemptOutcome(Fate.ACKNOWLEDGED, 0, path, zxid, version, 0);
     }
 
     /** Clients send the attempts at 10, 20, 30 and so on. Replies, if any, arrive 5 later. */
     private static Attempt attempt(
-            int number, WriteKind kind, String path, String value, int expected, Outcome outcome) {
+            int number, WriteKind kind, String path, String value, int expected, AttemptOutcome outcome) {
         long called = 10L * (number + 1);
-        Outcome timed = outcome.fate() == Fate.UNKNOWN
+        AttemptOutcome timed = outcome.fate() == Fate.UNKNOWN
                 ? outcome
-                : new Outcome(
+                : new AttemptOutcome(
                         outcome.fate(), outcome.error(), outcome.path(), outcome.zxid(), outcome.version(), called + 5);
         return new Attempt(0, number, kind, path, value, expected, called, timed);
     }

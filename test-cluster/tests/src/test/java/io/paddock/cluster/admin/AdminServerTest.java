@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Compares the answers of the HTTP admin server with those of a real ZooKeeper 3.9.5. */
 final class AdminServerTest {
     private static final Path EXAMPLES = Path.of("..", "..", "examples");
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int TIMEOUT_MS = 40_000;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -108,12 +108,12 @@ final class AdminServerTest {
             startWithPorts(kind, 3);
             startWithPorts(kind, 1);
             if (kind == ServerKind.PADDOCK) {
-                Deadline.in(PATIENCE).await("metrics are available", AdminServerTest::hasMetrics);
+                Deadline.in(TIMEOUT).await("metrics are available", AdminServerTest::hasMetrics);
             }
         }
         for (LocalEnsemble ensemble : ENSEMBLES) {
             ensemble.awaitServing();
-            ServerProcess leader = ensemble.awaitLeader(PATIENCE);
+            ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
             ServerKind kind = ensemble.settings().kind();
             if (ensemble.settings().size() == 1) {
                 note(Part.STANDALONE, kind, leader);
@@ -292,7 +292,7 @@ final class AdminServerTest {
         Clients.require("Prometheus", List.of(Prometheus.program(), "--version"));
         try (Prometheus prometheus =
                 Prometheus.start(folder, EXAMPLES.resolve("prometheus-alerts.yaml"), METRICS_PORTS)) {
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await(
                             "it has read each server twice, see " + folder,
                             () -> prometheus
@@ -325,7 +325,7 @@ final class AdminServerTest {
 
     private static HttpResponse<String> ask(int port, String path) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .build();
         return HTTP.send(request, HttpResponse.BodyHandlers.ofString());
     }
@@ -346,7 +346,7 @@ final class AdminServerTest {
             ServerProcess first = ensemble.server(1);
             first.startWith(
                     List.of("-Dzookeeper.admin.serverAddress=127.0.0.1", "-Dzookeeper.admin.serverPort=" + port));
-            Deadline.in(PATIENCE).await("it answers, its log is " + first.log(), () -> isAnswered(port));
+            Deadline.in(TIMEOUT).await("it answers, its log is " + first.log(), () -> isAnswered(port));
             return shapes(port);
         }
     }

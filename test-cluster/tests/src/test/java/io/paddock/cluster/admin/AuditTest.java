@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the audit log with that of ZooKeeper. */
 final class AuditTest {
     private static final int TIMEOUT_MS = 40_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String LAST = "znode=/last";
 
     @Test
@@ -48,7 +48,7 @@ final class AuditTest {
             try (OfficialClient client = OfficialClient.connect(server.connectString(), TIMEOUT_MS)) {
                 client.zookeeper().create("/last", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
             }
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await("the last line", () -> audited(server).stream().anyMatch(line -> line.contains(LAST)));
             return audited(server);
         }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Compares what an operator sees of an ensemble and of a standalone server with a real ZooKeeper 3.9.5. */
 final class BesideZooKeeperTest {
     private static final Path METRICS = Path.of("..", "..", "docs", "metrics.md");
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     /** Long enough that no ping changes the counters during a test. */
     private static final int TIMEOUT_MS = 40_000;
 
@@ -131,7 +131,7 @@ final class BesideZooKeeperTest {
         for (ServerKind kind : ServerKind.values()) {
             ENSEMBLES.put(kind, LocalEnsemble.start(settings(kind, 3)));
             ALONE.put(kind, LocalEnsemble.start(settings(kind, 1)));
-            ENSEMBLES.get(kind).awaitLeader(PATIENCE);
+            ENSEMBLES.get(kind).awaitLeader(TIMEOUT);
         }
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * one answers.
  */
 final class FirstServerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int TIMEOUT_MS = 20_000;
     private static final String EXCUSE = "This ZooKeeper instance is not currently serving requests";
 
@@ -44,7 +44,7 @@ final class FirstServerTest {
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(kind, 3))) {
             ServerProcess first = ensemble.server(1);
             first.start();
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await(
                             "the server answers imok; its log is " + first.log(),
                             () -> answer(first, "ruok").equals("imok"));

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Readers of changes on three servers, while clients write and the leader is killed and started again. */
 final class ChangeFeedFaultsTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int TIMEOUT_MS = 20_000;
     private static final int WRITERS = 6;
     private static final int READERS = 9;
@@ -88,7 +88,7 @@ final class ChangeFeedFaultsTest {
             threads.execute(writers.get(i));
         }
 
-        ServerProcess leader = ensemble.awaitLeader(PATIENCE);
+        ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
         writers.forEach(writer -> writer.permit(ROUNDS));
         awaitRounds(ROUNDS / 3);
         leader.kill9();
@@ -127,9 +127,9 @@ final class ChangeFeedFaultsTest {
                 }
             }
         }
-        List<Event> first = readers.get(1).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        List<Event> first = readers.get(1).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         for (Future<List<Event>> reader : readers) {
-            assertThat(reader.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(first);
+            assertThat(reader.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(first);
         }
         assertThat(first).extracting(Event::id).doesNotHaveDuplicates();
         assertThat(first).extracting(event -> Long.decode(event.field("zxid"))).isSorted();
@@ -157,6 +157,6 @@ final class ChangeFeedFaultsTest {
     }
 
     private static Deadline soon() {
-        return Deadline.in(PATIENCE);
+        return Deadline.in(TIMEOUT);
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A shell that follows a subtree is paused for so long that its session expires, and continues without a gap. */
 final class FollowedChangesTest {
     private static final int TIMEOUT_MS = 20_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Test
     void theShellPrintsChangesThatWereMadeWhileItWasPaused(@TempDir Path folder) throws Exception {
@@ -75,7 +75,7 @@ final class FollowedChangesTest {
     }
 
     private static void await(Path output, String text) throws InterruptedException {
-        Deadline.in(PATIENCE)
+        Deadline.in(TIMEOUT)
                 .await("the shell prints " + text, () -> read(output).contains(text));
     }
 
@@ -88,7 +88,7 @@ final class FollowedChangesTest {
     }
 
     private static void awaitSessions(LocalEnsemble ensemble, int count) throws InterruptedException {
-        Deadline.in(PATIENCE).await("the shell's session expires", () -> {
+        Deadline.in(TIMEOUT).await("the shell's session expires", () -> {
             try {
                 return String.valueOf(count)
                         .equals(ensemble.server(1).words().monitor().get("zk_global_sessions"));

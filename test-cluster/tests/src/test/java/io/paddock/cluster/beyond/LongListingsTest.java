@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A znode with so many children that their names exceed the limit of a Java client, 1 MB. */
 final class LongListingsTest {
     private static final int TIMEOUT_MS = 20_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int AT_ONCE = 200;
     private static final int DELETED = 6_000;
 
@@ -81,7 +81,7 @@ final class LongListingsTest {
             int losses = i;
             assertThatThrownBy(() -> client.getChildren("/big", false))
                     .isInstanceOf(KeeperException.ConnectionLossException.class);
-            Deadline.in(PATIENCE).await("the client reports the loss", () -> creator.disconnections() == losses);
+            Deadline.in(TIMEOUT).await("the client reports the loss", () -> creator.disconnections() == losses);
         }
         for (int i = 0; i < 3; i++) {
             assertThatThrownBy(() -> client.getChildren("/big", false))
@@ -137,7 +137,7 @@ final class LongListingsTest {
         String answer = new ShellProgram(ensemble.connectString()).run("--output=json", "rm", "-r", "/old");
 
         assertThat(answer).isEqualTo("{\"deleted\":\"/old\",\"count\":" + (DELETED + 1) + "}\n");
-        Deadline.in(PATIENCE).await("an event for each znode", () -> events.size() > DELETED);
+        Deadline.in(TIMEOUT).await("an event for each znode", () -> events.size() > DELETED);
         Set<Long> zxids = events.stream().map(WatchedEvent::getZxid).collect(Collectors.toSet());
         assertThat(zxids).hasSize(1);
     }

@@ -22,7 +22,7 @@ final class PipeliningWriter implements Runnable {
     private static final int PIPELINED = 30;
     private static final int TIMEOUT_MS = 20_000;
     /** Replies arrive within milliseconds, except after a failure. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final List<InetSocketAddress> servers;
     private final int number;
@@ -82,7 +82,7 @@ final class PipeliningWriter implements Runnable {
         List<String> paths = paths(number);
         int xid = 0;
         for (String path : paths) {
-            client.call(Requests.create(++xid, path, "", 0), Deadline.in(PATIENCE));
+            client.call(Requests.create(++xid, path, "", 0), Deadline.in(TIMEOUT));
         }
         while (true) {
             permits.acquire();
@@ -111,7 +111,7 @@ final class PipeliningWriter implements Runnable {
                             : Requests.setData(++xid, paths.get(0), data + xid));
         }
         client.send(requests);
-        Received.Reply last = client.takeReply(xid, Deadline.in(PATIENCE));
+        Received.Reply last = client.takeReply(xid, Deadline.in(TIMEOUT));
         if (last.error() != 0) {
             throw new IOException("error " + last.error());
         }

@@ -185,7 +185,7 @@ interface CacheRecipes {
             watcher.getListenable().addListener(event -> heard.add(event.getType() + " " + event.getPath()));
             watcher.getResetListenable().addListener(set::countDown);
             watcher.start();
-            assertThat(set.await(CuratorCrew.PATIENCE_SECONDS, TimeUnit.SECONDS))
+            assertThat(set.await(CuratorCrew.WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .isTrue();
 
             CREW.client(1).create().forPath(CREW.root());

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a program in another language and returns its result. */
 public final class ChildCommand {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long WAIT_TIMEOUT_SECONDS = 120;
 
     private ChildCommand() {}
 
@@ -21,7 +21,7 @@ public final class ChildCommand {
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
             int status = process.waitFor();

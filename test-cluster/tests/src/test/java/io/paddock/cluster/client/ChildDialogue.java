@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** An interactive program that reads one command per line and prints its answers later. Owned by one thread. */
 final class ChildDialogue implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Path output;
     private final Process process;
@@ -43,8 +43,7 @@ final class ChildDialogue implements AutoCloseable {
     /** Waits until the program has printed all of these texts since the last line was sent, in any order. */
     void hear(String... answers) throws InterruptedException {
         for (String answer : answers) {
-            Deadline.in(PATIENCE)
-                    .await("'" + answer + "' in the answer of\n" + text(), () -> unread().contains(answer));
+            Deadline.in(TIMEOUT).await("'" + answer + "' in the answer of\n" + text(), () -> unread().contains(answer));
         }
     }
 
@@ -55,7 +54,7 @@ final class ChildDialogue implements AutoCloseable {
 
     /** Waits until the program ends and returns its exit status. */
     int end() throws InterruptedException {
-        if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new IllegalStateException("expected the program to end after\n" + text());
         }
         return process.exitValue();

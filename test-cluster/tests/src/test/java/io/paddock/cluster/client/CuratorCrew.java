@@ -28,7 +28,7 @@ final class CuratorCrew implements BeforeEachCallback, AfterEachCallback {
     /** The number of clients and of servers. */
     static final int SIZE = 3;
 
-    static final long PATIENCE_SECONDS = 60;
+    static final long WAIT_TIMEOUT_SECONDS = 60;
     private static final int SESSION_TIMEOUT_MS = 20_000;
 
     private final List<CuratorFramework> clients = new ArrayList<>();
@@ -113,7 +113,7 @@ final class CuratorCrew implements BeforeEachCallback, AfterEachCallback {
      */
     <T> List<T> doAll(List<Callable<T>> parts) throws Exception {
         List<T> results = new ArrayList<>();
-        for (Future<T> each : threads.invokeAll(parts, 2 * PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        for (Future<T> each : threads.invokeAll(parts, 2 * WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             results.add(each.get());
         }
         return results;
@@ -126,7 +126,7 @@ final class CuratorCrew implements BeforeEachCallback, AfterEachCallback {
 
     /** The deadline for every wait in a test. */
     static Deadline soon() {
-        return Deadline.in(Duration.ofSeconds(PATIENCE_SECONDS));
+        return Deadline.in(Duration.ofSeconds(WAIT_TIMEOUT_SECONDS));
     }
 
     static byte[] bytes(String text) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The leader dies right after a client's write; another server continues the client's session. */
 final class DeadLeaderTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 30_000;
     private static final String PYTHON = "/usr/bin/python3";
     private static final Path SCRIPT = Path.of("src", "test", "resources", "kazoo", "moving.py");
@@ -41,14 +41,14 @@ final class DeadLeaderTest {
 
     @BeforeEach
     void findLeader() throws InterruptedException {
-        leader = RUNNING.ensemble().awaitLeader(PATIENCE);
+        leader = RUNNING.ensemble().awaitLeader(TIMEOUT);
     }
 
     @AfterEach
     void restartLeader() throws IOException, InterruptedException {
         if (!leader.isAlive()) {
             leader.start();
-            leader.awaitServing(Deadline.in(PATIENCE));
+            leader.awaitServing(Deadline.in(TIMEOUT));
         }
     }
 
@@ -67,7 +67,7 @@ final class DeadLeaderTest {
 
     /** Reconnects until the client has chosen the leader: Java's client picks a random server. */
     private OfficialClient clientOfTheLeader() throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             OfficialClient client = OfficialClient.connect(RUNNING.ensemble().connectString(), TIMEOUT_MS);
             String session = "sid=0x" + Long.toHexString(client.zookeeper().getSessionId()) + ",";
@@ -80,7 +80,7 @@ final class DeadLeaderTest {
     }
 
     private static Stat stat(ZooKeeper zookeeper, String path) throws KeeperException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 return zookeeper.exists(path, false);

@@ -1,6 +1,6 @@
 package io.paddock.cluster.client;
 
-import static io.paddock.cluster.client.CuratorCrew.PATIENCE_SECONDS;
+import static io.paddock.cluster.client.CuratorCrew.WAIT_TIMEOUT_SECONDS;
 import static io.paddock.cluster.client.CuratorTest.CREW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -83,7 +83,7 @@ interface LockRecipes {
     }
 
     private static boolean enters(InterProcessLock lock) throws Exception {
-        return lock.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return lock.acquire(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     private static boolean staysOut(InterProcessLock lock) throws Exception {
@@ -104,7 +104,7 @@ interface LockRecipes {
                 .await("the second stands in line", () -> participants(waiting).size() == 2);
         holder.close();
 
-        assertThat(entered.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(entered.get(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     private static Collection<String> participants(InterProcessMutex mutex) {
@@ -127,7 +127,7 @@ interface LockRecipes {
         Revoker.attemptRevoke(
                 CREW.client(1), wanted.getParticipantNodes().iterator().next());
 
-        assertThat(asked.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(asked.await(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(staysOut(wanted)).isTrue();
         held.release();
         assertThat(enters(wanted)).isTrue();
@@ -193,15 +193,15 @@ interface LockRecipes {
         InterProcessSemaphoreV2 one = new InterProcessSemaphoreV2(CREW.client(1), CREW.root(), 2);
         InterProcessSemaphoreV2 two = new InterProcessSemaphoreV2(CREW.client(2), CREW.root(), 2);
 
-        assertThat(zero.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
-        Lease second = one.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        assertThat(zero.acquire(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isNotNull();
+        Lease second = one.acquire(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(second).isNotNull();
         assertThat(two.acquire(SHORT_MS, TimeUnit.MILLISECONDS)).isNull();
         one.returnLease(second);
-        assertThat(two.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
+        assertThat(two.acquire(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isNotNull();
         assertThat(one.acquire(SHORT_MS, TimeUnit.MILLISECONDS)).isNull();
         mortal.close();
-        assertThat(one.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
+        assertThat(one.acquire(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isNotNull();
     }
 
     @Test
@@ -213,12 +213,12 @@ interface LockRecipes {
             String leases = CREW.root() + "/leases";
             InterProcessSemaphoreV2 one = new InterProcessSemaphoreV2(CREW.client(0), leases, here);
             InterProcessSemaphoreV2 two = new InterProcessSemaphoreV2(CREW.client(1), leases, there);
-            assertThat(one.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
+            assertThat(one.acquire(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isNotNull();
             assertThat(two.acquire(SHORT_MS, TimeUnit.MILLISECONDS)).isNull();
 
             here.setCount(2);
 
-            assertThat(two.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
+            assertThat(two.acquire(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isNotNull();
         }
     }
 
@@ -228,12 +228,12 @@ interface LockRecipes {
         InterProcessSemaphore one = new InterProcessSemaphore(CREW.client(0), CREW.root(), 2);
         InterProcessSemaphore two = new InterProcessSemaphore(CREW.client(1), CREW.root(), 2);
 
-        Collection<Lease> all = one.acquire(2, PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Collection<Lease> all = one.acquire(2, WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(all).hasSize(2);
         CREW.catchUp(1);
         assertThat(two.acquire(SHORT_MS, TimeUnit.MILLISECONDS)).isNull();
         one.returnAll(all);
-        assertThat(two.acquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
+        assertThat(two.acquire(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isNotNull();
     }
 
     @Test
@@ -245,10 +245,12 @@ interface LockRecipes {
             DistributedDoubleBarrier barrier = new DistributedDoubleBarrier(client, CREW.root(), CuratorCrew.SIZE);
             parts.add(() -> {
                 came.incrementAndGet();
-                assertThat(barrier.enter(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+                assertThat(barrier.enter(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                        .isTrue();
                 assertThat(came.get()).isEqualTo(CuratorCrew.SIZE);
                 went.incrementAndGet();
-                assertThat(barrier.leave(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+                assertThat(barrier.leave(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                        .isTrue();
                 assertThat(went.get()).isEqualTo(CuratorCrew.SIZE);
                 return true;
             });
@@ -266,7 +268,7 @@ interface LockRecipes {
             CREW.catchUp(i);
             DistributedBarrier other = new DistributedBarrier(CREW.client(i), CREW.root());
             assertThat(other.waitOnBarrier(SHORT_MS, TimeUnit.MILLISECONDS)).isFalse();
-            waits.add(() -> other.waitOnBarrier(PATIENCE_SECONDS, TimeUnit.SECONDS));
+            waits.add(() -> other.waitOnBarrier(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS));
         }
         waits.add(() -> {
             barrier.removeBarrier();

@@ -1,6 +1,6 @@
 package io.paddock.cluster.client;
 
-import static io.paddock.cluster.client.CuratorCrew.PATIENCE_SECONDS;
+import static io.paddock.cluster.client.CuratorCrew.WAIT_TIMEOUT_SECONDS;
 import static io.paddock.cluster.client.CuratorCrew.bytes;
 import static io.paddock.cluster.client.CuratorCrew.soon;
 import static io.paddock.cluster.client.CuratorCrew.text;
@@ -64,7 +64,7 @@ interface MemberRecipes {
         mortal.start();
         LeaderLatch first = new LeaderLatch(mortal, CREW.root(), "first");
         first.start();
-        assertThat(first.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(first.await(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         CountDownLatch notified = new CountDownLatch(1);
         try (LeaderLatch second = new LeaderLatch(CREW.client(1), CREW.root(), "second")) {
             second.addListener(new Notified(notified));
@@ -75,7 +75,7 @@ interface MemberRecipes {
 
             mortal.close();
 
-            assertThat(notified.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(notified.await(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(second.getLeader()).isEqualTo(new Participant("second", true));
             assertThat(second.getParticipants()).hasSize(1);
         }
@@ -140,7 +140,7 @@ interface MemberRecipes {
             selectors.forEach(LeaderSelector::start);
             List<Integer> led = new ArrayList<>();
             while (led.size() <= CuratorCrew.SIZE || new HashSet<>(led).size() < CuratorCrew.SIZE) {
-                Integer leader = leaders.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                Integer leader = leaders.poll(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
                 assertThat(leader).as("the next leader after %s", led).isNotNull();
                 assertThat(selectors.stream().filter(LeaderSelector::hasLeadership))
                         .containsExactly(selectors.get(leader));
@@ -207,7 +207,7 @@ interface MemberRecipes {
         String path = CREW.root() + "/node";
         try (PersistentNode node = new PersistentNode(CREW.client(0), CreateMode.EPHEMERAL, false, path, bytes("x"))) {
             node.start();
-            assertThat(node.waitForInitialCreate(PATIENCE_SECONDS, TimeUnit.SECONDS))
+            assertThat(node.waitForInitialCreate(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .isTrue();
 
             long first = owned(path);
@@ -239,7 +239,7 @@ interface MemberRecipes {
                 CREW.root() + "/node-",
                 bytes("x"))) {
             node.start();
-            assertThat(node.waitForInitialCreate(PATIENCE_SECONDS, TimeUnit.SECONDS))
+            assertThat(node.waitForInitialCreate(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .isTrue();
             String path = node.getActualPath();
             assertThat(path).startsWith(CREW.root() + "/_c_").endsWith("-node-0000000000");
@@ -257,7 +257,7 @@ interface MemberRecipes {
         String path = CREW.root() + "/node";
         try (PersistentTtlNode node = new PersistentTtlNode(CREW.client(0), path, TTL_MS, bytes("x"))) {
             node.start();
-            assertThat(node.waitForInitialCreate(PATIENCE_SECONDS, TimeUnit.SECONDS))
+            assertThat(node.waitForInitialCreate(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .isTrue();
             soon().await("it is touched for longer than its time", () -> touched(path) > TTL_MS + TTL_MS / 3);
 

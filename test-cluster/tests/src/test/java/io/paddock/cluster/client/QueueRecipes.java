@@ -1,6 +1,6 @@
 package io.paddock.cluster.client;
 
-import static io.paddock.cluster.client.CuratorCrew.PATIENCE_SECONDS;
+import static io.paddock.cluster.client.CuratorCrew.WAIT_TIMEOUT_SECONDS;
 import static io.paddock.cluster.client.CuratorCrew.bytes;
 import static io.paddock.cluster.client.CuratorCrew.soon;
 import static io.paddock.cluster.client.CuratorCrew.text;
@@ -112,7 +112,7 @@ interface QueueRecipes {
             in.put("now", -3);
             in.put("soon", 0);
             in.put("soon too", 0);
-            assertThat(in.flushPuts(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(in.flushPuts(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             CREW.catchUp(1);
 
             out.start();
@@ -150,7 +150,7 @@ interface QueueRecipes {
             for (String item : ITEMS) {
                 in.put(item, "id-" + item);
             }
-            assertThat(in.flushPuts(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(in.flushPuts(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(in.remove("id-c")).isEqualTo(1);
             assertThat(in.remove("id-c")).isZero();
             CREW.catchUp(1);
@@ -173,7 +173,7 @@ interface QueueRecipes {
         Future<byte[]> taken = CREW.meanwhile(out::take);
         in.offer(bytes("one"));
 
-        assertThat(text(taken.get(PATIENCE_SECONDS, TimeUnit.SECONDS))).isEqualTo("one");
+        assertThat(text(taken.get(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS))).isEqualTo("one");
         in.offer(bytes("two"));
         in.offer(bytes("three"));
         CREW.catchUp(1);

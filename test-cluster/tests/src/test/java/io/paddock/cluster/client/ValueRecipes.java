@@ -1,6 +1,6 @@
 package io.paddock.cluster.client;
 
-import static io.paddock.cluster.client.CuratorCrew.PATIENCE_SECONDS;
+import static io.paddock.cluster.client.CuratorCrew.WAIT_TIMEOUT_SECONDS;
 import static io.paddock.cluster.client.CuratorCrew.bytes;
 import static io.paddock.cluster.client.CuratorCrew.soon;
 import static io.paddock.cluster.client.CuratorCrew.text;
@@ -65,7 +65,7 @@ interface ValueRecipes {
         PromotedToLock lock = PromotedToLock.builder()
                 .lockPath(CREW.root() + "-lock")
                 .retryPolicy(STUBBORN)
-                .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .timeout(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .build();
         List<Callable<Boolean>> parts = new ArrayList<>();
         for (CuratorFramework client : CREW.clients()) {

@@ -21,7 +21,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 
 /** Chromium without a window, as Debian installs it. Owned by one thread. */
 final class Browser implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
     private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
 
@@ -110,7 +110,7 @@ final class Browser implements AutoCloseable {
     /** The page may replace an element while the test looks at it. */
     private void await(String what, Deadline.Condition condition) throws InterruptedException {
         try {
-            Deadline.in(PATIENCE).await(what, () -> {
+            Deadline.in(TIMEOUT).await(what, () -> {
                 try {
                     return condition.holds();
                 } catch (StaleElementReferenceException | NoSuchElementException replaced) {

@@ -31,7 +31,7 @@ import org.openqa.selenium.Keys;
 
 /** The web console in Chromium, served by the first of three servers. */
 final class WebConsoleTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 30_000;
     private static final String MARKUP = "<img src=x onerror=document.title='run'>";
 
@@ -247,7 +247,7 @@ final class WebConsoleTest {
         browser.run("document.querySelector('.tree').focus()");
         browser.press(Keys.ARROW_DOWN);
         browser.find(".path", "child-701");
-        Deadline.in(PATIENCE).await("the last child is loaded", () -> {
+        Deadline.in(TIMEOUT).await("the last child is loaded", () -> {
             browser.run("const tree = document.querySelector('.tree'); tree.scrollTop = tree.scrollHeight");
             return browser.run("return document.querySelector('.rows').textContent")
                     .toString()

@@ -13,16 +13,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class LocalEnsembleTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void threeServersReplaceAKilledLeaderWhichFollowsAfterItsRestart() throws IOException, InterruptedException {
         try (LocalEnsemble ensemble =
                 LocalEnsemble.start(EnsembleSettings.of(ServerKind.ZOOKEEPER, 3).withTickTimeMs(500))) {
-            ServerProcess first = ensemble.awaitLeader(PATIENCE);
+            ServerProcess first = ensemble.awaitLeader(TIMEOUT);
 
             first.kill9();
-            ServerProcess second = ensemble.awaitLeader(PATIENCE);
+            ServerProcess second = ensemble.awaitLeader(TIMEOUT);
             first.start();
             ensemble.awaitServing();
 
@@ -40,7 +40,7 @@ final class LocalEnsembleTest {
             boolean isSilent = server.words().role().isEmpty();
             server.resume();
 
-            server.awaitServing(Deadline.in(PATIENCE));
+            server.awaitServing(Deadline.in(TIMEOUT));
             assertThat(isSilent).isTrue();
         }
     }
@@ -56,7 +56,7 @@ final class LocalEnsembleTest {
             server.wipe();
             boolean hasDataAfterWiping = Files.exists(server.dataFolder().resolve("version-2"));
             server.start();
-            server.awaitServing(Deadline.in(PATIENCE));
+            server.awaitServing(Deadline.in(TIMEOUT));
 
             assertThat(hasData).isTrue();
             assertThat(hasDataAfterWiping).isFalse();
@@ -72,7 +72,7 @@ final class LocalEnsembleTest {
             ServerProcess server = ensemble.server(1);
             server.start();
 
-            assertThatThrownBy(() -> server.awaitServing(Deadline.in(PATIENCE)))
+            assertThatThrownBy(() -> server.awaitServing(Deadline.in(TIMEOUT)))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("no-number");
         }

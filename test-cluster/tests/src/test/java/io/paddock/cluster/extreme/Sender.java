@@ -26,7 +26,7 @@ final class Sender implements AutoCloseable {
     /** Counts for a connection that ended, as one does during an election on a busy machine. */
     static final int CONNECTION_LOSS = -4;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int BURST_BYTES = 64 << 10;
 
     private final InetSocketAddress server;
@@ -63,12 +63,12 @@ final class Sender implements AutoCloseable {
 
     /** Resumes the session if there is one, so that no ephemerals are left behind. */
     private RawClient connect() throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             RawClient next = RawClient.connect(server);
             Handshake hello = session.map(earlier -> Handshake.forSession(earlier, SESSION_TIMEOUT_MS, 0))
                     .orElse(Handshake.forNewSession(SESSION_TIMEOUT_MS));
-            Optional<HandshakeReply> reply = next.handshake(hello, Deadline.in(PATIENCE));
+            Optional<HandshakeReply> reply = next.handshake(hello, Deadline.in(TIMEOUT));
             if (reply.filter(HandshakeReply::isAccepted).isPresent()) {
                 return next;
             }
@@ -96,7 +96,7 @@ final class Sender implements AutoCloseable {
         }
         int error = 0;
         while (unanswered > 0) {
-            Received next = open.take(Deadline.in(PATIENCE));
+            Received next = open.take(Deadline.in(TIMEOUT));
             if (next instanceof Received.End end) {
                 throw new IOException(end.reason());
             }

@@ -57,7 +57,7 @@ final class DamagedStoreTest {
             for (int i = 0; i < ZNODES; i++) {
                 createAt(ensemble.server(1), "/n" + i, data(i));
             }
-            ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             ServerProcess rebuilt = ensemble.server(leader.id() % 3 + 1);
             soon().await(
                             "a checkpoint",
@@ -100,7 +100,7 @@ final class DamagedStoreTest {
     void aServerRepairsEachOfItsOtherFilesFromTheEnsemble() throws Exception {
         FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
             ServerProcess server =
-                    ensemble.server(ensemble.awaitLeader(FaultTrial.PATIENCE).id() % 3 + 1);
+                    ensemble.server(ensemble.awaitLeader(FaultTrial.TIMEOUT).id() % 3 + 1);
             Map<String, String> damages = new LinkedHashMap<>();
             damages.put("identity", "");
             damages.put("seen-servers", "paddock seen servers 1\nserver 1 17x\n");

@@ -91,9 +91,9 @@ final class DeposedLeaderTest {
      */
     private static ServerProcess openAtLeader(LocalEnsemble ensemble, List<RawClient> clients)
             throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(FaultTrial.PATIENCE);
+        Deadline deadline = Deadline.in(FaultTrial.TIMEOUT);
         while (true) {
-            ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             try {
                 while (clients.size() < CLIENTS) {
                     clients.add(RawClient.openSessionOnce(leader.address(), TIMEOUT_MS));

@@ -36,7 +36,7 @@ final class DivergenceTest {
                 client.zookeeper().create(PATH, bytes("right"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 FaultTrial.assertEqualDigests(ensemble);
             }
-            ServerProcess wrong = ensemble.awaitLeader(FaultTrial.PATIENCE);
+            ServerProcess wrong = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             wrong.stop();
             writeWrongData(wrong.dataFolder().resolve("store-1"));
 

@@ -99,7 +99,7 @@ final class FailingDiskTest {
         FaultTrial.run(settings, ensemble -> {
             try (Workload workload = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS)) {
                 workload.awaitRounds(ROUNDS, soon());
-                ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+                ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
 
                 limitFiles(leader);
                 workload.awaitRounds(ROUNDS, soon());

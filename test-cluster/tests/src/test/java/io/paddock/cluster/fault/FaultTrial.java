@@ -22,7 +22,7 @@ import org.apache.zookeeper.KeeperException;
 /** Runs fault tests on three servers, and checks what must hold after every fault. */
 public final class FaultTrial {
     /** The time limit for every wait in a test. */
-    public static final Duration PATIENCE = Duration.ofMinutes(2);
+    public static final Duration TIMEOUT = Duration.ofMinutes(2);
     /** The number of clients that write concurrently. */
     public static final int CLIENTS = 4;
 
@@ -50,7 +50,7 @@ public final class FaultTrial {
 
     /** A deadline that only a broken ensemble misses. */
     public static Deadline soon() {
-        return Deadline.in(PATIENCE);
+        return Deadline.in(TIMEOUT);
     }
 
     /**

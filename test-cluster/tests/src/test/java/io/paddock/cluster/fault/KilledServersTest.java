@@ -25,7 +25,7 @@ final class KilledServersTest {
         LocalEnsemble ensemble = SERVERS.ensemble();
         try (Workload workload = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS)) {
             workload.awaitRounds(ROUNDS, soon());
-            ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
 
             leader.kill9();
             long killedNanos = System.nanoTime();

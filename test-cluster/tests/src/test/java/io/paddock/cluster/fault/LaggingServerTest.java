@@ -55,7 +55,7 @@ final class LaggingServerTest {
         try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {
             Random random = new Random(SEED);
             makeNodes(client.zookeeper());
-            ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             ServerProcess follower = otherThan(leader, ensemble);
             int logged = logOf(follower).length();
 
@@ -77,7 +77,7 @@ final class LaggingServerTest {
     @Test
     void aServerThatNeedsOneSnapshotAfterTheOtherCatchesUp() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
-        ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+        ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         ServerProcess follower = otherThan(leader, ensemble);
         int logged = logOf(follower).length();
         try (OfficialClient client = OfficialClient.connect(leader.connectString(), SESSION_TIMEOUT_MS)) {
@@ -117,7 +117,7 @@ final class LaggingServerTest {
         try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {
             makeNodes(client.zookeeper());
             writeAll(client.zookeeper(), new Random(SEED), 0);
-            ServerProcess wiped = otherThan(ensemble.awaitLeader(FaultTrial.PATIENCE), ensemble);
+            ServerProcess wiped = otherThan(ensemble.awaitLeader(FaultTrial.TIMEOUT), ensemble);
             wiped.kill9();
             wiped.wipe();
 
@@ -126,7 +126,7 @@ final class LaggingServerTest {
 
             assertThat(logOf(wiped)).contains("server " + wiped.id() + " has lost its data");
             FaultTrial.assertEqualDigests(ensemble);
-            assertThat(lastDataOn(wiped)).isEqualTo(lastDataOn(ensemble.awaitLeader(FaultTrial.PATIENCE)));
+            assertThat(lastDataOn(wiped)).isEqualTo(lastDataOn(ensemble.awaitLeader(FaultTrial.TIMEOUT)));
             wiped.stop();
             wiped.start();
             wiped.awaitServing(soon());

@@ -36,7 +36,7 @@ final class PausedLeaderTest {
                     makeEphemeral(clients.get(i), i);
                 }
                 abandonSession(ensemble);
-                ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+                ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
 
                 leader.pause();
                 awaitPassed(PAUSE);

@@ -67,11 +67,11 @@ final class ReconfigUnderLoadTest {
         try (Workload load = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS);
                 Administrator admin = Administrator.connect(ensemble.connectString())) {
             load.awaitRounds(ROUNDS, FaultTrial.soon());
-            ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
 
             assertThat(admin.remove(leader.id())).doesNotContain("server." + leader.id() + "=");
             awaitNoRole(leader);
-            ServerProcess next = ensemble.awaitLeader(FaultTrial.PATIENCE);
+            ServerProcess next = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             load.awaitRounds(ROUNDS, FaultTrial.soon());
 
             assertThat(next).isNotSameAs(leader);
@@ -141,7 +141,7 @@ final class ReconfigUnderLoadTest {
             admin.add(ensemble.line(dead.id(), "participant"));
             replacement.awaitRole("follower", FaultTrial.soon());
             load.awaitRounds(ROUNDS, FaultTrial.soon());
-            ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             leader.kill9();
             load.awaitRounds(ROUNDS, FaultTrial.soon());
             leader.start();
@@ -161,7 +161,7 @@ final class ReconfigUnderLoadTest {
             admin.remove(FOUR);
         }
         ensemble.server(FOUR).kill9();
-        ensemble.awaitLeader(FaultTrial.PATIENCE);
+        ensemble.awaitLeader(FaultTrial.TIMEOUT);
     }
 
     private static List<ServerProcess> running(LocalEnsemble ensemble) {

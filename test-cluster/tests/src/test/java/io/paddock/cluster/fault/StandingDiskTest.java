@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A disk that stalls but does not fail, as network storage sometimes does. */
 final class StandingDiskTest {
-    /** Long enough that no client leaves its server within {@link FaultTrial#PATIENCE}. */
+    /** Long enough that no client leaves its server within {@link FaultTrial#TIMEOUT}. */
     private static final int SESSION_TIMEOUT_MS = 600_000;
 
     /** Enough that each server has some. */
@@ -28,7 +28,7 @@ final class StandingDiskTest {
 
     @Test
     void allClientsContinueWhileTheDiskOfTheLeaderStalls() throws Exception {
-        run(ensemble -> ensemble.awaitLeader(FaultTrial.PATIENCE));
+        run(ensemble -> ensemble.awaitLeader(FaultTrial.TIMEOUT));
     }
 
     @Test
@@ -38,7 +38,7 @@ final class StandingDiskTest {
 
     /** Clients choose their servers at random, and stalling a server without clients would prove nothing. */
     private static ServerProcess followerWithMostClients(LocalEnsemble ensemble) throws Exception {
-        ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+        ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         ServerProcess most = ensemble.server(leader.id() == 1 ? 2 : 1);
         for (ServerProcess server : ensemble.servers()) {
             if (server != leader && connections(server) > connections(most)) {

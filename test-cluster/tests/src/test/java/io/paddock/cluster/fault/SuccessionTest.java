@@ -42,7 +42,7 @@ final class SuccessionTest {
     @Test
     void aKilledLeaderIsReplacedBecauseItsConnectionsEnded() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
-        ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+        ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         List<ServerProcess> others = others(ensemble, leader);
         long before = linesWith(others, IS_GONE);
 
@@ -58,7 +58,7 @@ final class SuccessionTest {
     @Test
     void aStoppedLeaderTransfersTheLeadership() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
-        ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+        ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         List<ServerProcess> others = others(ensemble, leader);
         long goneBefore = linesWith(others, IS_GONE);
         long timedOutBefore = linesWith(others, TIMED_OUT);
@@ -75,7 +75,7 @@ final class SuccessionTest {
     @Test
     void aPausedLeaderIsReplacedAfterTheElectionTimeout() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
-        ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+        ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         List<ServerProcess> others = others(ensemble, leader);
         long goneBefore = linesWith(others, IS_GONE);
         long timedOutBefore = linesWith(others, TIMED_OUT);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Requests of the HTTP API that reach more than the heap holds. */
 final class HttpLimitsTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Test
     void aCopyOfTooMuchDataIsRefusedBeforeItIsRead() throws Exception {
@@ -40,7 +40,7 @@ final class HttpLimitsTest {
             for (int i = 0; i <= 120; i++) {
                 Request create =
                         i == 0 ? Requests.create(1, "/long", "", 0) : Requests.create(1 + i, "/long/" + i, data, 0);
-                assertThat(client.call(create, Deadline.in(PATIENCE)).error()).isZero();
+                assertThat(client.call(create, Deadline.in(TIMEOUT)).error()).isZero();
             }
             HttpRequest copy = HttpRequest.newBuilder(
                             URI.create("http://127.0.0.1:" + port + "/v1/copies/copy?from=/long&recursive=true"))
@@ -48,7 +48,7 @@ final class HttpLimitsTest {
                     .header(
                             "Authorization",
                             "Basic " + Base64.getEncoder().encodeToString("me:x".getBytes(StandardCharsets.UTF_8)))
-                    .timeout(PATIENCE)
+                    .timeout(TIMEOUT)
                     .build();
 
             HttpResponse<String> reply = HttpClient.newHttpClient().send(copy, HttpResponse.BodyHandlers.ofString());

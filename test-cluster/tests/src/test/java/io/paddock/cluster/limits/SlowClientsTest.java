@@ -2,7 +2,7 @@ package io.paddock.cluster.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.cluster.admin.FourLetterWords;
+import io.paddock.cluster.admin.FourLetterClient;
 import io.paddock.cluster.ensemble.EnsembleExtension;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.KindsUnderTest;
@@ -11,10 +11,10 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.Bytes;
 import io.paddock.cluster.wire.Handshake;
 import io.paddock.cluster.wire.OpCode;
-import io.paddock.cluster.wire.PatientClient;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Request;
 import io.paddock.cluster.wire.Requests;
+import io.paddock.cluster.wire.SlowReadingClient;
 import io.paddock.cluster.wire.WireWriter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -65,7 +65,7 @@ final class SlowClientsTest {
 
     @Test
     void aClientThatReadsMoreThanTheHeapHoldsGetsAllRepliesAndDelaysNoOther() throws Exception {
-        try (PatientClient greedy = PatientClient.open(server, Handshake.forNewSession(TIMEOUT_MS));
+        try (SlowReadingClient greedy = SlowReadingClient.open(server, Handshake.forNewSession(TIMEOUT_MS));
                 RawClient other = RawClient.openSession(server, TIMEOUT_MS)) {
             greedy.send(reads(READS));
 
@@ -77,7 +77,7 @@ final class SlowClientsTest {
 
             for (int xid = 1; xid <= READS; xid++) {
                 assertThat(greedy.read())
-                        .isEqualTo(new PatientClient.Header(xid, 0, Integer.BYTES + DATA_BYTES + STAT_BYTES));
+                        .isEqualTo(new SlowReadingClient.Header(xid, 0, Integer.BYTES + DATA_BYTES + STAT_BYTES));
             }
         }
     }
@@ -85,7 +85,7 @@ final class SlowClientsTest {
     @Test
     void aRequestThatArrivesWhileALongReplyIsSentIsAnswered() throws Exception {
         int replyBytes = Integer.BYTES + HEADER_BYTES + Integer.BYTES + DATA_BYTES + STAT_BYTES;
-        try (PatientClient client = PatientClient.open(server, Handshake.forNewSession(TIMEOUT_MS))) {
+        try (SlowReadingClient client = SlowReadingClient.open(server, Handshake.forNewSession(TIMEOUT_MS))) {
             for (int xid = 1; xid < 40; xid += 2) {
                 client.send(reads(1));
                 client.skip(replyBytes / 2);
@@ -107,7 +107,7 @@ final class SlowClientsTest {
             body.int32(OpCode.GET_DATA).bool(false).int32(-1).text("/medium").bool(false);
         }
         Bytes all = body.int32(-1).bool(true).int32(-1).toBytes();
-        try (PatientClient client = PatientClient.open(server, Handshake.forNewSession(TIMEOUT_MS))) {
+        try (SlowReadingClient client = SlowReadingClient.open(server, Handshake.forNewSession(TIMEOUT_MS))) {
             client.send(List.of(Requests.create(1, "/medium", "x".repeat(MEDIUM_BYTES), 0)));
             assertThat(client.read().error()).isZero();
 
@@ -139,7 +139,7 @@ final class SlowClientsTest {
     @Test
     void manyColdReadsAreAllAnswered() throws Exception {
         int count = 5_000;
-        try (PatientClient client = PatientClient.open(server, Handshake.forNewSession(TIMEOUT_MS))) {
+        try (SlowReadingClient client = SlowReadingClient.open(server, Handshake.forNewSession(TIMEOUT_MS))) {
             client.send(IntStream.rangeClosed(1, count)
                     .mapToObj(xid -> Requests.exists(xid, "/nobody/has/asked/for/this/before/" + xid))
                     .toList());
@@ -152,7 +152,7 @@ final class SlowClientsTest {
 
     @Test
     void theSessionOfAClientThatReadsSlowlyButSteadilyLives() throws Exception {
-        try (PatientClient slow = PatientClient.open(server, Handshake.forNewSession(SHORT_TIMEOUT_MS))) {
+        try (SlowReadingClient slow = SlowReadingClient.open(server, Handshake.forNewSession(SHORT_TIMEOUT_MS))) {
             int reads = 20;
             slow.send(reads(reads));
             long begin = System.nanoTime();
@@ -173,7 +173,7 @@ final class SlowClientsTest {
     @Test
     void aConnectionWhoseSessionEndsIsClosedDespiteUnreadReplies() throws Exception {
         ServerProcess process = RUNNING.ensemble().server(1);
-        try (PatientClient silent = PatientClient.open(server, Handshake.forNewSession(SHORT_TIMEOUT_MS))) {
+        try (SlowReadingClient silent = SlowReadingClient.open(server, Handshake.forNewSession(SHORT_TIMEOUT_MS))) {
             silent.send(reads(READS / 4));
 
             soon().await("its session is over", () -> connections(process, silent) == 0);
@@ -186,7 +186,7 @@ final class SlowClientsTest {
         String folder = "/watched/" + "x".repeat(600) + "/";
         ServerProcess process = RUNNING.ensemble().server(1);
         List<Socket> silent = new ArrayList<>();
-        try (PatientClient watching = PatientClient.open(server, Handshake.forNewSession(TIMEOUT_MS));
+        try (SlowReadingClient watching = SlowReadingClient.open(server, Handshake.forNewSession(TIMEOUT_MS));
                 RawClient other = RawClient.openSession(server, TIMEOUT_MS)) {
             for (int first = 1; first <= WATCHES; first += WATCHES_AT_ONCE) {
                 watching.send(IntStream.range(first, first + WATCHES_AT_ONCE)
@@ -214,7 +214,7 @@ final class SlowClientsTest {
             // The session, and with it the watches, must outlive the list.
             watching.send(List.of(Requests.exists(1, "/")));
             assertThat(watching.read().error()).isZero();
-            String list = new FourLetterWords(server, Duration.ofSeconds(60)).answer("wchc");
+            String list = new FourLetterClient(server, Duration.ofSeconds(60)).answer("wchc");
             assertThat(list.lines().filter(line -> line.startsWith("\t" + folder)))
                     .hasSize(WATCHES);
         }
@@ -226,7 +226,7 @@ final class SlowClientsTest {
     }
 
     /** Returns the number of connections of the client's session, or -1 if the server does not answer. */
-    private static long connections(ServerProcess process, PatientClient client) {
+    private static long connections(ServerProcess process, SlowReadingClient client) {
         try {
             return process.words()
                     .answer("cons")

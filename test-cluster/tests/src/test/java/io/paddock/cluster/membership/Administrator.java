@@ -22,7 +22,7 @@ public final class Administrator implements AutoCloseable {
     /** The super user and password, for {@code addauth digest}. */
     static final String AUTH = "super:secret";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 20_000;
 
     private final ZooKeeperAdmin admin;
@@ -58,7 +58,7 @@ public final class Administrator implements AutoCloseable {
         AtomicReference<KeeperState> state = new AtomicReference<>();
         ZooKeeperAdmin admin =
                 new ZooKeeperAdmin(connectString, TIMEOUT_MS, (WatchedEvent event) -> state.set(event.getState()));
-        Deadline.in(PATIENCE)
+        Deadline.in(TIMEOUT)
                 .await("an administrator on " + connectString, () -> state.get() == KeeperState.SyncConnected);
         return new Administrator(admin);
     }
@@ -89,7 +89,7 @@ public final class Administrator implements AutoCloseable {
      */
     private String reconfigure(String joining, String leaving, String members)
             throws InterruptedException, KeeperException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 return text(admin.reconfigure(joining, leaving, members, -1, new Stat()));
@@ -105,7 +105,7 @@ public final class Administrator implements AutoCloseable {
 
     /** Returns the current configuration of the ensemble. */
     public String config() throws InterruptedException, KeeperException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 return text(admin.getConfig(false, new Stat()));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Changes an ensemble without reconfig: through the server.N lines of each zoo.cfg, and restarts. */
 final class ListedMembersTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int TIMEOUT_MS = 20_000;
     private static final int NOT_STARTED = 1;
 
@@ -49,12 +49,12 @@ final class ListedMembersTest {
             ensemble.server(2).kill9();
             list(ensemble.server(2), "server\\..*");
             ensemble.server(2).start();
-            assertThat(ensemble.server(2).awaitExit(Deadline.in(PATIENCE))).isEqualTo(NOT_STARTED);
+            assertThat(ensemble.server(2).awaitExit(Deadline.in(TIMEOUT))).isEqualTo(NOT_STARTED);
             assertThat(Files.readString(ensemble.server(2).log()))
                     .contains("Paddock cannot start: the data belongs to the ensemble of servers 1 2");
 
             ensemble.server(2).startWith(List.of("-Dpaddock.startAlone=true"));
-            ensemble.server(2).awaitServing(Deadline.in(PATIENCE));
+            ensemble.server(2).awaitServing(Deadline.in(TIMEOUT));
             assertThat(dataAt(ensemble.server(2))).isEqualTo("before");
         }
     }
@@ -70,11 +70,11 @@ final class ListedMembersTest {
 
             old.start();
 
-            assertThat(old.awaitExit(Deadline.in(PATIENCE))).isEqualTo(NOT_STARTED);
+            assertThat(old.awaitExit(Deadline.in(TIMEOUT))).isEqualTo(NOT_STARTED);
             assertThat(Files.readString(old.log())).contains("the other servers have formed an ensemble without it");
             list(old, "server\\..*");
             old.start();
-            old.awaitServing(Deadline.in(PATIENCE));
+            old.awaitServing(Deadline.in(TIMEOUT));
             assertThat(dataAt(old)).isEqualTo("before");
         }
     }
@@ -84,7 +84,7 @@ final class ListedMembersTest {
         String all = Files.readString(server.config());
         list(server, "server\\..*");
         server.start();
-        server.awaitServing(Deadline.in(PATIENCE));
+        server.awaitServing(Deadline.in(TIMEOUT));
         try (OfficialClient client = OfficialClient.connect(server.connectString(), TIMEOUT_MS)) {
             client.zookeeper()
                     .create(
@@ -106,9 +106,9 @@ final class ListedMembersTest {
     }
 
     private static void awaitMembers(ServerProcess server, String... ids) throws Exception {
-        server.awaitServing(Deadline.in(PATIENCE));
+        server.awaitServing(Deadline.in(TIMEOUT));
         try (OfficialClient client = OfficialClient.connect(server.connectString(), TIMEOUT_MS)) {
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await(
                             "the members are " + String.join(", ", ids),
                             () -> members(client.zookeeper()).equals(List.of(ids)));

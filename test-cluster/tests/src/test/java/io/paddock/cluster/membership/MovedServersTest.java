@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** All servers stop, get new addresses in each zoo.cfg, and start again. */
 final class MovedServersTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int TIMEOUT_MS = 20_000;
     private static final int SERVERS = 3;
 
@@ -55,7 +55,7 @@ final class MovedServersTest {
 
             try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
                 assertThat(client.zookeeper().exists("/kept", false)).isNotNull();
-                Deadline.in(PATIENCE)
+                Deadline.in(TIMEOUT)
                         .await(
                                 "/zookeeper/config has " + addresses,
                                 () -> addresses.stream().allMatch(config(client.zookeeper())::contains));

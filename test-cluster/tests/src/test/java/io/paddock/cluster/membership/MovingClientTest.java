@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * applied that write yet.
  */
 final class MovingClientTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 30_000;
     private static final int MOVES = 60;
 
@@ -37,12 +37,12 @@ final class MovingClientTest {
         RawClient client = RawClient.openSession(servers.get(0).address(), TIMEOUT_MS);
         HandshakeReply session = client.session();
         for (int move = 1; move <= MOVES; move++) {
-            Received.Reply written = client.call(Requests.setData(move, "/", "x" + move), Deadline.in(PATIENCE));
+            Received.Reply written = client.call(Requests.setData(move, "/", "x" + move), Deadline.in(TIMEOUT));
             client.close();
 
             client = RawClient.connect(servers.get(move % servers.size()).address());
             Optional<HandshakeReply> reply =
-                    client.handshake(Handshake.forSession(session, TIMEOUT_MS, written.zxid()), Deadline.in(PATIENCE));
+                    client.handshake(Handshake.forSession(session, TIMEOUT_MS, written.zxid()), Deadline.in(TIMEOUT));
 
             assertThat(reply.filter(HandshakeReply::isAccepted))
                     .as("move %d", move)

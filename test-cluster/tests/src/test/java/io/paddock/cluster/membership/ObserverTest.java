@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three voters and one observer. */
 final class ObserverTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 20_000;
     private static final int OBSERVER = 4;
 
@@ -46,9 +46,9 @@ final class ObserverTest {
 
     @Test
     void theLeaderCountsAnObserverAmongItsLearners() throws Exception {
-        ServerProcess leader = RUNNING.ensemble().awaitLeader(PATIENCE);
+        ServerProcess leader = RUNNING.ensemble().awaitLeader(TIMEOUT);
 
-        Deadline.in(PATIENCE).await("the leader knows its observer", () -> {
+        Deadline.in(TIMEOUT).await("the leader knows its observer", () -> {
             try {
                 return "1".equals(leader.words().monitor().get("zk_synced_observers"));
             } catch (IOException silent) {
@@ -72,7 +72,7 @@ final class ObserverTest {
             elsewhere.zookeeper().sync("/");
             elsewhere.zookeeper().setData("/observed", bytes("b"), 0);
 
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await("the watch on the observer fires", () -> heard.equals(List.of(EventType.NodeDataChanged)));
             assertThat(observed.getData("/observed", false, null)).isEqualTo(bytes("b"));
             assertThat(elsewhere.zookeeper().exists("/observed/mine", false).getEphemeralOwner())
@@ -84,8 +84,8 @@ final class ObserverTest {
     void anObserverNeverCountsForTheQuorum() throws Exception {
         LocalEnsemble ensemble = RUNNING.ensemble();
         ServerProcess observer = ensemble.server(OBSERVER);
-        ensemble.awaitLeader(PATIENCE);
-        Deadline.in(PATIENCE)
+        ensemble.awaitLeader(TIMEOUT);
+        Deadline.in(TIMEOUT)
                 .await("two servers follow", () -> followers(ensemble).size() == 2);
         ServerProcess first = followers(ensemble).get(0);
         ServerProcess second = followers(ensemble).get(1);
@@ -94,10 +94,10 @@ final class ObserverTest {
         first.kill9();
         writeAt(second);
         observer.start();
-        observer.awaitServing(Deadline.in(PATIENCE));
+        observer.awaitServing(Deadline.in(TIMEOUT));
         writeAt(observer);
         second.kill9();
-        Deadline.in(PATIENCE)
+        Deadline.in(TIMEOUT)
                 .await(
                         "one voter of three and an observer lead nobody",
                         () -> ensemble.servers().stream()
@@ -110,7 +110,7 @@ final class ObserverTest {
 
         if (KindsUnderTest.first() == ServerKind.PADDOCK) {
             ReplicaChecker.awaitEqual(
-                    ensemble.servers().stream().map(ServerProcess::words).toList(), Deadline.in(PATIENCE));
+                    ensemble.servers().stream().map(ServerProcess::words).toList(), Deadline.in(TIMEOUT));
         }
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The shell's commands for the operator of a running ensemble. */
 final class OperatorCommandsTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 20_000;
 
     private static LocalEnsemble ensemble;
@@ -39,7 +39,7 @@ final class OperatorCommandsTest {
 
     @Test
     void theLeadershipMovesToTheServerThatTheOperatorNames() throws Exception {
-        ServerProcess before = ensemble.awaitLeader(PATIENCE);
+        ServerProcess before = ensemble.awaitLeader(TIMEOUT);
         ServerProcess next = ensemble.server(before.id() % 3 + 1);
 
         assertThat(shell("move-leader", String.valueOf(next.id()))).isEqualTo(next.connectString() + " leads\n");
@@ -82,7 +82,7 @@ final class OperatorCommandsTest {
 
     @Test
     void upgradeShowsTheFormatOfEachServer() throws Exception {
-        Deadline.in(PATIENCE)
+        Deadline.in(TIMEOUT)
                 .await(
                         "the new ensemble writes the newest format",
                         () -> ensemble.servers().stream().allMatch(OperatorCommandsTest::writesNewestFormat));

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A server that has lost the majority serves read-only clients until it reconnects to the others. */
 final class ReadOnlyTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 10_000;
 
     /** The session must outlive all tests here: a server that does not know a session cannot check its password. */
@@ -79,7 +79,7 @@ final class ReadOnlyTest {
                 server.kill9();
             }
         }
-        Deadline.in(PATIENCE)
+        Deadline.in(TIMEOUT)
                 .await(
                         left + " only reads, its log is " + left.log(),
                         () -> isro(left).equals("ro"));
@@ -100,7 +100,7 @@ final class ReadOnlyTest {
 
         ZooKeeper reader = new ZooKeeper(left.connectString(), TIMEOUT_MS, event -> states.add(event.getState()), true);
         try {
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await("it is connected for reading", () -> states.contains(KeeperState.ConnectedReadOnly));
             assertThat(reader.getData("/kept", false, null)).isEqualTo(bytes("kept"));
             assertThat(reader.getChildren("/", false)).contains("kept", "zookeeper");
@@ -112,12 +112,11 @@ final class ReadOnlyTest {
                     .isInstanceOf(KeeperException.NotReadOnlyException.class);
 
             RUNNING.ensemble().server(2).start();
-            Deadline.in(PATIENCE)
-                    .await("it is connected for writing", () -> states.contains(KeeperState.SyncConnected));
+            Deadline.in(TIMEOUT).await("it is connected for writing", () -> states.contains(KeeperState.SyncConnected));
 
             reader.setData("/kept", bytes("kept"), -1);
             RUNNING.ensemble().server(3).start();
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await(
                             "all serve again",
                             () -> RUNNING.ensemble().servers().stream()
@@ -132,7 +131,7 @@ final class ReadOnlyTest {
         ServerProcess left = RUNNING.ensemble().server(1);
 
         try (RawClient client = RawClient.connect(left.address())) {
-            Optional<HandshakeReply> reply = client.handshake(asking(Optional.of(true)), Deadline.in(PATIENCE));
+            Optional<HandshakeReply> reply = client.handshake(asking(Optional.of(true)), Deadline.in(TIMEOUT));
             List<Request> requests = List.of(
                     Requests.getData(1, "/kept"),
                     Requests.setData(2, "/kept", "x"),
@@ -146,8 +145,8 @@ final class ReadOnlyTest {
             List<Integer> errors = new ArrayList<>();
             for (Request request : requests) {
                 Received.Reply answer = isAtOnce
-                        ? client.takeReply(request.xid(), Deadline.in(PATIENCE))
-                        : client.call(request, Deadline.in(PATIENCE));
+                        ? client.takeReply(request.xid(), Deadline.in(TIMEOUT))
+                        : client.call(request, Deadline.in(TIMEOUT));
                 errors.add(answer.error());
             }
 
@@ -167,18 +166,18 @@ final class ReadOnlyTest {
 
         try (RawClient client = RawClient.connect(left.address())) {
             Handshake owner = new Handshake(0, TIMEOUT_MS, id, Optional.of(session.password()), readOnly);
-            assertThat(client.handshake(owner, Deadline.in(PATIENCE)))
+            assertThat(client.handshake(owner, Deadline.in(TIMEOUT)))
                     .get()
                     .extracting(HandshakeReply::sessionId)
                     .isEqualTo(id);
-            assertThat(client.call(Requests.getData(1, "/kept"), Deadline.in(PATIENCE))
+            assertThat(client.call(Requests.getData(1, "/kept"), Deadline.in(TIMEOUT))
                             .error())
                     .isZero();
         }
         try (RawClient client = RawClient.connect(left.address())) {
             Bytes wrong = Bytes.copyOf(new byte[Handshake.PASSWORD_BYTES]);
             Handshake other = new Handshake(0, TIMEOUT_MS, id, Optional.of(wrong), readOnly);
-            assertThat(client.handshake(other, Deadline.in(PATIENCE)).filter(HandshakeReply::isAccepted))
+            assertThat(client.handshake(other, Deadline.in(TIMEOUT)).filter(HandshakeReply::isAccepted))
                     .isEmpty();
         }
     }
@@ -193,7 +192,7 @@ final class ReadOnlyTest {
                 new Handshake(
                         0, TIMEOUT_MS, session.sessionId(), Optional.of(session.password()), Optional.of(false)))) {
             try (RawClient client = RawClient.connect(left.address())) {
-                assertThat(client.handshake(refused, Deadline.in(PATIENCE))).isEmpty();
+                assertThat(client.handshake(refused, Deadline.in(TIMEOUT))).isEmpty();
             }
         }
     }
@@ -206,7 +205,7 @@ final class ReadOnlyTest {
                 0, TIMEOUT_MS, session.sessionId() + 1000, Optional.of(session.password()), Optional.of(true));
 
         try (RawClient client = RawClient.connect(left.address())) {
-            Optional<HandshakeReply> reply = client.handshake(madeElsewhere, Deadline.in(PATIENCE));
+            Optional<HandshakeReply> reply = client.handshake(madeElsewhere, Deadline.in(TIMEOUT));
 
             assertThat(reply.filter(answer -> !answer.isAccepted())).isEmpty();
         }

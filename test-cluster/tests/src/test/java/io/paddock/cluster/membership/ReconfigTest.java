@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Compares the answers to reconfig with ZooKeeper's, and checks the rules that only Paddock has. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ReconfigTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 20_000;
     private static final String NOBODY = "server.9=127.0.0.1:1:2:participant;3";
 
@@ -119,7 +119,7 @@ final class ReconfigTest {
     }
 
     private static int error(ZooKeeperAdmin admin, Wrong wrong) throws InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         while (true) {
             try {
                 admin.reconfigure(wrong.joining(), wrong.leaving(), wrong.members(), wrong.version(), new Stat());
@@ -173,7 +173,7 @@ final class ReconfigTest {
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("ensembles")
     void aServerLosesAndRegainsItsVoteAndWatchersGetEvents(LocalEnsemble ensemble) throws Exception {
-        ServerProcess leader = ensemble.awaitLeader(PATIENCE);
+        ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
         ServerProcess changing = ensemble.server(leader.id() == 3 ? 2 : 3);
         List<EventType> heard = new CopyOnWriteArrayList<>();
 
@@ -181,13 +181,13 @@ final class ReconfigTest {
                 OfficialClient watcher = OfficialClient.connect(leader.connectString(), TIMEOUT_MS)) {
             watcher.zookeeper().getConfig(event -> heard.add(event.getType()), new Stat());
             String observed = admin.add(ensemble.line(changing.id(), "observer"));
-            changing.awaitRole("observer", Deadline.in(PATIENCE));
+            changing.awaitRole("observer", Deadline.in(TIMEOUT));
             String voting = admin.add(ensemble.line(changing.id(), "participant"));
-            changing.awaitRole("follower", Deadline.in(PATIENCE));
+            changing.awaitRole("follower", Deadline.in(TIMEOUT));
 
             assertThat(observed).contains(ensemble.line(changing.id(), "observer"));
             assertThat(voting).contains(ensemble.line(changing.id(), "participant"));
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await("the watcher heard once", () -> heard.equals(List.of(EventType.NodeDataChanged)));
         }
     }
@@ -206,7 +206,7 @@ final class ReconfigTest {
                 .retryPolicy(new RetryNTimes(20, 500))
                 .build()) {
             client.start();
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await(
                             "it knows three servers",
                             () -> addresses(client)
@@ -218,7 +218,7 @@ final class ReconfigTest {
             byte[] returned = client.reconfig().leaving("9").storingStatIn(stat).forEnsemble();
 
             assertThat(client.getConfig().forEnsemble()).isEqualTo(returned);
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await(
                             "it hears of the change",
                             () -> client.getCurrentConfig().getVersion() == stat.getMzxid());
@@ -248,7 +248,7 @@ final class ReconfigTest {
         LocalEnsemble ensemble = paddock();
 
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
-            Deadline.in(PATIENCE)
+            Deadline.in(TIMEOUT)
                     .await(
                             "the leader to write down its new ensemble",
                             () -> !returned(admin).isEmpty());
@@ -259,7 +259,7 @@ final class ReconfigTest {
                     "no configuration")) {
                 admin.client().setData("/zookeeper/config", wrong.getBytes(StandardCharsets.UTF_8), -1);
 
-                Deadline.in(PATIENCE).await("the configuration is right again", () -> listsServers(admin, servers));
+                Deadline.in(TIMEOUT).await("the configuration is right again", () -> listsServers(admin, servers));
                 assertThat(error(admin.client(), new Wrong(null, "9", null, -1, 0)))
                         .isZero();
             }
@@ -314,13 +314,13 @@ final class ReconfigTest {
                         .containsExactlyElementsOf(List.of(lines.split(",", -1)));
                 for (int id = 1; id <= 3; id++) {
                     ServerProcess outside = ensemble.server(id);
-                    Deadline.in(PATIENCE)
+                    Deadline.in(TIMEOUT)
                             .await(
                                     outside + " serves nobody",
                                     () -> outside.words().role().isEmpty());
                     assertThat(outside.isAlive()).isTrue();
                 }
-                assertThat(ensemble.awaitLeader(PATIENCE).id()).isGreaterThan(3);
+                assertThat(ensemble.awaitLeader(TIMEOUT).id()).isGreaterThan(3);
             }
         }
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows and changes the members in the shell: it must print the same for ZooKeeper and Paddock. */
 final class ShellReconfigTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int FURTHER = 4;
 
     /** The values that differ from run to run. */
@@ -44,7 +44,7 @@ final class ShellReconfigTest {
     void everyFormOfReconfigChangesTheMembersAndPrintsThem(ServerKind kind) throws Exception {
         EnsembleSettings settings = Administrator.admittedTo(EnsembleSettings.of(kind, 3));
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
-            ServerProcess leader = ensemble.awaitLeader(PATIENCE);
+            ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
             int leaving = leader.id() == 3 ? 2 : 3;
             ensemble.prepareFurther(true).start();
             String three = lines(ensemble, 1, 2, 3);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that Paddock's clients find everything that a real ZooKeeper server has left on disk. */
 final class ImportTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int TIMEOUT_MS = 20_000;
 
     /** An epoch far above the first term of Raft, with a counter near its end. */
@@ -49,7 +49,7 @@ final class ImportTest {
             // ZooKeeper writes a snapshot when it starts; later changes are only in its log.
             zooKeeper.kill9();
             zooKeeper.start();
-            zooKeeper.awaitServing(Deadline.in(PATIENCE));
+            zooKeeper.awaitServing(Deadline.in(TIMEOUT));
             SortedMap<String, SampleTree.Seen> before;
             try (OfficialClient client = OfficialClient.connect(zooKeeper.connectString(), TIMEOUT_MS)) {
                 SampleTree.fill(client.zookeeper(), "/second");
@@ -65,7 +65,7 @@ final class ImportTest {
                     paddock.dataFolder().resolve("version-2"));
 
             paddock.start();
-            assertThat(paddock.awaitExit(Deadline.in(PATIENCE))).isOne();
+            assertThat(paddock.awaitExit(Deadline.in(TIMEOUT))).isOne();
             assertThat(Files.readString(paddock.log())).contains("import it with bin/import-zookeeper.sh");
             try (ServerSocket stillRunning = new ServerSocket()) {
                 stillRunning.bind(paddock.address());
@@ -104,13 +104,13 @@ final class ImportTest {
         Path first = zooKeeper.dataFolder().resolve("version-2").resolve("snapshot.0");
         Files.move(first, first.resolveSibling("snapshot." + Long.toHexString(LATE_ZXID)));
         zooKeeper.start();
-        zooKeeper.awaitServing(Deadline.in(PATIENCE));
+        zooKeeper.awaitServing(Deadline.in(TIMEOUT));
     }
 
     /** A session expires only if one leader stays for its whole time-out. */
     private static void awaitAnExpiry(LocalEnsemble ensemble) throws Exception {
         try (RawClient silent = RawClient.openSession(ensemble.server(1).address(), 1)) {
-            assertThat(silent.call(Requests.create(1, "/silent", "", 1), Deadline.in(PATIENCE))
+            assertThat(silent.call(Requests.create(1, "/silent", "", 1), Deadline.in(TIMEOUT))
                             .error())
                     .isZero();
         }
@@ -118,8 +118,7 @@ final class ImportTest {
             CountDownLatch deleted = new CountDownLatch(1);
             client.zookeeper().sync("/");
             if (client.zookeeper().exists("/silent", event -> deleted.countDown()) != null) {
-                assertThat(deleted.await(PATIENCE.toSeconds(), TimeUnit.SECONDS))
-                        .isTrue();
+                assertThat(deleted.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             }
             assertThat(client.zookeeper().exists("/silent", false)).isNull();
         }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server is lost after its last backup, and a new one takes its place while the clients keep running. */
 final class NewServersTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 20_000;
     private static final int GONE = 410;
 
@@ -48,7 +48,7 @@ final class NewServersTest {
             int httpPort = FreePorts.next();
             server.startWith(List.of("-Dzookeeper.admin.serverPort=" + httpPort));
             next.awaitServing();
-            Deadline.in(PATIENCE).await("the new server writes the newest format", () -> hasNewestFormat(server));
+            Deadline.in(TIMEOUT).await("the new server writes the newest format", () -> hasNewestFormat(server));
             assertThat(resume(httpPort, seen)).as("before the restore").isEqualTo(GONE);
 
             String printed =
@@ -72,7 +72,7 @@ final class NewServersTest {
             lost.server(1).start();
             lost.awaitServing();
             try (RawClient client = RawClient.openSession(lost.server(1).address(), TIMEOUT_MS)) {
-                long zxid = client.call(Requests.create(1, "/later", "", 0), Deadline.in(PATIENCE))
+                long zxid = client.call(Requests.create(1, "/later", "", 0), Deadline.in(TIMEOUT))
                         .zxid();
                 return new Seen(client.session(), zxid);
             }
@@ -97,7 +97,7 @@ final class NewServersTest {
     /** Returns nothing if the server closes the connection without an answer, after which a client only tries again. */
     private static Optional<Boolean> isAccepted(ServerProcess server, Handshake handshake) throws Exception {
         try (RawClient client = RawClient.connect(server.address())) {
-            return client.handshake(handshake, Deadline.in(PATIENCE)).map(HandshakeReply::isAccepted);
+            return client.handshake(handshake, Deadline.in(TIMEOUT)).map(HandshakeReply::isAccepted);
         }
     }
 }

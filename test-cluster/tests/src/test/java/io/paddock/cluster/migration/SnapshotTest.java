@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class SnapshotTest {
     private static final int TIMEOUT_MS = 20_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int HUGE_BYTES = 20 << 20;
     private static final int ACCOUNTS = 10;
     private static final int TRANSFERS_MIN = 50;
@@ -140,7 +140,7 @@ final class SnapshotTest {
     /** The file is well-formed and small, and no request can write its znode. */
     private void refuseAHugeZnode(LocalEnsemble ensemble) throws Exception {
         for (ServerProcess server : ensemble.servers()) {
-            Deadline.in(PATIENCE).await("the new ensemble writes the newest format", () -> "4".equals(format(server)));
+            Deadline.in(TIMEOUT).await("the new ensemble writes the newest format", () -> "4".equals(format(server)));
         }
         ByteArrayOutputStream part = new ByteArrayOutputStream();
         for (String path : List.of("/", "/zeros", "/zookeeper", "/zookeeper/quota")) {
@@ -178,10 +178,10 @@ final class SnapshotTest {
             ensemble.server(2).start();
             ensemble.server(3).start();
             ensemble.awaitServing();
-            Deadline.in(PATIENCE).await("the session ends", client::isExpired);
+            Deadline.in(TIMEOUT).await("the session ends", client::isExpired);
         }
         ReplicaChecker.awaitEqual(
-                ensemble.servers().stream().map(ServerProcess::words).toList(), Deadline.in(PATIENCE));
+                ensemble.servers().stream().map(ServerProcess::words).toList(), Deadline.in(TIMEOUT));
         try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
             Stat stat = new Stat();
             client.zookeeper().create("/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL, stat);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs the parts of one test concurrently. If one part fails, the test fails. */
 final class Crew {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long WAIT_TIMEOUT_SECONDS = 120;
 
     private final List<Callable<Void>> parts = new ArrayList<>();
 
@@ -27,7 +27,7 @@ final class Crew {
     void work() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(parts.size());
         try {
-            for (Future<Void> each : threads.invokeAll(parts, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            for (Future<Void> each : threads.invokeAll(parts, WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 each.get();
             }
         } catch (ExecutionException e) {

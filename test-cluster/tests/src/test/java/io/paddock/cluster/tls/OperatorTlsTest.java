@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Operators use the admin server over HTTPS, with the keys that servers use for each other. */
 final class OperatorTlsTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     static Path folder;
@@ -144,7 +144,7 @@ final class OperatorTlsTest {
                 .sslContext(certificates.context(alias, List.of("server")))
                 .build();
         HttpRequest request =
-                HttpRequest.newBuilder(URI.create(address)).timeout(PATIENCE).build();
+                HttpRequest.newBuilder(URI.create(address)).timeout(TIMEOUT).build();
         return client.send(request, HttpResponse.BodyHandlers.ofString());
     }
 }

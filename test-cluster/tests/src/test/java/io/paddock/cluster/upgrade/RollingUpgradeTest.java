@@ -133,7 +133,7 @@ final class RollingUpgradeTest {
     /** A server of the earlier release exits, and both sides log the versions. Its data stays usable. */
     private void rollBackTooLate(LocalEnsemble ensemble, Earlier release, Optional<ReleasedBuild> next)
             throws Exception {
-        ServerProcess leader = ensemble.awaitLeader(FaultTrial.PATIENCE);
+        ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
         follower.stop();
         follower.install(earlier);

@@ -24,7 +24,7 @@ public final class FollowedZnodes implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int TIMEOUT_MS = 30_000;
     private static final int PIPELINED = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<InetSocketAddress> servers;
     private final List<String> paths;
@@ -61,7 +61,7 @@ public final class FollowedZnodes implements AutoCloseable {
         for (int server = 0; !isClosing; server++) {
             try (RawClient client = RawClient.openSession(servers.get(server % servers.size()), TIMEOUT_MS)) {
                 for (int xid = 1; !isClosing; xid++) {
-                    client.call(Requests.setData(xid, paths.get(xid % paths.size()), "v" + xid), Deadline.in(PATIENCE));
+                    client.call(Requests.setData(xid, paths.get(xid % paths.size()), "v" + xid), Deadline.in(TIMEOUT));
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             } catch (IOException | DeadlinePassedException lost) {
@@ -103,7 +103,7 @@ public final class FollowedZnodes implements AutoCloseable {
                 }
                 client.send(requests);
                 for (int i = begin; i < end; i++) {
-                    Received.Reply reply = client.takeReply(i + 1, Deadline.in(PATIENCE));
+                    Received.Reply reply = client.takeReply(i + 1, Deadline.in(TIMEOUT));
                     if (reply.error() != 0) {
                         throw new BenchFailure("error " + reply.error() + " for " + targets.get(i));
                     }

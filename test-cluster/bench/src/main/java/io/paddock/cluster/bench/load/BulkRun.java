@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 /** Loads a very large number of znodes into servers and reads them back. Owned by one thread. */
 public final class BulkRun {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(40);
-    private static final Duration OPEN_PATIENCE = Duration.ofSeconds(60);
-    private static final Duration PATIENCE = Duration.ofHours(2);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofHours(2);
     private static final int SESSIONS = 30;
     private static final int DEPTH = 100;
 
@@ -33,9 +33,9 @@ public final class BulkRun {
      */
     public Duration load() {
         try (LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT)) {
-            loop.open(SESSIONS, OPEN_PATIENCE);
+            loop.open(SESSIONS, OPEN_TIMEOUT);
             loop.perform(
-                    "creating " + root, session -> session == 0 ? CreateWork.one(root) : Work.NONE, 1, OPEN_PATIENCE);
+                    "creating " + root, session -> session == 0 ? CreateWork.one(root) : Work.NONE, 1, OPEN_TIMEOUT);
             return work(loop, "loading " + znodes + " znodes", false);
         }
     }
@@ -47,7 +47,7 @@ public final class BulkRun {
      */
     public Duration readBack() {
         try (LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT)) {
-            loop.open(SESSIONS, OPEN_PATIENCE);
+            loop.open(SESSIONS, OPEN_TIMEOUT);
             return work(loop, "reading back " + znodes + " znodes", true);
         }
     }
@@ -59,7 +59,7 @@ public final class BulkRun {
                         : BulkWork.creating(root, znodes, SESSIONS, session, value))
                 .toList();
         long start = System.nanoTime();
-        loop.perform(what, shares::get, DEPTH, PATIENCE);
+        loop.perform(what, shares::get, DEPTH, TIMEOUT);
         long took = System.nanoTime() - start;
         long wrong = shares.stream().mapToLong(BulkWork::wrongLengths).sum();
         if (wrong > 0) {

@@ -49,7 +49,7 @@ final class BulkWork implements Work {
     }
 
     @Override
-    public Kind next(RequestWriter out, int xid) {
+    public Kind next(RequestBuffer out, int xid) {
         if (inFolder == FOLDER_ZNODES) {
             enter(folder + sessions);
         }

@@ -21,11 +21,11 @@ final class CreateWork implements Work {
 
     /** Returns work that creates one znode. */
     static CreateWork one(String path) {
-        return new CreateWork(Keyspace.bytes(path), RequestWriter.NO_NUMBER, 0, new byte[0]);
+        return new CreateWork(Keyspace.bytes(path), RequestBuffer.NO_NUMBER, 0, new byte[0]);
     }
 
     @Override
-    public Kind next(RequestWriter out, int xid) {
+    public Kind next(RequestBuffer out, int xid) {
         if (next == end) {
             return Kind.NOTHING;
         }

@@ -8,7 +8,7 @@ public final class IdleRun implements AutoCloseable {
     /** The time between two pings of a session. */
     public static final Duration PING_PERIOD = SESSION_TIMEOUT.dividedBy(3);
 
-    private static final Duration OPEN_PATIENCE = Duration.ofMinutes(5);
+    private static final Duration OPEN_TIMEOUT = Duration.ofMinutes(5);
 
     private final LoadLoop loop;
 
@@ -24,7 +24,7 @@ public final class IdleRun implements AutoCloseable {
     public static IdleRun open(Ground ground, int sessions) {
         LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT);
         try {
-            loop.open(sessions, OPEN_PATIENCE);
+            loop.open(sessions, OPEN_TIMEOUT);
             return new IdleRun(loop);
         } catch (RuntimeException e) {
             loop.close();

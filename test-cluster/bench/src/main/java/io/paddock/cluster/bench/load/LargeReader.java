@@ -2,9 +2,9 @@ package io.paddock.cluster.bench.load;
 
 import io.paddock.cluster.bench.measure.BenchFailure;
 import io.paddock.cluster.wire.Handshake;
-import io.paddock.cluster.wire.PatientClient;
 import io.paddock.cluster.wire.Request;
 import io.paddock.cluster.wire.Requests;
+import io.paddock.cluster.wire.SlowReadingClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -28,7 +28,7 @@ final class LargeReader implements AutoCloseable {
     private static final long PERIOD_NANOS = ZNODE_BYTES * 1_000_000_000L / BYTES_PER_SECOND;
     private static final int SESSION_TIMEOUT_MS = 30_000;
 
-    private final PatientClient client;
+    private final SlowReadingClient client;
     private final String root;
     private final Thread thread = new Thread(this::read, "large-reader");
     private final AtomicLong answers = new AtomicLong();
@@ -36,7 +36,7 @@ final class LargeReader implements AutoCloseable {
     private volatile boolean isOver;
     private volatile Optional<IOException> failure = Optional.empty();
 
-    private LargeReader(PatientClient client, String root) {
+    private LargeReader(SlowReadingClient client, String root) {
         this.client = client;
         this.root = root;
     }
@@ -49,7 +49,7 @@ final class LargeReader implements AutoCloseable {
     static LargeReader start(InetSocketAddress server, String root) {
         try {
             LargeReader reader =
-                    new LargeReader(PatientClient.open(server, Handshake.forNewSession(SESSION_TIMEOUT_MS)), root);
+                    new LargeReader(SlowReadingClient.open(server, Handshake.forNewSession(SESSION_TIMEOUT_MS)), root);
             reader.makeZnodes();
             reader.thread.setDaemon(true);
             reader.thread.start();
@@ -76,7 +76,7 @@ final class LargeReader implements AutoCloseable {
         check(client.read());
     }
 
-    private static void check(PatientClient.Header header) throws IOException {
+    private static void check(SlowReadingClient.Header header) throws IOException {
         if (header.error() != 0) {
             throw new IOException("the server answered with error " + header.error());
         }

@@ -24,7 +24,7 @@ final class LoadLoop implements AutoCloseable {
     private static final int OPENING_MAX = 64;
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int FEW_SESSIONS = 1_000;
-    private static final Duration END_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(30);
 
     private final LoadGround ground;
     private final List<LoadSession> sessions = new ArrayList<>();
@@ -64,8 +64,8 @@ final class LoadLoop implements AutoCloseable {
      *
      * @throws BenchFailure when they are not all open in time
      */
-    void open(int count, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+    void open(int count, Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
         int wanted = sessions.size() + count;
         for (int open = openCount(); open < wanted; open = openCount()) {
             while (sessions.size() < wanted && sessions.size() - open < OPENING_MAX) {
@@ -76,7 +76,7 @@ final class LoadLoop implements AutoCloseable {
             turn(TICK_NANOS);
             if (System.nanoTime() - end > 0) {
                 throw new BenchFailure("only " + open + " of " + wanted + " sessions could be opened within "
-                        + patience.toSeconds() + " s on " + ground.servers() + ": " + tally().errorText());
+                        + timeout.toSeconds() + " s on " + ground.servers() + ": " + tally().errorText());
             }
         }
     }
@@ -102,10 +102,10 @@ final class LoadLoop implements AutoCloseable {
      *
      * @throws BenchFailure when a request fails or the work takes too long
      */
-    void perform(String what, IntFunction<Work> workOf, int depth, Duration patience) {
+    void perform(String what, IntFunction<Work> workOf, int depth, Duration timeout) {
         long errors = tally().errors();
         assign(workOf, depth);
-        runUntil(what, () -> tally().errors() > errors || isIdle(), patience);
+        runUntil(what, () -> tally().errors() > errors || isIdle(), timeout);
         if (tally().errors() > errors) {
             throw new BenchFailure(what + " failed: " + tally().errorText());
         }
@@ -125,11 +125,11 @@ final class LoadLoop implements AutoCloseable {
      *
      * @throws BenchFailure when that takes too long
      */
-    void runUntil(String what, BooleanSupplier condition, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+    void runUntil(String what, BooleanSupplier condition, Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new BenchFailure(what + " took longer than " + patience.toSeconds() + " s"
+                throw new BenchFailure(what + " took longer than " + timeout.toSeconds() + " s"
                         + (tally().errors() > 0 ? ": " + tally().errorText() : ""));
             }
             turn(TICK_NANOS);
@@ -177,7 +177,7 @@ final class LoadLoop implements AutoCloseable {
     public void close() {
         try {
             sessions.forEach(LoadSession::end);
-            runUntil("closing the sessions", () -> sessions.stream().allMatch(LoadSession::isClosed), END_PATIENCE);
+            runUntil("closing the sessions", () -> sessions.stream().allMatch(LoadSession::isClosed), END_TIMEOUT);
         } catch (BenchFailure unanswered) {
             tally().lost(0, String.valueOf(unanswered.getMessage()));
         } finally {

@@ -12,8 +12,8 @@ import java.util.function.Function;
  */
 public final class LoadRun implements AutoCloseable {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration OPEN_PATIENCE = Duration.ofSeconds(60);
-    private static final Duration PREPARE_PATIENCE = Duration.ofMinutes(10);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration PREPARE_TIMEOUT = Duration.ofMinutes(10);
     private static final int PREPARE_DEPTH = 64;
     private static final long PREPARE_BYTES_MAX = 32L << 20;
     private static final double NANOS_PER_MS = 1e6;
@@ -39,7 +39,7 @@ public final class LoadRun implements AutoCloseable {
         LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT);
         LoadRun run = new LoadRun(ground, spec, root, loop);
         try {
-            loop.open(spec.sessions(), OPEN_PATIENCE);
+            loop.open(spec.sessions(), OPEN_TIMEOUT);
             run.makeZnodes();
             return run;
         } catch (RuntimeException e) {
@@ -78,7 +78,7 @@ public final class LoadRun implements AutoCloseable {
     }
 
     private void prepare(String what, Function<Integer, Work> workOf, int depth) {
-        loop.perform(what, workOf::apply, depth, PREPARE_PATIENCE);
+        loop.perform(what, workOf::apply, depth, PREPARE_TIMEOUT);
     }
 
     /**

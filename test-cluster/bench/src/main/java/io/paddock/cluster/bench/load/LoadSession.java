@@ -36,7 +36,7 @@ final class LoadSession implements FrameParser.Listener {
 
     private final int number;
     private final LoadGround ground;
-    private final RequestWriter out = new RequestWriter();
+    private final RequestBuffer out = new RequestBuffer();
     private final FrameParser parser = new FrameParser();
     private Work work = Work.NONE;
     private int depth;

@@ -33,7 +33,7 @@ final class MixedWork implements Work {
     }
 
     @Override
-    public Kind next(RequestWriter out, int xid) {
+    public Kind next(RequestBuffer out, int xid) {
         if (below(100) >= mix.writePercent()) {
             out.getData(xid, allKeys[below(allKeys.length)], below(keys), false);
             return Kind.READ;
@@ -42,12 +42,12 @@ final class MixedWork implements Work {
             case SET -> out.setData(xid, ownKeys, below(keys), value);
             case CREATE_AND_DELETE -> createOrDelete(out, xid);
             case SEQUENTIAL_EPHEMERAL ->
-                out.create(xid, sequential, RequestWriter.NO_NUMBER, value, FLAGS_SEQUENTIAL_EPHEMERAL);
+                out.create(xid, sequential, RequestBuffer.NO_NUMBER, value, FLAGS_SEQUENTIAL_EPHEMERAL);
         }
         return Kind.WRITE;
     }
 
-    private void createOrDelete(RequestWriter out, int xid) {
+    private void createOrDelete(RequestBuffer out, int xid) {
         long count = passed++;
         if (count % 2 == 0) {
             out.create(xid, passing, count / 2, value, FLAGS_PERSISTENT);

@@ -9,7 +9,7 @@ import java.time.Duration;
  */
 final class SessionRun {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration OPEN_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(60);
 
     private final Ground ground;
     private final int clients;
@@ -22,7 +22,7 @@ final class SessionRun {
 
     Figures run(Span span) {
         try (LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT)) {
-            loop.open(clients, OPEN_PATIENCE);
+            loop.open(clients, OPEN_TIMEOUT);
             loop.assign(session -> new Churn(loop.tally()), 1);
             loop.sessions().forEach(LoadSession::end);
             loop.runFor(span.settling());
@@ -46,7 +46,7 @@ final class SessionRun {
         }
 
         @Override
-        public Kind next(RequestWriter out, int xid) {
+        public Kind next(RequestBuffer out, int xid) {
             return Kind.NOTHING;
         }
 

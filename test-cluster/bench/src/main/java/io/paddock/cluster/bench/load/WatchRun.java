@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class WatchRun {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(40);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     /**
      * The pause between setting the watches and the write. Real clients set watches long before an event. Without the
      * pause, TCP's delayed acknowledgements from setting them would add 40 ms.
@@ -47,14 +47,14 @@ final class WatchRun {
      */
     Figures run(Duration settling, int firings) {
         try (LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT)) {
-            loop.open(watchers + 1, PATIENCE);
+            loop.open(watchers + 1, TIMEOUT);
             loop.perform(
                     "creating the watched znode",
                     session -> session == 0 ? Work.once(this::create) : Work.NONE,
                     1,
-                    PATIENCE);
+                    TIMEOUT);
             // A server that is behind would not find the znode.
-            loop.perform("catching up", session -> Work.once(this::sync), 1, PATIENCE);
+            loop.perform("catching up", session -> Work.once(this::sync), 1, TIMEOUT);
             long settled = System.nanoTime() + settling.toNanos();
             for (int fired = 0; fired < WARM_FIRINGS_MIN || System.nanoTime() - settled < 0; fired++) {
                 fire(loop, Duration.ZERO);
@@ -73,28 +73,28 @@ final class WatchRun {
 
     private double fire(LoadLoop loop, Duration quiet) {
         told = 0;
-        loop.perform("setting the watches", session -> session == 0 ? Work.NONE : new Watcher(), 1, PATIENCE);
+        loop.perform("setting the watches", session -> session == 0 ? Work.NONE : new Watcher(), 1, TIMEOUT);
         loop.runFor(quiet);
         long start = System.nanoTime();
         loop.sessions().get(0).perform(Work.once(this::change), 1);
         loop.sessions().get(0).tick(start);
-        loop.runUntil("the events of all watchers", () -> told >= watchers, PATIENCE);
+        loop.runUntil("the events of all watchers", () -> told >= watchers, TIMEOUT);
         double took = (System.nanoTime() - start) / NANOS_PER_MS;
         // The events may arrive before the reply to the write.
-        loop.runUntil("the reply to the write", () -> loop.sessions().get(0).isIdle(), PATIENCE);
+        loop.runUntil("the reply to the write", () -> loop.sessions().get(0).isIdle(), TIMEOUT);
         return took;
     }
 
-    private void create(RequestWriter out, int xid) {
-        out.create(xid, znode, RequestWriter.NO_NUMBER, VALUE, 0);
+    private void create(RequestBuffer out, int xid) {
+        out.create(xid, znode, RequestBuffer.NO_NUMBER, VALUE, 0);
     }
 
-    private void sync(RequestWriter out, int xid) {
+    private void sync(RequestBuffer out, int xid) {
         out.sync(xid, znode);
     }
 
-    private void change(RequestWriter out, int xid) {
-        out.setData(xid, znode, RequestWriter.NO_NUMBER, VALUE);
+    private void change(RequestBuffer out, int xid) {
+        out.setData(xid, znode, RequestBuffer.NO_NUMBER, VALUE);
     }
 
     /** Sets one watch and counts its event. */
@@ -102,12 +102,12 @@ final class WatchRun {
         private boolean isSent;
 
         @Override
-        public Kind next(RequestWriter out, int xid) {
+        public Kind next(RequestBuffer out, int xid) {
             if (isSent) {
                 return Kind.NOTHING;
             }
             isSent = true;
-            out.getData(xid, znode, RequestWriter.NO_NUMBER, true);
+            out.getData(xid, znode, RequestBuffer.NO_NUMBER, true);
             return Kind.OTHER;
         }
 

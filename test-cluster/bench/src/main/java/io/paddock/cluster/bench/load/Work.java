@@ -14,7 +14,7 @@ interface Work {
             private boolean isSent;
 
             @Override
-            public Kind next(RequestWriter out, int xid) {
+            public Kind next(RequestBuffer out, int xid) {
                 if (isSent) {
                     return Kind.NOTHING;
                 }
@@ -28,14 +28,14 @@ interface Work {
     /** Writes a request with this xid. */
     @FunctionalInterface
     interface Sender {
-        void send(RequestWriter out, int xid);
+        void send(RequestBuffer out, int xid);
     }
 
     /**
      * Writes the next request with this xid and returns how to count it, or {@link Kind#NOTHING} if there is no
      * request.
      */
-    Kind next(RequestWriter out, int xid);
+    Kind next(RequestBuffer out, int xid);
 
     /**
      * Handles a reply.

@@ -1,6 +1,6 @@
 package io.paddock.cluster.bench.servers;
 
-import io.paddock.cluster.admin.FourLetterWords;
+import io.paddock.cluster.admin.FourLetterClient;
 import io.paddock.cluster.bench.measure.BenchFailure;
 import io.paddock.cluster.time.Deadline;
 import java.nio.file.Path;
@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Servers that the benchmark starts on this machine, numbered from 0. It may kill and restart them. */
-public sealed interface OwnServers extends Contender permits PaddockServers, ZooKeeperServers {
+public sealed interface OwnServers extends ComparedSystem permits PaddockServers, ZooKeeperServers {
     /** How long a server may take until it serves clients. */
-    Duration SERVING_PATIENCE = Duration.ofMinutes(5);
+    Duration SERVING_TIMEOUT = Duration.ofMinutes(5);
 
     /** Returns the settings with which the servers start. */
     ServerSetup setup();
@@ -61,8 +61,8 @@ public sealed interface OwnServers extends Contender permits PaddockServers, Zoo
     }
 
     /** Returns a client for a server's four-letter commands. */
-    default FourLetterWords words(int server) {
-        return new FourLetterWords(addresses().get(server), Duration.ofSeconds(2));
+    default FourLetterClient words(int server) {
+        return new FourLetterClient(addresses().get(server), Duration.ofSeconds(2));
     }
 
     /** Returns when the process of a server started, if that is known. */
@@ -72,7 +72,7 @@ public sealed interface OwnServers extends Contender permits PaddockServers, Zoo
 
     /** Waits until all servers serve clients. Fails if a server exits instead. */
     default void awaitServing() {
-        Deadline deadline = Deadline.in(SERVING_PATIENCE);
+        Deadline deadline = Deadline.in(SERVING_TIMEOUT);
         for (int server = 0; server < setup().size(); server++) {
             awaitServing(server, deadline);
         }
@@ -98,7 +98,7 @@ public sealed interface OwnServers extends Contender permits PaddockServers, Zoo
         List<Integer> servers = IntStream.range(0, setup().size()).boxed().toList();
         int[] leader = {-1};
         try {
-            Deadline.in(SERVING_PATIENCE).await("a server of " + name() + " leads", () -> {
+            Deadline.in(SERVING_TIMEOUT).await("a server of " + name() + " leads", () -> {
                 leader[0] = servers.stream().filter(this::isLeading).findFirst().orElse(-1);
                 return leader[0] >= 0;
             });

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * this process.
  */
 public final class PaddockServers implements OwnServers {
-    private static final Duration SCRIPT_PATIENCE = Duration.ofMinutes(15);
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(15);
 
     private final String name;
     private final Path home;
@@ -159,8 +159,8 @@ public final class PaddockServers implements OwnServers {
 
     private void awaitScript(Process script, Place place) throws IOException {
         try {
-            if (!script.waitFor(SCRIPT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new BenchFailure("a Paddock script took longer than " + SCRIPT_PATIENCE);
+            if (!script.waitFor(SCRIPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new BenchFailure("a Paddock script took longer than " + SCRIPT_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

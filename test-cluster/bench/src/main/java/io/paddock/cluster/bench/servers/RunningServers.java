@@ -1,6 +1,6 @@
 package io.paddock.cluster.bench.servers;
 
-import io.paddock.cluster.admin.FourLetterWords;
+import io.paddock.cluster.admin.FourLetterClient;
 import io.paddock.cluster.bench.measure.BenchFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Servers that already run, of any product that speaks ZooKeeper's client protocol. Immutable. */
-public final class RunningServers implements Contender {
+public final class RunningServers implements ComparedSystem {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
 
     private final String name;
@@ -46,7 +46,7 @@ public final class RunningServers implements Contender {
     public Optional<String> version() {
         try {
             return Optional.ofNullable(
-                    new FourLetterWords(addresses.get(0)).monitor().get("zk_version"));
+                    new FourLetterClient(addresses.get(0)).monitor().get("zk_version"));
         } catch (IOException notAllowed) {
             return Optional.empty();
         }

@@ -30,7 +30,7 @@ final class Reconnection {
     private static final int EPHEMERAL = 1;
     private static final int WARMUP_SESSIONS = 6;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final double NANOS_PER_MS = 1e6;
 
     private final SpecialPlan plan;
@@ -90,7 +90,7 @@ final class Reconnection {
 
     /** Returns the time at which a server has answered a read. Ends the session. */
     private long move(Handshake handshake, List<InetSocketAddress> servers) throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         for (int tries = 0; !deadline.hasPassed(); tries++) {
             if (tries >= servers.size()) {
                 TimeUnit.MILLISECONDS.sleep(1);
@@ -107,10 +107,10 @@ final class Reconnection {
                 plan.progress().println("the next server refused the client: " + refused.getMessage());
             }
         }
-        throw new IOException("no server took over its session within " + PATIENCE);
+        throw new IOException("no server took over its session within " + TIMEOUT);
     }
 
     private static Deadline soon() {
-        return Deadline.in(PATIENCE);
+        return Deadline.in(TIMEOUT);
     }
 }

@@ -1,6 +1,6 @@
 package io.paddock.cluster.bench.special;
 
-import io.paddock.cluster.admin.FourLetterWords;
+import io.paddock.cluster.admin.FourLetterClient;
 import io.paddock.cluster.bench.measure.BenchFailure;
 import io.paddock.cluster.bench.servers.OwnServers;
 import io.paddock.cluster.time.Deadline;
@@ -16,9 +16,9 @@ final class ServingWatch {
     private final FutureTask<Instant> served;
 
     private ServingWatch(InetSocketAddress server) {
-        FourLetterWords words = new FourLetterWords(server, Duration.ofSeconds(2));
+        FourLetterClient words = new FourLetterClient(server, Duration.ofSeconds(2));
         served = new FutureTask<>(() -> {
-            Deadline.in(OwnServers.SERVING_PATIENCE)
+            Deadline.in(OwnServers.SERVING_TIMEOUT)
                     .await(server + " serves", () -> words.role().isPresent());
             return Instant.now();
         });

@@ -62,7 +62,7 @@ public enum Special {
             case RECONNECT -> new Reconnection(plan).run();
             case START -> new StartUp(plan).run();
             case SNAPSHOT -> new SnapshotStall(plan).run();
-            case FEED -> new ChangeFeed(plan).run();
+            case FEED -> new ChangeFeedBenchmark(plan).run();
         };
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests the load with a real server. No test depends on the server's speed. */
 final class LoadRunTest {
     private static final Span SHORT = new Span(Duration.ofMillis(50), Duration.ofMillis(500));
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Keyspace KEYSPACE = new Keyspace(5, 100, false);
     private static final int SESSIONS = 4;
     private static final int WATCHERS = 30;
@@ -51,7 +51,7 @@ final class LoadRunTest {
      * Repeats the run until an operation has completed, because a busy machine may stall for the whole of a short run.
      */
     private static Figures runUntilSomethingIsDone(Row row, Keyspace keyspace) {
-        Deadline deadline = Deadline.in(PATIENCE);
+        Deadline deadline = Deadline.in(TIMEOUT);
         Figures figures;
         do {
             figures = new RowRunner(ground(), newRoot(), SHORT, WATCHERS).run(row, SESSIONS, keyspace, "x");

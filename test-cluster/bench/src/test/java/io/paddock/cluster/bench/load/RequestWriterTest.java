@@ -16,7 +16,7 @@ final class RequestWriterTest {
     private static final byte[] PREFIX = Keyspace.bytes("/a/k");
     private static final byte[] DATA = Keyspace.bytes("data");
 
-    private final RequestWriter writer = new RequestWriter();
+    private final RequestBuffer writer = new RequestBuffer();
 
     private Bytes sent() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -52,7 +52,7 @@ final class RequestWriterTest {
         writer.getData(1, PREFIX, 99, false);
         assertSent(Requests.getData(1, "/a/k99"));
 
-        writer.getData(2, PREFIX, RequestWriter.NO_NUMBER, true);
+        writer.getData(2, PREFIX, RequestBuffer.NO_NUMBER, true);
         assertSent(Requests.watchData(2, "/a/k"));
 
         writer.ping();

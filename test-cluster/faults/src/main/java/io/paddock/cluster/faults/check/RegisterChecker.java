@@ -17,11 +17,11 @@ import java.util.Set;
  */
 public final class RegisterChecker {
     private final Collection<Seen> before;
-    private final List<Operation> operations;
+    private final List<RegisterOperation> operations;
     private final Timeline timeline;
     private final List<String> violations = new ArrayList<>();
 
-    private RegisterChecker(Collection<Seen> before, List<Operation> operations) {
+    private RegisterChecker(Collection<Seen> before, List<RegisterOperation> operations) {
         this.before = before;
         this.operations = operations;
         this.timeline = Timeline.of(before, operations);
@@ -41,7 +41,7 @@ public final class RegisterChecker {
      * @param before the state of each register before the first request
      * @param operations the requests; those of one client in the order in which it sent them
      */
-    public static Result check(Collection<Seen> before, List<Operation> operations) {
+    public static Result check(Collection<Seen> before, List<RegisterOperation> operations) {
         RegisterChecker checker = new RegisterChecker(List.copyOf(before), List.copyOf(operations));
         checker.checkVersions();
         checker.checkWriters();
@@ -56,7 +56,7 @@ public final class RegisterChecker {
     private void checkVersions() {
         Map<String, Seen> byVersion = new HashMap<>();
         operations.stream()
-                .filter(Operation::isAcknowledged)
+                .filter(RegisterOperation::isAcknowledged)
                 .flatMap(operation -> operation.seen().stream())
                 .forEach(seen -> {
                     Seen other = byVersion.putIfAbsent(seen.path() + " " + seen.version(), seen);
@@ -71,7 +71,7 @@ public final class RegisterChecker {
             }
             last = seen;
         }
-        for (Operation write : operations) {
+        for (RegisterOperation write : operations) {
             if (write.isAcknowledged()
                     && write.expectedVersion() >= 0
                     && write.seen().get(0).version() != write.expectedVersion() + 1) {
@@ -84,8 +84,8 @@ public final class RegisterChecker {
     private void checkWriters() {
         Set<String> written = new HashSet<>();
         before.forEach(seen -> written.add(seen.path() + " " + seen.value()));
-        for (Operation write : operations) {
-            if (write.kind() == Operation.Kind.WRITE && write.fate() != Fate.REFUSED) {
+        for (RegisterOperation write : operations) {
+            if (write.kind() == RegisterOperation.Kind.WRITE && write.fate() != Fate.REFUSED) {
                 write.seen().forEach(seen -> written.add(seen.path() + " " + seen.value()));
             }
         }
@@ -107,7 +107,8 @@ public final class RegisterChecker {
         Map<String, Integer> possible = new HashMap<>();
         before.forEach(seen -> possible.merge(seen.path(), seen.version(), Integer::sum));
         operations.stream()
-                .filter(operation -> operation.kind() == Operation.Kind.WRITE && operation.fate() != Fate.REFUSED)
+                .filter(operation ->
+                        operation.kind() == RegisterOperation.Kind.WRITE && operation.fate() != Fate.REFUSED)
                 .flatMap(write -> write.seen().stream())
                 .forEach(seen -> possible.merge(seen.path(), 1, Integer::sum));
         for (Seen seen : timeline.newest()) {
@@ -124,14 +125,15 @@ public final class RegisterChecker {
      * all of them, and any read shows at least what its own client knew.
      */
     private void checkOrder() {
-        List<Operation> byCall = operations.stream()
-                .filter(Operation::isAcknowledged)
-                .sorted(Comparator.comparingLong(Operation::calledNanos))
+        List<RegisterOperation> byCall = operations.stream()
+                .filter(RegisterOperation::isAcknowledged)
+                .sorted(Comparator.comparingLong(RegisterOperation::calledNanos))
                 .toList();
-        PriorityQueue<Operation> pending = new PriorityQueue<>(Comparator.comparingLong(Operation::answeredNanos));
+        PriorityQueue<RegisterOperation> pending =
+                new PriorityQueue<>(Comparator.comparingLong(RegisterOperation::answeredNanos));
         Map<Integer, Long> ownZxids = new HashMap<>();
         long knownZxid = 0;
-        for (Operation operation : byCall) {
+        for (RegisterOperation operation : byCall) {
             while (!pending.isEmpty() && pending.peek().answeredNanos() < operation.calledNanos()) {
                 knownZxid = Math.max(knownZxid, pending.remove().newestZxid());
             }
@@ -150,14 +152,14 @@ public final class RegisterChecker {
         }
     }
 
-    private void checkWrite(Operation write, long knownZxid) {
+    private void checkWrite(RegisterOperation write, long knownZxid) {
         if (write.newestZxid() <= knownZxid) {
             violations.add("a write took effect before transaction 0x" + Long.toHexString(knownZxid)
                     + ", which a client knew earlier: " + write);
         }
     }
 
-    private void checkRead(Operation read, long knownZxid, String violation) {
+    private void checkRead(RegisterOperation read, long knownZxid, String violation) {
         for (Seen seen : read.seen()) {
             timeline.at(seen.path(), knownZxid)
                     .filter(known -> known.zxid() > seen.zxid())
@@ -167,8 +169,8 @@ public final class RegisterChecker {
 
     /** A request that reads several registers returns them as of one moment. */
     private void checkAtomicReads() {
-        for (Operation read : operations) {
-            if (read.kind() != Operation.Kind.WRITE && read.isAcknowledged()) {
+        for (RegisterOperation read : operations) {
+            if (read.kind() != RegisterOperation.Kind.WRITE && read.isAcknowledged()) {
                 checkRead(read, read.newestZxid(), "a client saw a part of a transaction");
             }
         }
@@ -178,18 +180,18 @@ public final class RegisterChecker {
     private void checkRefusals() {
         Map<String, Long> lastCalls = new HashMap<>();
         Map<String, Long> firstAnswers = new HashMap<>();
-        for (Operation operation : operations) {
+        for (RegisterOperation operation : operations) {
             if (operation.isAcknowledged()) {
                 for (Seen seen : operation.seen()) {
                     String version = seen.path() + " " + seen.version();
-                    if (operation.kind() == Operation.Kind.SYNCED_READ) {
+                    if (operation.kind() == RegisterOperation.Kind.SYNCED_READ) {
                         lastCalls.merge(version, operation.calledNanos(), Math::max);
                     }
                     firstAnswers.merge(version, operation.answeredNanos(), Math::min);
                 }
             }
         }
-        for (Operation write : operations) {
+        for (RegisterOperation write : operations) {
             if (write.fate() == Fate.REFUSED && write.expectedVersion() >= 0) {
                 String version = write.seen().get(0).path() + " " + write.expectedVersion();
                 if (firstAnswers.getOrDefault(version, Long.MAX_VALUE) < write.calledNanos()

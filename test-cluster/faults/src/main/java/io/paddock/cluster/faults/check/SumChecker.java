@@ -7,9 +7,9 @@ public final class SumChecker {
     private SumChecker() {}
 
     /** Returns a description of each read of all these accounts that has another sum. */
-    public static List<String> check(List<Operation> operations, List<String> accounts, int total) {
+    public static List<String> check(List<RegisterOperation> operations, List<String> accounts, int total) {
         return operations.stream()
-                .filter(operation -> operation.kind() != Operation.Kind.WRITE && operation.isAcknowledged())
+                .filter(operation -> operation.kind() != RegisterOperation.Kind.WRITE && operation.isAcknowledged())
                 .filter(read -> read.seen().stream().map(Seen::path).toList().equals(accounts))
                 .filter(read -> read.seen().stream().mapToInt(Seen::amount).sum() != total)
                 .map(read -> "the accounts do not have the sum " + total + ": " + read)

@@ -12,11 +12,11 @@ public final class Timeline {
     private final Map<String, NavigableMap<Long, Seen>> byPath = new TreeMap<>();
 
     /** Collects all versions that acknowledged requests showed. */
-    static Timeline of(Collection<Seen> before, List<Operation> operations) {
+    static Timeline of(Collection<Seen> before, List<RegisterOperation> operations) {
         Timeline timeline = new Timeline();
         before.forEach(timeline::add);
         operations.stream()
-                .filter(Operation::isAcknowledged)
+                .filter(RegisterOperation::isAcknowledged)
                 .flatMap(operation -> operation.seen().stream())
                 .forEach(timeline::add);
         return timeline;

@@ -1,7 +1,7 @@
 package io.paddock.cluster.faults.clients;
 
-import io.paddock.cluster.faults.check.Operation;
-import io.paddock.cluster.faults.check.Operation.Kind;
+import io.paddock.cluster.faults.check.RegisterOperation;
+import io.paddock.cluster.faults.check.RegisterOperation.Kind;
 import io.paddock.cluster.faults.check.Seen;
 import io.paddock.cluster.history.Fate;
 import io.paddock.cluster.workload.OfficialClient;
@@ -30,7 +30,7 @@ final class PipeliningClient implements AutoCloseable {
     private final Random random;
     private final OfficialClient client;
     private final Thread thread;
-    private final List<Operation> operations = new ArrayList<>();
+    private final List<RegisterOperation> operations = new ArrayList<>();
     private final List<String> problems = new CopyOnWriteArrayList<>();
     private volatile boolean isStopped;
     private int writes;
@@ -65,7 +65,7 @@ final class PipeliningClient implements AutoCloseable {
     }
 
     private void sendAndAwaitAll() {
-        List<CompletableFuture<Optional<Operation>>> replies = new ArrayList<>();
+        List<CompletableFuture<Optional<RegisterOperation>>> replies = new ArrayList<>();
         for (int i = 0; i < REQUESTS_AT_ONCE; i++) {
             String path = Registers.PLAIN.get(random.nextInt(Registers.PLAIN.size()));
             replies.add(
@@ -78,9 +78,9 @@ final class PipeliningClient implements AutoCloseable {
         replies.forEach(reply -> reply.join().ifPresent(operations::add));
     }
 
-    private CompletableFuture<Optional<Operation>> set(String path) {
+    private CompletableFuture<Optional<RegisterOperation>> set(String path) {
         String value = Registers.value(0, run + "-" + id + "-" + writes++);
-        CompletableFuture<Optional<Operation>> reply = new CompletableFuture<>();
+        CompletableFuture<Optional<RegisterOperation>> reply = new CompletableFuture<>();
         long called = System.nanoTime();
         client.zookeeper()
                 .setData(
@@ -96,17 +96,17 @@ final class PipeliningClient implements AutoCloseable {
     }
 
     /** The read shows all earlier writes only if both requests went over the same connection. */
-    private CompletableFuture<Optional<Operation>> syncAndRead(String path) {
+    private CompletableFuture<Optional<RegisterOperation>> syncAndRead(String path) {
         AtomicBoolean isSynced = new AtomicBoolean();
         long called = System.nanoTime();
         client.zookeeper().sync(path, (code, asked, unused) -> isSynced.set(isDone(code)), null);
         return read(path, isSynced)
-                .thenApply(reply -> reply.map(read -> new Operation(
+                .thenApply(reply -> reply.map(read -> new RegisterOperation(
                         id, read.kind(), -1, called, read.answeredNanos(), Fate.ACKNOWLEDGED, read.seen())));
     }
 
-    private CompletableFuture<Optional<Operation>> read(String path, AtomicBoolean isSynced) {
-        CompletableFuture<Optional<Operation>> reply = new CompletableFuture<>();
+    private CompletableFuture<Optional<RegisterOperation>> read(String path, AtomicBoolean isSynced) {
+        CompletableFuture<Optional<RegisterOperation>> reply = new CompletableFuture<>();
         long called = System.nanoTime();
         client.zookeeper()
                 .getData(
@@ -123,12 +123,12 @@ final class PipeliningClient implements AutoCloseable {
         return reply;
     }
 
-    private Operation operation(Kind kind, long called, Seen seen) {
-        return new Operation(id, kind, -1, called, System.nanoTime(), Fate.ACKNOWLEDGED, List.of(seen));
+    private RegisterOperation operation(Kind kind, long called, Seen seen) {
+        return new RegisterOperation(id, kind, -1, called, System.nanoTime(), Fate.ACKNOWLEDGED, List.of(seen));
     }
 
-    private Operation lostWrite(long called, Seen wanted) {
-        return new Operation(id, Kind.WRITE, -1, called, Long.MAX_VALUE, Fate.UNKNOWN, List.of(wanted));
+    private RegisterOperation lostWrite(long called, Seen wanted) {
+        return new RegisterOperation(id, Kind.WRITE, -1, called, Long.MAX_VALUE, Fate.UNKNOWN, List.of(wanted));
     }
 
     /** Returns whether the request succeeded. A fault may interrupt it, but must not cause any other error. */
@@ -147,7 +147,7 @@ final class PipeliningClient implements AutoCloseable {
     }
 
     /** Returns all requests, in the order in which they were sent. */
-    List<Operation> operations() {
+    List<RegisterOperation> operations() {
         return List.copyOf(operations);
     }
 

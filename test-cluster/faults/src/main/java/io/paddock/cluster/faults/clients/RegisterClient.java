@@ -1,7 +1,7 @@
 package io.paddock.cluster.faults.clients;
 
-import io.paddock.cluster.faults.check.Operation;
-import io.paddock.cluster.faults.check.Operation.Kind;
+import io.paddock.cluster.faults.check.RegisterOperation;
+import io.paddock.cluster.faults.check.RegisterOperation.Kind;
 import io.paddock.cluster.faults.check.Seen;
 import io.paddock.cluster.history.Fate;
 import io.paddock.cluster.time.Deadline;
@@ -30,7 +30,7 @@ public final class RegisterClient implements AutoCloseable {
     private final Random random;
     private final OfficialClient client;
     private final Thread thread;
-    private final List<Operation> operations = new ArrayList<>();
+    private final List<RegisterOperation> operations = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private volatile boolean isStopped;
     private int writes;
@@ -166,7 +166,7 @@ public final class RegisterClient implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         long answered = fate == Fate.UNKNOWN ? Long.MAX_VALUE : System.nanoTime();
-        operations.add(new Operation(id, Kind.WRITE, expectedVersion, called, answered, fate, seen));
+        operations.add(new RegisterOperation(id, Kind.WRITE, expectedVersion, called, answered, fate, seen));
     }
 
     private Optional<List<Seen>> read(List<String> paths, boolean isSynced) throws InterruptedException {
@@ -176,7 +176,7 @@ public final class RegisterClient implements AutoCloseable {
                 client.zookeeper().sync(Registers.ROOT);
             }
             List<Seen> seen = Registers.read(client.zookeeper(), paths);
-            operations.add(new Operation(
+            operations.add(new RegisterOperation(
                     id,
                     isSynced ? Kind.SYNCED_READ : Kind.READ,
                     -1,
@@ -206,7 +206,7 @@ public final class RegisterClient implements AutoCloseable {
     }
 
     /** Returns all requests, in the order in which they were sent. */
-    public List<Operation> operations() {
+    public List<RegisterOperation> operations() {
         return List.copyOf(operations);
     }
 

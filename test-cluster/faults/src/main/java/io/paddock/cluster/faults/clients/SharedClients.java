@@ -1,6 +1,6 @@
 package io.paddock.cluster.faults.clients;
 
-import io.paddock.cluster.faults.check.Operation;
+import io.paddock.cluster.faults.check.RegisterOperation;
 import io.paddock.cluster.faults.check.Seen;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ public final class SharedClients implements AutoCloseable {
     }
 
     /** Returns the requests on registers of all clients. Call it after {@link #stop}. */
-    public List<Operation> operations() {
+    public List<RegisterOperation> operations() {
         return Stream.concat(
                         plain.stream().flatMap(client -> client.operations().stream()),
                         pipelining.stream().flatMap(client -> client.operations().stream()))

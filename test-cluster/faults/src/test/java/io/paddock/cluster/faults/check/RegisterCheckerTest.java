@@ -2,7 +2,7 @@ package io.paddock.cluster.faults.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.cluster.faults.check.Operation.Kind;
+import io.paddock.cluster.faults.check.RegisterOperation.Kind;
 import io.paddock.cluster.history.Fate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -107,14 +107,14 @@ final class RegisterCheckerTest {
 
     @Test
     void accountsWithAnotherSumAreFound() {
-        Operation right = read(Kind.READ, 1, new Seen("/a", "3 x", 1, 1), new Seen("/b", "7 x", 1, 1));
-        Operation wrong = read(Kind.READ, 1, new Seen("/a", "3 x", 1, 1), new Seen("/b", "8 y", 2, 2));
+        RegisterOperation right = read(Kind.READ, 1, new Seen("/a", "3 x", 1, 1), new Seen("/b", "7 x", 1, 1));
+        RegisterOperation wrong = read(Kind.READ, 1, new Seen("/a", "3 x", 1, 1), new Seen("/b", "8 y", 2, 2));
 
         assertThat(SumChecker.check(List.of(right, wrong), List.of("/a", "/b"), 10))
                 .containsExactly("the accounts do not have the sum 10: " + wrong);
     }
 
-    private static List<String> check(Operation... operations) {
+    private static List<String> check(RegisterOperation... operations) {
         return RegisterChecker.check(List.of(FIRST, OTHER), List.of(operations)).violations();
     }
 
@@ -122,20 +122,20 @@ final class RegisterCheckerTest {
         return new Seen("/r", value, version, zxid);
     }
 
-    private Operation write(int client, Seen... seen) {
+    private RegisterOperation write(int client, Seen... seen) {
         return write(client, -1, Fate.ACKNOWLEDGED, seen);
     }
 
-    private Operation write(int client, int expectedVersion, Fate fate, Seen... seen) {
-        return new Operation(client, Kind.WRITE, expectedVersion, time++, time++, fate, List.of(seen));
+    private RegisterOperation write(int client, int expectedVersion, Fate fate, Seen... seen) {
+        return new RegisterOperation(client, Kind.WRITE, expectedVersion, time++, time++, fate, List.of(seen));
     }
 
-    private Operation lost(int client, String value) {
-        return new Operation(
+    private RegisterOperation lost(int client, String value) {
+        return new RegisterOperation(
                 client, Kind.WRITE, -1, time++, Long.MAX_VALUE, Fate.UNKNOWN, List.of(Seen.wanted("/r", value)));
     }
 
-    private Operation read(Kind kind, int client, Seen... seen) {
-        return new Operation(client, kind, -1, time++, time++, Fate.ACKNOWLEDGED, List.of(seen));
+    private RegisterOperation read(Kind kind, int client, Seen... seen) {
+        return new RegisterOperation(client, kind, -1, time++, time++, Fate.ACKNOWLEDGED, List.of(seen));
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class NetworkTest {
     private static final int SILENCE_MS = 200;
-    private static final int PATIENCE_MS = 60_000;
+    private static final int WAIT_TIMEOUT_MS = 60_000;
 
     @TempDir
     private Path folder;
@@ -32,7 +32,7 @@ final class NetworkTest {
             network.join(2);
             try (Socket near = new Socket(addressOf2From1(), port);
                     Socket far = server.accept()) {
-                near.setSoTimeout(PATIENCE_MS);
+                near.setSoTimeout(WAIT_TIMEOUT_MS);
                 far.setSoTimeout(SILENCE_MS);
 
                 network.block(way);
@@ -42,7 +42,7 @@ final class NetworkTest {
                 assertThat(near.getInputStream().read()).isEqualTo(8);
                 assertThatThrownBy(() -> far.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
                 network.unblock(way);
-                far.setSoTimeout(PATIENCE_MS);
+                far.setSoTimeout(WAIT_TIMEOUT_MS);
                 assertThat(far.getInputStream().read()).isEqualTo(7);
             }
         }
@@ -56,7 +56,7 @@ final class NetworkTest {
             network.join(2);
             try (Socket near = new Socket(addressOf2From1(), port);
                     Socket far = server.accept()) {
-                far.setSoTimeout(PATIENCE_MS);
+                far.setSoTimeout(WAIT_TIMEOUT_MS);
 
                 network.leave(2);
                 network.reset(2);
@@ -86,8 +86,8 @@ final class NetworkTest {
                     Socket ofPeer = server.accept();
                     Socket client = new Socket(address.substring(0, address.indexOf(':')), clientPort);
                     Socket ofClient = clients.accept()) {
-                ofClient.setSoTimeout(PATIENCE_MS);
-                ofPeer.setSoTimeout(PATIENCE_MS);
+                ofClient.setSoTimeout(WAIT_TIMEOUT_MS);
+                ofPeer.setSoTimeout(WAIT_TIMEOUT_MS);
 
                 network.resetClients(2);
                 peer.getOutputStream().write(7);

@@ -1,0 +1,125 @@
+package io.paddock.server.admin.status;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.server.admin.monitor.ServerStatus;
+import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.config.HostPort;
+import io.paddock.server.config.Role;
+import io.paddock.server.ensemble.peer.PeerStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+/**
+ * Collects the figures of all members of the ensemble. Answers all requests within a second together, so that many
+ * consoles cost no more than one. Thread-safe.
+ */
+public final class MemberFigures {
+
+    private static final int WAIT_TIMEOUT_MS = 2000;
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final int self;
+    private final ServerStatus status;
+    private final ServerFigures own;
+    private final IntFunction<CompletionStage<PeerStatus>> others;
+
+    @GuardedBy("this")
+    private List<Member> last = List.of();
+
+    @GuardedBy("this")
+    private long collectedNanos;
+
+    /**
+     * A member of the ensemble.
+     *
+     * @param address the address for clients, empty if only that server knows it
+     * @param figures see {@link ServerFigures#collect}. Nothing if the server does not answer, and no figures if it is starting
+     *     or runs an older release
+     */
+    public record Member(int id, String address, boolean isVoter, Optional<SortedMap<String, Object>> figures) {
+        private Member withLag(List<Member> all) {
+            String name = ServerFigures.LAG_OF + id;
+            figures.ifPresent(own -> all.stream()
+                    .flatMap(other -> other.figures().stream())
+                    .filter(other -> other.containsKey(name))
+                    .forEach(leader -> own.put("lag", leader.get(name))));
+            return this;
+        }
+    }
+
+    /**
+     * @param self the id of this server
+     * @param others requests the status of another member
+     */
+    public MemberFigures(
+            int self, ServerStatus status, ServerFigures own, IntFunction<CompletionStage<PeerStatus>> others) {
+        this.self = self;
+        this.status = status;
+        this.own = own;
+        this.others = others;
+    }
+
+    /** Returns the id of this server. */
+    public int self() {
+        return self;
+    }
+
+    /** Returns all members, ordered by id. May wait for two seconds. */
+    public synchronized List<Member> collect() {
+        if (last.isEmpty() || System.nanoTime() - collectedNanos > FRESH_NANOS) {
+            List<CompletableFuture<Member>> asked = new ArrayList<>();
+            if (status.members().isEmpty()) {
+                asked.add(CompletableFuture.completedFuture(
+                        new Member(self, ownAddress(), true, Optional.of(own.collect()))));
+            }
+            status.members().forEach(member -> asked.add(ask(member)));
+            List<Member> all = asked.stream().map(CompletableFuture::join).toList();
+            last = all.stream().map(member -> member.withLag(all)).toList();
+            collectedNanos = System.nanoTime();
+        }
+        return last;
+    }
+
+    private CompletableFuture<Member> ask(EnsembleMember member) {
+        if (member.id() == self) {
+            return CompletableFuture.completedFuture(member(member, Optional.of(own.collect())));
+        }
+        return others.apply(member.id())
+                .thenApply(MemberFigures::figures)
+                .toCompletableFuture()
+                .copy()
+                .completeOnTimeout(Optional.empty(), WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(unreachable -> Optional.empty())
+                .thenApply(figures -> member(member, figures));
+    }
+
+    /** A server that accepts clients at all its addresses is shown with the one for other servers. */
+    private static Member member(EnsembleMember member, Optional<SortedMap<String, Object>> figures) {
+        HostPort address = member.clientAddress();
+        if (address.isNone()) {
+            address = figures.map(found -> found.get(ServerFigures.CLIENT_ADDRESS))
+                    .map(found -> HostPort.parse(found.toString()))
+                    .orElse(HostPort.NONE);
+        }
+        if (address.isAnyHost()) {
+            address = new HostPort(member.raftAddress().host(), address.port());
+        }
+        return new Member(
+                member.id(), address.isNone() ? "" : address.toString(), member.role() == Role.PARTICIPANT, figures);
+    }
+
+    private static Optional<SortedMap<String, Object>> figures(PeerStatus status) {
+        return Optional.of(new TreeMap<>(status.figures()));
+    }
+
+    private String ownAddress() {
+        return status.config().clientPort().listen().toString();
+    }
+}

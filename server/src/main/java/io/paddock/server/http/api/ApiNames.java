@@ -1,0 +1,33 @@
+package io.paddock.server.http.api;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/** Names that several classes use. */
+final class ApiNames {
+
+    /** ZooKeeper's name of the error that clients report without a reply. */
+    static final String CONNECTION_LOSS = "ConnectionLoss";
+
+    /** Followed by the path of a znode. */
+    static final String ZNODES = "/v1/znodes";
+
+    /** Followed by the path of a znode. */
+    static final String CHANGES = "/v1/changes";
+
+    static final String RAW = "application/octet-stream";
+
+    private ApiNames() {}
+
+    /** Returns the path of a znode as a part of a URL. */
+    static String encoded(String path) {
+        return URLEncoder.encode(path, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
+    }
+
+    static String lower(String header) {
+        return header.toLowerCase(Locale.ROOT);
+    }
+}

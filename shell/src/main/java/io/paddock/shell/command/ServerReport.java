@@ -1,0 +1,143 @@
+package io.paddock.shell.command;
+
+import io.paddock.shell.output.Json;
+import io.paddock.shell.session.ShellSession;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * The status of a server, from {@code srvr}, which every server allows, and from {@code mntr} if allowed. {@code mntr}
+ * adds the sessions and, if the server reports it, the term. Otherwise the epoch in the zxid counts as the term.
+ *
+ * @param address its address for clients
+ * @param figures the reported values; empty if it did not answer
+ * @param trouble why it does not serve clients; empty if it does
+ */
+record ServerReport(InetSocketAddress address, Map<String, String> figures, String trouble) {
+    private static final int EPOCH_SHIFT = 32;
+    private static final int HEXADECIMAL = 16;
+    private static final String NONE = "-";
+
+    /** Queries a server. Does not fail, because the result contains errors. */
+    static ServerReport ask(ShellSession session, InetSocketAddress address) {
+        try {
+            String answer = session.ask(address, "srvr");
+            Map<String, String> figures = pairs(answer, ":");
+            if (!figures.containsKey("Mode")) {
+                return new ServerReport(address, Map.of(), answer.isEmpty() ? "gave no answer" : answer);
+            }
+            figures.putAll(pairs(session.ask(address, "mntr"), "\t"));
+            return new ServerReport(address, figures, "");
+        } catch (IOException e) {
+            return new ServerReport(address, Map.of(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns host and port. */
+    String name() {
+        return ShellSession.name(address);
+    }
+
+    boolean isServing() {
+        return trouble.isEmpty();
+    }
+
+    String role() {
+        return figures.getOrDefault("Mode", "down");
+    }
+
+    boolean isStandalone() {
+        return role().equals("standalone");
+    }
+
+    String zxid() {
+        return figures.getOrDefault("Zxid", NONE);
+    }
+
+    String term() {
+        for (String key : figures.keySet()) {
+            boolean isTerm = key.equals("zk_term") || key.endsWith("raft_term") || key.endsWith("current_term");
+            if (isTerm) {
+                return figures.get(key);
+            }
+        }
+        OptionalLong zxid = zxidValue();
+        return zxid.isPresent() ? Long.toString(zxid.getAsLong() >>> EPOCH_SHIFT) : NONE;
+    }
+
+    /** Returns the zxid as a number, or empty if the server reports none. */
+    OptionalLong zxidValue() {
+        return zxid().startsWith("0x")
+                ? OptionalLong.of(Long.parseUnsignedLong(zxid().substring(2), HEXADECIMAL))
+                : OptionalLong.empty();
+    }
+
+    /** Returns the release without the time of its build. */
+    String version() {
+        return figures.getOrDefault("Zookeeper version", NONE).replaceFirst(",.*", "");
+    }
+
+    /** Returns the format of the data that the server writes, which ZooKeeper and the first release do not report. */
+    String format() {
+        return figures.getOrDefault("zk_format", NONE);
+    }
+
+    /** Returns whether the server serves clients but does not allow {@code mntr}. */
+    boolean isHidingMetrics() {
+        return isServing() && !figures.containsKey("zk_server_state");
+    }
+
+    /** Returns the size of the data, on disk or in the memory of a ZooKeeper. */
+    String storeBytes() {
+        return figures.getOrDefault("zk_data_dir_bytes", figures.getOrDefault("zk_approximate_data_size", NONE));
+    }
+
+    /** Returns the free space on the disk with the data, which ZooKeeper does not report. */
+    String freeBytes() {
+        return figures.getOrDefault("zk_data_dir_free_bytes", NONE);
+    }
+
+    /** Returns the minimum, average and maximum. */
+    String latency() {
+        return figures.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith("Latency"))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(NONE);
+    }
+
+    /** Returns the sessions of the whole ensemble if the server reports them, otherwise its connections. */
+    String sessions() {
+        return figures.getOrDefault("zk_global_sessions", figures.getOrDefault("Connections", NONE));
+    }
+
+    String znodes() {
+        return figures.getOrDefault("Node count", NONE);
+    }
+
+    Json json() {
+        return Json.object("server", Json.string(name()))
+                .and("serving", Json.bool(isServing()))
+                .and("role", Json.string(role()))
+                .and("term", Json.string(term()))
+                .and("zxid", Json.string(zxid()))
+                .and("latencyMs", Json.string(latency()))
+                .and("sessions", Json.string(sessions()))
+                .and("znodes", Json.string(znodes()))
+                .and("trouble", Json.string(trouble));
+    }
+
+    private static Map<String, String> pairs(String answer, String separator) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        answer.lines().forEach(line -> {
+            int at = line.indexOf(separator);
+            if (at > 0) {
+                pairs.put(line.substring(0, at).strip(), line.substring(at + 1).strip());
+            }
+        });
+        return pairs;
+    }
+}

@@ -1,0 +1,107 @@
+package io.paddock.shell.session;
+
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.ZKConfig;
+
+/**
+ * How to connect.
+ *
+ * @param servers the connect string: hosts, and a chroot if wanted
+ * @param sessionTimeoutMs the session time-out to ask for
+ * @param connectTimeoutMs how long a command waits for a connection before it fails
+ * @param readOnly whether a server cut off from its quorum is good enough
+ * @param clientProperties the settings of the ZooKeeper client, TLS and SASL among them
+ * @param encryption whether these servers want TLS
+ * @param credentials who to be, in this order
+ */
+public record ConnectSettings(
+        String servers,
+        int sessionTimeoutMs,
+        int connectTimeoutMs,
+        boolean readOnly,
+        Map<String, String> clientProperties,
+        Encryption encryption,
+        List<Credential> credentials) {
+    /** The longest answer that the client reads: what Paddock may be set to, and room for very many children. */
+    private static final String ANSWER_BYTES_MAX = Integer.toString(128 << 20);
+
+    private static final String TLS_SOCKET = "org.apache.zookeeper.ClientCnxnSocketNetty";
+
+    /** Netty would log a stack trace for each attempt that fails. The shell reports the reason itself. */
+    private static final class NettyLog {
+        static final Logger LOGGER = Logger.getLogger("io.netty");
+    }
+
+    /** Checks the bounds. */
+    public ConnectSettings {
+        if (sessionTimeoutMs <= 0 || connectTimeoutMs <= 0) {
+            throw new IllegalArgumentException(
+                    "expected time-outs above 0 but they are " + sessionTimeoutMs + " and " + connectTimeoutMs);
+        }
+        clientProperties = Map.copyOf(clientProperties);
+        credentials = List.copyOf(credentials);
+    }
+
+    /** Uses TLS if the properties request it; otherwise the shell detects what the servers expect. */
+    public ConnectSettings(
+            String servers,
+            int sessionTimeoutMs,
+            int connectTimeoutMs,
+            boolean readOnly,
+            Map<String, String> clientProperties,
+            List<Credential> credentials) {
+        this(
+                servers,
+                sessionTimeoutMs,
+                connectTimeoutMs,
+                readOnly,
+                clientProperties,
+                Encryption.of(clientProperties),
+                credentials);
+    }
+
+    /** The same settings for other servers. */
+    ConnectSettings withServers(String otherServers) {
+        return new ConnectSettings(
+                otherServers,
+                sessionTimeoutMs,
+                connectTimeoutMs,
+                readOnly,
+                clientProperties,
+                otherServers.equals(servers) ? encryption : Encryption.of(clientProperties),
+                credentials);
+    }
+
+    /** The same settings for other identities. */
+    ConnectSettings withCredentials(List<Credential> others) {
+        return new ConnectSettings(
+                servers, sessionTimeoutMs, connectTimeoutMs, readOnly, clientProperties, encryption, others);
+    }
+
+    /** The same settings for servers that are known to want this. */
+    ConnectSettings withEncryption(Encryption known) {
+        return new ConnectSettings(
+                servers, sessionTimeoutMs, connectTimeoutMs, readOnly, clientProperties, known, credentials);
+    }
+
+    /** The settings as the ZooKeeper client takes them. */
+    ZKClientConfig clientConfig() {
+        // Part of the client reads this one alone, once, when its classes are loaded.
+        if (System.getProperty(ZKConfig.JUTE_MAXBUFFER) == null) {
+            System.setProperty(
+                    ZKConfig.JUTE_MAXBUFFER, clientProperties.getOrDefault(ZKConfig.JUTE_MAXBUFFER, ANSWER_BYTES_MAX));
+        }
+        ZKClientConfig config = new ZKClientConfig();
+        clientProperties.forEach(config::setProperty);
+        if (encryption == Encryption.TLS) {
+            NettyLog.LOGGER.setLevel(Level.OFF);
+            config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+            config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, TLS_SOCKET);
+        }
+        return config;
+    }
+}
