@@ -85,7 +85,8 @@ final class BufferedWriteChannel implements Closeable {
     /** Writes bytes to the file, past the buffer, which must be empty. */
     void writeToChannel(ByteBuffer bytes) throws IOException {
         if (buffer.position() > 0) {
-            throw new IllegalStateException("cannot write past the buffer of " + name + ": it still holds " + buffer.position() + " bytes");
+            throw new IllegalStateException(
+                    "cannot write past the buffer of " + name + ": it still holds " + buffer.position() + " bytes");
         }
         write(bytes);
     }
