@@ -101,7 +101,7 @@ final class WaysInTest {
                         .forEachRemaining(method -> ways.add("route " + method.toUpperCase(Locale.ROOT) + " " + path)));
         try (Stream<Path> files = Files.walk(SOURCES)) {
             files.filter(file -> file.toString().endsWith(".java")
-                            && !file.getParent().endsWith("http"))
+                            && !file.getParent().endsWith("transport"))
                     .filter(file -> SERVES_PAGES.matcher(read(file)).find())
                     .forEach(file ->
                             ways.add("pages " + file.getFileName().toString().replace(".java", "")));
