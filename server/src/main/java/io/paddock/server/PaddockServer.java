@@ -247,7 +247,7 @@ public final class PaddockServer implements AutoCloseable {
         if (config.admin().hasJmx()) {
             timer.every(BEANS_MS, () -> threads.loaders().execute(operators::updateBeans));
         }
-        timer.every(EnsembleDuties.MARKS_MS, ensemble::exchangeMarks);
+        timer.every(EnsembleDuties.MARKS_MS, ensemble::raiseMarks);
         timer.every(replication.unused().periodMs(), replication.unused()::remove);
     }
 

@@ -16,13 +16,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Periodic work for the whole ensemble: the leader keeps the members and the format up to date, and all servers exchange marks.
+ * Periodic work for the whole ensemble: the leader keeps the members and the format up to date, and each server raises its marks.
  *
  * <p>Owned by the timer's thread.
  */
 public final class EnsembleDuties {
 
-    /** How often {@link #exchangeMarks} must run. */
+    /** How often {@link #raiseMarks} must run. */
     public static final int MARKS_MS = 5_000;
 
     /** Earlier releases cannot read marks. With this format, none of them can return. */
@@ -82,8 +82,8 @@ public final class EnsembleDuties {
         return formats;
     }
 
-    /** Lets the other servers recognise older copies of this server's data, and the reverse. On every server. */
-    public void exchangeMarks() {
+    /** Lets the other servers recognise older copies of this server's data. On every server. */
+    public void raiseMarks() {
         if (isStandalone || published.machine().format() < MARKS_FORMAT) {
             return;
         }
@@ -91,7 +91,6 @@ public final class EnsembleDuties {
             markedZxid = published.zxid();
             CompletionStage<Void> unused = peers.raiseMarks();
         }
-        CompletionStage<Void> unused = peers.collectMarks();
     }
 
     /** Does what is due. Does nothing on other servers. */

@@ -2,11 +2,9 @@ package io.paddock.server.ensemble.peer;
 
 import io.paddock.raft.FatalHandler;
 import java.io.IOException;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.IntFunction;
 
 /**
  * Reveals copies of a data folder that were taken while the server ran, such as snapshots of a volume. A running server raises
@@ -18,7 +16,6 @@ final class Marks {
     private final IdentityMarker identity;
     private final SeenServers seen;
     private final Confirmations confirmations;
-    private final IntFunction<CompletionStage<PeerStatus>> statusOf;
     private final Executor blocking;
     private final FatalHandler fatal;
 
@@ -26,13 +23,11 @@ final class Marks {
             IdentityMarker identity,
             SeenServers seen,
             Confirmations confirmations,
-            IntFunction<CompletionStage<PeerStatus>> statusOf,
             Executor blocking,
             FatalHandler fatal) {
         this.identity = identity;
         this.seen = seen;
         this.confirmations = confirmations;
-        this.statusOf = statusOf;
         this.blocking = blocking;
         this.fatal = fatal;
     }
@@ -42,21 +37,12 @@ final class Marks {
         return CompletableFuture.runAsync(() -> write(() -> identity.raiseMarks(confirmations.confirmed())), blocking);
     }
 
-    /** Records the marks of those {@code others} that answer. */
-    CompletionStage<Void> collect(Set<Integer> others) {
-        return CompletableFuture.allOf(others.stream()
-                .map(server -> statusOf.apply(server)
-                        .thenAcceptAsync(status -> record(server, status), blocking)
-                        .exceptionally(unreachable -> null)
-                        .toCompletableFuture())
-                .toArray(CompletableFuture[]::new));
-    }
-
-    private void record(int server, PeerStatus status) {
+    /** Records the mark in a status of another server, in the background. */
+    void record(int server, PeerStatus status) {
         Long mark = status.marks().get(identity.server());
         long history = status.report().map(PeerReport::history).orElse(0L);
         if (mark != null && confirmations.ownHistory().isSharedBy(server, history)) {
-            write(() -> seen.recordMark(server, mark));
+            blocking.execute(() -> write(() -> seen.recordMark(server, mark)));
         }
     }
 

@@ -91,7 +91,7 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
                 transport::blocking,
                 fatal);
         confirmations.membersAre(addresses.keySet(), settings.voters());
-        this.marks = new Marks(identity, seen, confirmations, this::status, memory, fatal);
+        this.marks = new Marks(identity, seen, confirmations, memory, fatal);
         this.link = new LeaderLink(transport.loop(), this::dialLeader, handler);
         this.introductions = new Introductions(transport.loop(), confirmations::ask);
         this.leaderWait = new LeaderWait(
@@ -170,11 +170,6 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
     /** Raises the {@link Marks} of this server. Only once no earlier release can return, because those cannot read them. */
     public CompletionStage<Void> raiseMarks() {
         return marks.raise();
-    }
-
-    /** Records the {@link Marks} of the other servers. */
-    public CompletionStage<Void> collectMarks() {
-        return marks.collect(addresses.keySet());
     }
 
     /** Returns the history of this server. */
@@ -317,13 +312,17 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
         return link.send(new PeerMessage.Sessions(report));
     }
 
-    /** Requests the {@link PeerHandler#status} of another server. */
+    /** Requests the {@link PeerHandler#status} of another server, and records its {@link Marks mark}. */
     public CompletionStage<PeerStatus> status(int server) {
         PeerCall call = PeerCall.statusRequest();
         dial(server, PeerMessage.Purpose.PROBE, call);
         return call.answer()
                 .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .thenApply(status -> PeerStatusCodec.decode(status.array()));
+                .thenApply(status -> PeerStatusCodec.decode(status.array()))
+                .thenApply(status -> {
+                    marks.record(server, status);
+                    return status;
+                });
     }
 
     /** Asks another server, see {@link PeerHandler#answer}. */

@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
 
 import io.paddock.raft.Wait;
 import java.nio.file.Files;
@@ -64,8 +65,13 @@ final class MarksTest {
         Wait.until("the connection", () -> server.events().contains("up 1"));
     }
 
-    private static void exchange(TestPeer server, TestPeer witness) {
+    private void exchange(TestPeer server, TestPeer witness) {
         server.channel().raiseMarks().toCompletableFuture().join();
-        witness.channel().collectMarks().toCompletableFuture().join();
+        witness.channel().status(2).toCompletableFuture().join();
+        String record = "mark 2 " + server.identity().marks().get(1);
+        Wait.until(
+                record,
+                () -> linesOf(directory.resolve("server1/seen-servers").toFile())
+                        .contains(record));
     }
 }
