@@ -78,7 +78,7 @@
 
   <profiles>
     <profile>
-      <!-- Used by the long check: an artificial dependency, so that the system tests, which take longest, start before this module. -->
+      <!-- Used by the long check: an artificial dependency, so that the rounds of bin/soak start after the system tests. They would starve those of processor time. -->
       <id>system-tests-first</id>
       <activation>
         <property>
@@ -88,7 +88,7 @@
       <dependencies>
         <dependency>
           <groupId>io.paddock</groupId>
-          <artifactId>paddock-dist</artifactId>
+          <artifactId>paddock-system-tests</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>
