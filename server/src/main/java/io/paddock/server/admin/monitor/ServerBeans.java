@@ -15,7 +15,6 @@ import io.paddock.server.metrics.ServerStatistics;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,7 +54,7 @@ final class ServerBeans {
         int self = config.ensemble().serverId();
         String ensemble = "ReplicatedServer_id" + self;
         beans.put(ensemble, quorum(ensemble));
-        for (EnsembleMember member : members()) {
+        for (EnsembleMember member : status.members()) {
             String replica = "replica." + member.id();
             beans.put(ensemble + "," + replica, member.id() == self ? localPeer(replica) : remotePeer(member));
         }
@@ -79,14 +78,8 @@ final class ServerBeans {
         beans.put(name + ",InMemoryDataTree", tree());
     }
 
-    /** A new ensemble has no members yet. */
-    private List<EnsembleMember> members() {
-        List<EnsembleMember> members = status.members();
-        return members.isEmpty() ? config.ensemble().members() : members;
-    }
-
     private EnsembleMember member(int id) {
-        return members().stream()
+        return status.members().stream()
                 .filter(member -> member.id() == id)
                 .findFirst()
                 .or(() -> config.ensemble().member(id))
@@ -97,7 +90,7 @@ final class ServerBeans {
         EnsembleSettings ensemble = config.ensemble();
         return new ReadOnlyBean("The ensemble")
                 .text("Name", () -> name)
-                .integer("QuorumSize", () -> (int) members().stream()
+                .integer("QuorumSize", () -> (int) status.members().stream()
                         .filter(member -> member.role() == Role.PARTICIPANT)
                         .count())
                 .integer("InitLimit", ensemble::initLimitTicks)
@@ -121,8 +114,8 @@ final class ServerBeans {
                 .integer("MinSessionTimeout", config.sessions()::timeoutMinMs)
                 .integer("MaxSessionTimeout", config.sessions()::timeoutMaxMs)
                 .number("ConfigVersion", status::membersVersion)
-                .text("QuorumSystemInfo", () -> new EnsembleText(members(), status.membersVersion()).text())
-                .flag("PartOfEnsemble", () -> members().stream().anyMatch(member -> member.id() == self));
+                .text("QuorumSystemInfo", () -> new EnsembleText(status.members(), status.membersVersion()).text())
+                .flag("PartOfEnsemble", () -> status.members().stream().anyMatch(member -> member.id() == self));
     }
 
     private String state() {

@@ -64,7 +64,7 @@ public interface ServerStatus {
     /** The directories and what they hold. May touch the disk. */
     StorageFigures storage();
 
-    /** The members of the ensemble as applied here; empty for a standalone server. */
+    /** The members of the ensemble as applied here, or at first as configured; empty for a standalone server. */
     List<EnsembleMember> members();
 
     /** The version of the membership. */

@@ -285,7 +285,11 @@ public final class LiveStatus implements ServerStatus {
 
     @Override
     public List<EnsembleMember> members() {
-        return ensemble.read().ensemble().members();
+        List<EnsembleMember> applied = ensemble.read().ensemble().members();
+        // A new ensemble serves before its leader has written the members.
+        return applied.isEmpty() && !config.ensemble().isStandalone()
+                ? config.ensemble().members()
+                : applied;
     }
 
     @Override
