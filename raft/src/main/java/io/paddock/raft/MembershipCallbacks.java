@@ -21,7 +21,7 @@ public interface MembershipCallbacks {
      * Returns whether other servers report that this one is not a member, and none reports that it is. A server that
      * was down when it was removed has no other way to learn it. May block for some seconds.
      */
-    boolean saysRemoved();
+    boolean confirmsRemoval();
 
     /**
      * Returns whether some servers report that this one is a member and others that it is not, because some have not applied its removal yet.
@@ -30,7 +30,7 @@ public interface MembershipCallbacks {
     boolean isDisputed();
 
     /** Returns whether another server reports that this one is a member of its ensemble. May block likewise. */
-    boolean saysMember();
+    boolean confirmsMembership();
 
     /** Returns what decides with which servers this one takes part. */
     default PeerGuard guard() {

@@ -66,7 +66,7 @@ public final class RaftNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
     private static final long TRANSFER_TIMEOUT_MS = 5_000;
-    private static final long HAND_OVER_TIMEOUT_MS = 1_000;
+    private static final long RESIGN_TIMEOUT_MS = 1_000;
     private static final long CLOSE_TIMEOUT_S = 5;
     /** For the entry that is being applied; the process would have to end otherwise. */
     private static final long RESTART_TIMEOUT_S = 60;
@@ -362,10 +362,10 @@ public final class RaftNode implements AutoCloseable {
             return;
         }
         switch (disk.look(view, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
-            case HAND_OVER -> {
+            case TRANSFER_LEADERSHIP -> {
                 warnOfDisk(view.flushed(), "transfers the leadership");
                 // The transfer logs its outcome, and the next check of the disk repeats it if necessary.
-                CompletionStage<Boolean> unused = handOver();
+                CompletionStage<Boolean> unused = resign();
             }
             case SEND_CLIENTS_AWAY -> {
                 warnOfDisk(view.flushed(), "disconnects its clients, so that they move to other servers");
@@ -420,7 +420,7 @@ public final class RaftNode implements AutoCloseable {
         boolean isListed = members().stream().anyMatch(member -> member.id() == settings.serverId());
         // Old voters stand for election until their log has the end of the change.
         boolean isLeaving = division().getRaftConf().getPeer(division().getId(), RaftPeerRole.FOLLOWER) != null;
-        isOutside = (isListed || isLeaving) && witness.saysRemoved();
+        isOutside = (isListed || isLeaving) && witness.confirmsRemoval();
         return !isListed || isOutside;
     }
 
@@ -474,9 +474,9 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /** Hands the leadership to the {@link #successor} before this server stops. Completes soon, with whether another one leads. */
-    public CompletionStage<Boolean> handOver() {
+    public CompletionStage<Boolean> resign() {
         return successor()
-                .map(target -> transfer(RatisTypes.peerId(target), HAND_OVER_TIMEOUT_MS))
+                .map(target -> transfer(RatisTypes.peerId(target), RESIGN_TIMEOUT_MS))
                 .orElseGet(() -> CompletableFuture.completedFuture(false));
     }
 

@@ -29,12 +29,12 @@ final class AppendDuringElectionTest {
         ensemble.peer(1)
                 .append(1, null, -1, ensemble.members(1, 0), write(1, 1, "a"), write(1, 2, "b"))
                 .get(30, TimeUnit.SECONDS);
-        handOver(ensemble, 1, LAST);
+        transferLeadership(ensemble, 1, LAST);
         return ensemble;
     }
 
-    private static void handOver(PlayedEnsemble ensemble, int leader, TermIndex last) throws Exception {
-        assertThat(ensemble.peer(leader).handOver(last)).isTrue();
+    private static void transferLeadership(PlayedEnsemble ensemble, int leader, TermIndex last) throws Exception {
+        assertThat(ensemble.peer(leader).transferLeadership(last)).isTrue();
         ensemble.peer(2).next(Frame.Kind.VOTE);
     }
 

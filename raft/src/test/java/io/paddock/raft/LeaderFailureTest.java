@@ -126,7 +126,7 @@ class LeaderFailureTest {
             TestNode first = ensemble.leader();
             List<String> written = new ArrayList<>(RaftNodeTest.writeMany(first, "x", 5));
 
-            assertThat(first.raft().handOver().toCompletableFuture().get(60, TimeUnit.SECONDS))
+            assertThat(first.raft().resign().toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isTrue();
 
             TestNode second = ensemble.leader();
@@ -142,9 +142,9 @@ class LeaderFailureTest {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL, SILENT).start()) {
             TestNode leader = ensemble.leader();
 
-            assertThat(leader.raft().handOver().toCompletableFuture().get(60, TimeUnit.SECONDS))
+            assertThat(leader.raft().resign().toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isFalse();
-            assertThat(ensemble.node(2).raft().handOver().toCompletableFuture().get(60, TimeUnit.SECONDS))
+            assertThat(ensemble.node(2).raft().resign().toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isFalse();
             assertThat(leader.write("x")).isEqualTo(SubmitOutcome.APPLIED);
         }

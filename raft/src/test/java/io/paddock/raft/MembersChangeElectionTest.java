@@ -74,7 +74,7 @@ final class MembersChangeElectionTest {
             append(ensemble, membersEntry(1, 2, old.subList(0, 2), old));
             ensemble.node().setReportedAsRemoved(true);
 
-            assertThat(ensemble.peer(1).handOver(LAST)).isTrue();
+            assertThat(ensemble.peer(1).transferLeadership(LAST)).isTrue();
             ensemble.peer(1).next(Frame.Kind.VOTE).sendAway();
 
             Wait.until(
@@ -175,7 +175,7 @@ final class MembersChangeElectionTest {
         List<PlayedFollower> followers =
                 Stream.of(1, 2).map(id -> new PlayedFollower(ensemble.peer(id))).toList();
 
-        assertThat(ensemble.peer(1).handOver(LAST)).isTrue();
+        assertThat(ensemble.peer(1).transferLeadership(LAST)).isTrue();
 
         PlayedFollower follower = followers.get(1);
         Wait.until("an entry of the new leader", () -> follower.last() > LAST.getIndex());

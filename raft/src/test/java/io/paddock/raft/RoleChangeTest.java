@@ -44,7 +44,7 @@ final class RoleChangeTest {
     @Test
     void anElectionThatHasEndedDoesNotMakeALeaderOfALaterTerm() throws Exception {
         try (PlayedEnsemble ensemble = started()) {
-            assertThat(ensemble.peer(1).handOver(LAST)).isTrue();
+            assertThat(ensemble.peer(1).transferLeadership(LAST)).isTrue();
             RaftServerImpl server = server(ensemble);
             assertThat(server.getInfo().isCandidate()).isTrue();
 
@@ -59,7 +59,7 @@ final class RoleChangeTest {
     void anOldLeaderDoesNotSendTheCommitIndexOfItsSuccessor() throws Exception {
         try (PlayedEnsemble ensemble = started()) {
             Stream.of(1, 2).forEach(id -> new PlayedFollower(ensemble.peer(id)));
-            assertThat(ensemble.peer(1).handOver(LAST)).isTrue();
+            assertThat(ensemble.peer(1).transferLeadership(LAST)).isTrue();
             Wait.until("the leader", () -> ensemble.node().raft().isLeaderReady());
             RaftServerImpl server = server(ensemble);
             LeaderStateImpl leader = server.getRole().getLeaderStateNonNull();

@@ -54,7 +54,7 @@ public final class TestNode implements MembershipCallbacks, AutoCloseable {
     public void membersRemembered(List<RaftMember> members) {}
 
     @Override
-    public boolean saysRemoved() {
+    public boolean confirmsRemoval() {
         return isReportedAsRemoved;
     }
 
@@ -64,7 +64,7 @@ public final class TestNode implements MembershipCallbacks, AutoCloseable {
     }
 
     @Override
-    public boolean saysMember() {
+    public boolean confirmsMembership() {
         return false;
     }
 

@@ -88,7 +88,7 @@ public final class Main {
         log.info("starting as process {}, user {}", ProcessHandle.current().pid(), System.getProperty("user.name"));
         try {
             ParsedConfig parsed = ConfigLoader.load(arguments, System.getProperties());
-            parsed.notices().forEach(this::say);
+            parsed.notices().forEach(this::logNotice);
             while (true) {
                 started(PaddockServer.start(parsed.config(), this::halt, new Announcer()));
                 restarts.acquireUninterruptibly();
@@ -166,7 +166,7 @@ public final class Main {
         }
     }
 
-    private void say(Notice notice) {
+    private void logNotice(Notice notice) {
         switch (notice.level()) {
             case INFO -> log.info(notice.text());
             case WARNING -> log.warn(notice.text());

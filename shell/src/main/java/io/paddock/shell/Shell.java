@@ -88,7 +88,7 @@ public final class Shell {
             }
             return run(options);
         } catch (ShellFailure failure) {
-            return CommandRunner.tell(plain, failure);
+            return CommandRunner.report(plain, failure);
         }
     }
 

@@ -141,43 +141,43 @@ public final class WatchTable<W> {
      * Passes each client that must receive {@code change} to {@code teller} once, then removes the one-shot watches
      * that were triggered. The caller must check {@link Change#readers}.
      *
-     * @param teller runs while this table is locked, and before any watch is removed, so that events are sent without
+     * @param notifier runs while this table is locked, and before any watch is removed, so that events are sent without
      *     delay
      * @return the number of removed watches
      */
-    public synchronized int tell(Change change, Consumer<W> teller) {
+    public synchronized int trigger(Change change, Consumer<W> notifier) {
         if (byPath.isEmpty() && sole.isEmpty()) {
             return 0;
         }
         return switch (change.kind()) {
-            case CREATED, DATA_CHANGED -> tell(change.path(), DATA_TABLE, WatchKind.DATA.bit(), true, teller);
+            case CREATED, DATA_CHANGED -> trigger(change.path(), DATA_TABLE, WatchKind.DATA.bit(), true, notifier);
             case DELETED ->
-                tell(
+                trigger(
                         change.path(),
                         DATA_TABLE | CHILD_TABLE,
                         WatchKind.DATA.bit() | WatchKind.CHILDREN.bit(),
                         true,
-                        teller);
-            case CHILDREN_CHANGED -> tell(change.path(), CHILD_TABLE, WatchKind.CHILDREN.bit(), false, teller);
+                        notifier);
+            case CHILDREN_CHANGED -> trigger(change.path(), CHILD_TABLE, WatchKind.CHILDREN.bit(), false, notifier);
         };
     }
 
-    private int tell(String path, int wanted, int oneShot, boolean tellsAncestors, Consumer<W> teller) {
+    private int trigger(String path, int wanted, int oneShot, boolean notifiesAncestors, Consumer<W> notifier) {
         PathWatches<W> watches = find(path);
-        int told;
-        if (tellsAncestors && !recursiveByHash.isEmpty()) {
+        int notified;
+        if (notifiesAncestors && !recursiveByHash.isEmpty()) {
             Set<W> all = new LinkedHashSet<>();
             watches.forEach(wanted, all::add);
             addRecursive(path, all);
-            all.forEach(teller);
-            told = all.size();
+            all.forEach(notifier);
+            notified = all.size();
         } else {
-            told = watches.forEach(wanted, teller);
+            notified = watches.forEach(wanted, notifier);
         }
-        if (told > 0) {
+        if (notified > 0) {
             forget(path, watches, oneShot);
         }
-        return told;
+        return notified;
     }
 
     private void forget(String path, PathWatches<W> watches, int kinds) {

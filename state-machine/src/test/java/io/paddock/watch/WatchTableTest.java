@@ -36,7 +36,7 @@ class WatchTableTest {
 
     private List<String> take(Kind kind, String path) {
         List<String> notified = new ArrayList<>();
-        assertThat(table.tell(new Change(kind, path, 1, Acl.OPEN), notified::add))
+        assertThat(table.trigger(new Change(kind, path, 1, Acl.OPEN), notified::add))
                 .isEqualTo(notified.size());
         return notified;
     }

@@ -366,7 +366,7 @@ public final class PipelinedLogAppender extends LogAppenderBase implements Batch
             notification = newAppendEntriesRequest(callId.getAndIncrement(), true);
         }
         getFollower().updateLastRpcSendTime(true);
-        link.tell(Frame.Kind.APPEND, notification);
+        link.sendOneWay(Frame.Kind.APPEND, notification);
         return Sending.SENT;
     }
 

@@ -66,7 +66,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     private final SocketRpc rpc;
     private final long timeoutNanos;
     private final int self;
-    private final LeaderLossVote succession;
+    private final LeaderLossVote lossVote;
     private final ThreadPoolExecutor threads;
     private final AtomicInteger elections = new AtomicInteger();
     private final AtomicInteger refusals = new AtomicInteger();
@@ -84,7 +84,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         this.rpc = rpc;
         this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         this.self = RatisTypes.serverId(division.getId());
-        this.succession = new LeaderLossVote(self);
+        this.lossVote = new LeaderLossVote(self);
         this.threads = new ThreadPoolExecutor(
                 0,
                 THREADS_MAX,
@@ -200,9 +200,9 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
 
     private boolean claim(RaftPeerId leader, View view) throws InterruptedException, IOException {
         Claim claim = new Claim(self, view.term(), view.last());
-        return succession.promise(claim, nowMs())
+        return lossVote.promise(claim, nowMs())
                 && hasMajority(claim, leader)
-                && succession.holds(claim, nowMs())
+                && lossVote.holds(claim, nowMs())
                 && !rpc.isConnected(leader)
                 && stand(claim, leader);
     }
@@ -321,7 +321,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         if (!rpc.isRefusedBy(leader)) {
             return Optional.of("server " + leader + " does not refuse connections");
         }
-        return succession.promise(claim, nowMs())
+        return lossVote.promise(claim, nowMs())
                 ? Optional.empty()
                 : Optional.of("this server already supports another candidate");
     }

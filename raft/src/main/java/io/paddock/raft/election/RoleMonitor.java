@@ -50,7 +50,7 @@ public final class RoleMonitor {
     private void run() {
         try {
             while (awaitWake()) {
-                tell(look.get());
+                report(look.get());
             }
         } catch (Throwable t) {
             fatal.halt("could not report a leader change", t);
@@ -66,7 +66,7 @@ public final class RoleMonitor {
         return !closed;
     }
 
-    private void tell(Role now) {
+    private void report(Role now) {
         if (!now.isAlive() && !closed) {
             fatal.halt(
                     "replication stopped unexpectedly; an earlier log message has the reason",

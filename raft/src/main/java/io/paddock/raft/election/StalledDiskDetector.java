@@ -83,7 +83,7 @@ public final class StalledDiskDetector {
         /** None: the disk works, or nobody would benefit. */
         GO_ON,
         /** Transfer the leadership. */
-        HAND_OVER,
+        TRANSFER_LEADERSHIP,
         /** Disconnect the clients, so that they connect to other servers. */
         SEND_CLIENTS_AWAY
     }
@@ -113,7 +113,7 @@ public final class StalledDiskDetector {
         stoodMs = 0;
         periods++;
         if (view.leads()) {
-            return Advice.HAND_OVER;
+            return Advice.TRANSFER_LEADERSHIP;
         }
         // Clients must reconnect, so do not disconnect them for a short stall.
         return periods > 1 ? Advice.SEND_CLIENTS_AWAY : Advice.GO_ON;

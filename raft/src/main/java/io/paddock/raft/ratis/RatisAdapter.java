@@ -41,7 +41,7 @@ public final class RatisAdapter extends BaseStateMachine {
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
 
     /** Describes a checkpoint for Ratis, which never sends its files. */
-    private record Told(TermIndex getTermIndex) implements SnapshotInfo {
+    private record CheckpointInfo(TermIndex getTermIndex) implements SnapshotInfo {
         @Override
         public List<FileInfo> getFiles() {
             return List.of();
@@ -69,7 +69,7 @@ public final class RatisAdapter extends BaseStateMachine {
     /** Configurations seen and not yet reached by the apply thread. */
     private final Map<Long, List<RaftMember>> configurations = new ConcurrentHashMap<>();
 
-    private volatile SnapshotInfo told;
+    private volatile SnapshotInfo latestCheckpoint;
     private volatile Checkpoint candidate;
     private volatile boolean closing;
     private long alreadyApplied;
@@ -86,7 +86,7 @@ public final class RatisAdapter extends BaseStateMachine {
         alreadyApplied = state.applied().index();
         volume.restartAfter(checkpoint.index());
         TermIndex at = RatisTypes.termIndex(checkpoint);
-        told = checkpoint.index() < 0 ? null : new Told(at);
+        latestCheckpoint = checkpoint.index() < 0 ? null : new CheckpointInfo(at);
         setLastAppliedTermIndex(at);
     }
 
@@ -164,7 +164,7 @@ public final class RatisAdapter extends BaseStateMachine {
 
     @Override
     public SnapshotInfo getLatestSnapshot() {
-        return told;
+        return latestCheckpoint;
     }
 
     /** Reports the existing checkpoint. Ratis uses the returned index only to purge the log. */
@@ -176,7 +176,7 @@ public final class RatisAdapter extends BaseStateMachine {
                         .includes(made.position().index())) {
             return -1;
         }
-        told = new Told(RatisTypes.termIndex(made.position()));
+        latestCheckpoint = new CheckpointInfo(RatisTypes.termIndex(made.position()));
         return volume.snapshotTaken(made.position().index());
     }
 

@@ -47,7 +47,7 @@ public final class SoleMember {
                     + ", but the configuration lists no other servers: add their server.N lines. If they are lost"
                     + " permanently, set paddock.startAlone=true to run this server alone");
         }
-        if (stoodAlone && !standsAlone && witness.saysMember()) {
+        if (stoodAlone && !standsAlone && witness.confirmsMembership()) {
             throw new IOException(
                     "this server has data, but the other servers have formed an ensemble without it: stop them,"
                             + " remove their data, and start them again once this server is running");

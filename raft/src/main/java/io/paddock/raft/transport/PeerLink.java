@@ -117,8 +117,8 @@ public final class PeerLink implements Closeable {
      *
      * @throws IOException if it could not be sent
      */
-    public void tell(Frame.Kind kind, MessageLite message) throws IOException {
-        connected().tell(kind, message);
+    public void sendOneWay(Frame.Kind kind, MessageLite message) throws IOException {
+        connected().sendOneWay(kind, message);
     }
 
     private Connection connected() throws IOException {
@@ -241,7 +241,7 @@ public final class PeerLink implements Closeable {
             }
         }
 
-        void tell(Frame.Kind kind, MessageLite message) throws IOException {
+        void sendOneWay(Frame.Kind kind, MessageLite message) throws IOException {
             try {
                 channel.send(kind, Frame.NO_ANSWER, history.getAsLong(), message);
             } catch (IOException broken) {

@@ -44,8 +44,8 @@ final class StalledDiskDetectorTest {
         look(leader(7, 9, AHEAD));
 
         assertThat(advice(leader(7, 9, AHEAD), LOOKS - 1)).isEmpty();
-        assertThat(advice(leader(7, 9, AHEAD), 1)).containsExactly(Advice.HAND_OVER);
-        assertThat(advice(leader(7, 9, AHEAD), LOOKS)).containsExactly(Advice.HAND_OVER);
+        assertThat(advice(leader(7, 9, AHEAD), 1)).containsExactly(Advice.TRANSFER_LEADERSHIP);
+        assertThat(advice(leader(7, 9, AHEAD), LOOKS)).containsExactly(Advice.TRANSFER_LEADERSHIP);
     }
 
     @Test
@@ -61,7 +61,7 @@ final class StalledDiskDetectorTest {
     void aStalledLeaderDisconnectsItsClientsAfterTheTransfer() {
         look(leader(7, 8, AHEAD));
 
-        assertThat(advice(leader(7, 8, AHEAD), LOOKS)).containsExactly(Advice.HAND_OVER);
+        assertThat(advice(leader(7, 8, AHEAD), LOOKS)).containsExactly(Advice.TRANSFER_LEADERSHIP);
         assertThat(advice(follower(7, 7), LOOKS)).containsExactly(Advice.SEND_CLIENTS_AWAY);
     }
 
@@ -94,7 +94,7 @@ final class StalledDiskDetectorTest {
 
         assertThat(advice(leader(7, 9, AHEAD), (int) ((WAIT_TIMEOUT_MS - StalledDiskDetector.STEP_MS_MAX) / LOOK_MS)))
                 .isEmpty();
-        assertThat(advice(leader(7, 9, AHEAD), 1)).containsExactly(Advice.HAND_OVER);
+        assertThat(advice(leader(7, 9, AHEAD), 1)).containsExactly(Advice.TRANSFER_LEADERSHIP);
     }
 
     @Test

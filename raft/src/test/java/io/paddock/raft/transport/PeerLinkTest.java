@@ -90,7 +90,7 @@ class PeerLinkTest {
     void aOneWayMessageHasTheNumberZeroAndItsAnswerIsIgnored() throws IOException {
         Heard heard = new Heard();
         ask(Frame.Kind.APPEND, QUESTION, heard);
-        link.tell(Frame.Kind.APPEND, QUESTION);
+        link.sendOneWay(Frame.Kind.APPEND, QUESTION);
         Socket peer = accept();
         DataInputStream in = new DataInputStream(peer.getInputStream());
         in.readNBytes(Integer.BYTES + Frame.HEADER_BYTES + QUESTION.getSerializedSize());
@@ -111,7 +111,7 @@ class PeerLinkTest {
         assertThatThrownBy(() -> link.send(Frame.Kind.APPEND, QUESTION, heard))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no connection to peer");
-        assertThatThrownBy(() -> link.tell(Frame.Kind.APPEND, QUESTION)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> link.sendOneWay(Frame.Kind.APPEND, QUESTION)).isInstanceOf(IOException.class);
         assertThat(heard.losses).isEmpty();
     }
 

@@ -260,7 +260,7 @@ public final class PlayedPeer implements AutoCloseable {
     }
 
     /** Transfers the leadership to the real server. Returns whether that server accepts it. */
-    public boolean handOver(TermIndex last) throws IOException {
+    public boolean transferLeadership(TermIndex last) throws IOException {
         StartLeaderElectionRequestProto request = StartLeaderElectionRequestProto.newBuilder()
                 .setServerRequest(request())
                 .setLeaderLastEntry(last.toProto())

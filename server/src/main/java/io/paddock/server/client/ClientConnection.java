@@ -495,7 +495,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** Like ZooKeeper 3.9.5, replies to an authentication at once, before earlier requests are answered. */
     private void conclude(ClientProof.Conclusion conclusion) {
         dispatch();
-        conclusion.answer().ifPresent(pipeline::tell);
+        conclusion.answer().ifPresent(pipeline::sendFrame);
         if (!conclusion.goesOn()) {
             gate.statistics().count(Counter.AUTH_FAILED_COUNT);
             refusals.log(Refusal.AUTHENTICATION, Refusal.AUTHENTICATION.text(conclusion.reason()));

@@ -7,10 +7,10 @@ import java.util.List;
  *
  * @param listen {@code metricsProvider.httpHost} and {@code metricsProvider.httpPort}; {@link HostPort#NONE} unless ZooKeeper's provider for
  *     Prometheus is asked for
- * @param tellsOfJvm {@code metricsProvider.exportJvmInfo}
+ * @param includesJvm {@code metricsProvider.exportJvmInfo}
  * @param tls the settings for TLS if {@code admin.needClientAuth} requires certificates, or {@link TlsSettings#NONE}
  */
-public record MetricsSettings(HostPort listen, boolean tellsOfJvm, TlsSettings tls) {
+public record MetricsSettings(HostPort listen, boolean includesJvm, TlsSettings tls) {
     private static final String CLASS = "metricsProvider.className";
     static final String PROMETHEUS = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
 

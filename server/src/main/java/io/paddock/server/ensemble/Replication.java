@@ -270,7 +270,7 @@ public final class Replication {
             return;
         }
         try {
-            if (raft.handOver().toCompletableFuture().get(TRANSFER_TIMEOUT_S, TimeUnit.SECONDS)) {
+            if (raft.resign().toCompletableFuture().get(TRANSFER_TIMEOUT_S, TimeUnit.SECONDS)) {
                 LOG.info("transferred the leadership to another server");
             }
         } catch (ExecutionException | TimeoutException failed) {

@@ -139,7 +139,7 @@ public final class OperatorPorts implements AutoCloseable {
         }
         HostPort listen = settings.metrics().listen();
         if (!listen.isNone()) {
-            MetricsPage metrics = new MetricsPage(settings.metrics().tellsOfJvm());
+            MetricsPage metrics = new MetricsPage(settings.metrics().includesJvm());
             pages.add(metrics::serve);
             TlsSettings tls = settings.metrics().tls();
             // Plain HTTP stays open for probes.

@@ -21,9 +21,9 @@ public final class RefusalLog {
     private final ToLongFunction<Counter> counts;
     private final Map<Counter, Supplier<String>> reasons;
     private final Consumer<String> lines;
-    private final Map<Counter, Told> told = new EnumMap<>(Counter.class);
+    private final Map<Counter, Logged> logged = new EnumMap<>(Counter.class);
 
-    private record Told(long count, long nanos) {}
+    private record Logged(long count, long nanos) {}
 
     /**
      * @param counts returns the value of a counter
@@ -40,16 +40,16 @@ public final class RefusalLog {
     /** Logs what is due. */
     public void run(long nowNanos) {
         reasons.forEach((counter, reason) -> {
-            Told last = told.getOrDefault(counter, new Told(0, nowNanos - QUIET_NANOS));
+            Logged last = logged.getOrDefault(counter, new Logged(0, nowNanos - QUIET_NANOS));
             long count = counts.applyAsLong(counter);
             if (count < last.count()) {
                 // An operator has reset the counters.
-                last = new Told(0, last.nanos());
-                told.put(counter, last);
+                last = new Logged(0, last.nanos());
+                logged.put(counter, last);
             }
             if (count > last.count() && nowNanos - last.nanos() >= QUIET_NANOS) {
                 lines.accept(String.format(Locale.ROOT, reason.get(), count - last.count()));
-                told.put(counter, new Told(count, nowNanos));
+                logged.put(counter, new Logged(count, nowNanos));
             }
         });
     }

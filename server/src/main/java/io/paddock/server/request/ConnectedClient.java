@@ -47,7 +47,7 @@ public interface ConnectedClient extends PendingRequest.Requester {
     void answer(PendingRequest request, long zxid, Outbox.Frame frame);
 
     /** Queues a frame that is not a reply, and returns its length. The caller holds the publish lock. */
-    int tell(Outbox.Frame frame);
+    int sendFrame(Outbox.Frame frame);
 
     /**
      * Queues the event of a change. Returns false if the client may not read the znode. Only for the apply thread,

@@ -99,16 +99,17 @@ final class ChildProcess {
     }
 
     private void stop(Process running) throws InterruptedException {
-        List<ProcessHandle> told = family(running.toHandle());
-        told.forEach(ProcessHandle::destroy);
-        long toldAtNanos = System.nanoTime();
+        List<ProcessHandle> signalled = family(running.toHandle());
+        signalled.forEach(ProcessHandle::destroy);
+        long signalledNanos = System.nanoTime();
         long graceNanos = TimeUnit.MILLISECONDS.toNanos(graceMs);
         try {
-            while (told.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() - toldAtNanos < graceNanos) {
+            while (signalled.stream().anyMatch(ProcessHandle::isAlive)
+                    && System.nanoTime() - signalledNanos < graceNanos) {
                 TimeUnit.MILLISECONDS.sleep(LOOK_MS);
             }
         } finally {
-            told.forEach(ChildProcess::kill);
+            signalled.forEach(ChildProcess::kill);
         }
         running.waitFor();
     }

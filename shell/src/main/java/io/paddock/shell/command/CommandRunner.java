@@ -24,26 +24,26 @@ public final class CommandRunner {
         try {
             return run(CommandLineText.words(line));
         } catch (ShellFailure failure) {
-            return tell(host.output(), failure);
+            return report(host.output(), failure);
         }
     }
 
     /** Runs a command given as words, and returns its status. */
     public ExitStatus run(List<String> words) {
-        return words.isEmpty() ? ExitStatus.DONE : unlessLost(host.output(), runAndTell(words));
+        return words.isEmpty() ? ExitStatus.DONE : unlessLost(host.output(), runAndReport(words));
     }
 
-    private ExitStatus runAndTell(List<String> words) {
+    private ExitStatus runAndReport(List<String> words) {
         try {
             runCommand(words);
             return ExitStatus.DONE;
         } catch (ShellFailure failure) {
-            return tell(host.output(), unlessWithoutRoot(failure));
+            return report(host.output(), unlessWithoutRoot(failure));
         } catch (KeeperException e) {
-            return tell(host.output(), unlessWithoutRoot(KeeperFailures.of(e)));
+            return report(host.output(), unlessWithoutRoot(KeeperFailures.of(e)));
         } catch (InterruptedException e) {
             // Do not set the interrupt flag again after Ctrl-C, because it would stop the next command too.
-            return tell(host.output(), new ShellFailure(ExitStatus.INTERRUPTED, "Stopped"));
+            return report(host.output(), new ShellFailure(ExitStatus.INTERRUPTED, "Stopped"));
         }
     }
 
@@ -60,12 +60,12 @@ public final class CommandRunner {
      */
     public static ExitStatus unlessLost(Output output, ExitStatus status) {
         return output.hasLostData()
-                ? tell(output, ShellFailure.refused("Standard output could not be written in full"))
+                ? report(output, ShellFailure.refused("Standard output could not be written in full"))
                 : status;
     }
 
     /** Prints a failure as a remark in the format of the output, and returns its status. */
-    public static ExitStatus tell(Output output, ShellFailure failure) {
+    public static ExitStatus report(Output output, ShellFailure failure) {
         if (failure.getMessage().isEmpty()) {
             return failure.status();
         }

@@ -88,9 +88,9 @@ final class LockCommand implements ShellCommand {
     private boolean holdAndRun(Invocation call, String queue, List<String> program)
             throws KeeperException, InterruptedException {
         try (OtherSession session = call.session().open(call.session().servers())) {
-            String says = "pid " + ProcessHandle.current().pid() + " on "
+            String holder = "pid " + ProcessHandle.current().pid() + " on "
                     + call.host().environment().getOrDefault("HOSTNAME", "?");
-            Contender contender = new Contender(session, queue, says.getBytes(StandardCharsets.UTF_8));
+            Contender contender = new Contender(session, queue, holder.getBytes(StandardCharsets.UTF_8));
             contender.enter();
             hasStood = true;
             long timeoutMs = call.number("--timeout", Long.MAX_VALUE / 1_000_000);

@@ -95,11 +95,11 @@ public final class Apply {
                         Op.delete(change.path(), change.before().version()), change.path(), 0));
             }
         }
-        byte[] says = marker.content().bytesOrNull();
+        byte[] markerData = marker.content().bytesOrNull();
         Op mark = markerThere == null
-                ? Op.create(scope.marker(), says, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
-                : Op.setData(scope.marker(), says, markerThere.stat().getVersion());
-        steps.add(new Batches.Step(mark, scope.marker(), says.length));
+                ? Op.create(scope.marker(), markerData, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
+                : Op.setData(scope.marker(), markerData, markerThere.stat().getVersion());
+        steps.add(new Batches.Step(mark, scope.marker(), markerData.length));
         return steps;
     }
 

@@ -71,7 +71,7 @@ public final class DesiredTree {
     }
 
     /** Returns whether it contains the data of a znode. */
-    boolean saysDataOf(String path) {
+    boolean hasDataOf(String path) {
         Desired desired = znodes.get(path);
         return desired != null && desired.isContentGiven();
     }

@@ -133,7 +133,7 @@ public final class Planner {
                 .map(change -> ZnodePaths.relative(scope.root(), change.path()))
                 .collect(Collectors.toSet());
         marker(actual).map(Marker::secrets).orElse(List.of()).stream()
-                .filter(path -> !removed.contains(path) && !desired.saysDataOf(path))
+                .filter(path -> !removed.contains(path) && !desired.hasDataOf(path))
                 .forEach(secrets::add);
         return List.copyOf(secrets);
     }

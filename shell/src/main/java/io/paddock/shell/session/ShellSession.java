@@ -368,18 +368,18 @@ public final class ShellSession {
     private void setAgain(ZooKeeperAdmin zooKeeper, WatchRegistry.Entry entry) {
         String path = entry.path();
         switch (entry.kind()) {
-            case DATA -> zooKeeper.getData(path, true, (rc, p, ctx, data, stat) -> tellIfLost(rc, entry), null);
+            case DATA -> zooKeeper.getData(path, true, (rc, p, ctx, data, stat) -> reportIfLost(rc, entry), null);
             case EXISTS -> zooKeeper.exists(path, true, (rc, p, ctx, stat) -> {}, null);
-            case CHILDREN -> zooKeeper.getChildren(path, true, (rc, p, ctx, names) -> tellIfLost(rc, entry), null);
+            case CHILDREN -> zooKeeper.getChildren(path, true, (rc, p, ctx, names) -> reportIfLost(rc, entry), null);
             case PERSISTENT ->
-                zooKeeper.addWatch(path, AddWatchMode.PERSISTENT, (rc, p, ctx) -> tellIfLost(rc, entry), null);
+                zooKeeper.addWatch(path, AddWatchMode.PERSISTENT, (rc, p, ctx) -> reportIfLost(rc, entry), null);
             case PERSISTENT_RECURSIVE ->
                 zooKeeper.addWatch(
-                        path, AddWatchMode.PERSISTENT_RECURSIVE, (rc, p, ctx) -> tellIfLost(rc, entry), null);
+                        path, AddWatchMode.PERSISTENT_RECURSIVE, (rc, p, ctx) -> reportIfLost(rc, entry), null);
         }
     }
 
-    private void tellIfLost(int resultCode, WatchRegistry.Entry entry) {
+    private void reportIfLost(int resultCode, WatchRegistry.Entry entry) {
         if (resultCode != 0) {
             watches.remove(entry.path(), List.of(entry.kind()));
             output.remarkAside("The watch on " + entry.path() + " could not be set again (error " + resultCode + ")");

@@ -292,7 +292,7 @@ final class Server implements MembershipCallbacks {
     }
 
     @Override
-    public boolean saysRemoved() {
+    public boolean confirmsRemoval() {
         return othersWho(true) == 0 && othersWho(false) > 0;
     }
 
@@ -302,7 +302,7 @@ final class Server implements MembershipCallbacks {
     }
 
     @Override
-    public boolean saysMember() {
+    public boolean confirmsMembership() {
         return othersWho(true) > 0;
     }
 

@@ -27,7 +27,7 @@ final class JvmMetrics {
 
     private JvmMetrics() {}
 
-    static void tell(PrometheusText metrics) {
+    static void addTo(PrometheusText metrics) {
         memory(metrics);
         collectors(metrics);
         threads(metrics);

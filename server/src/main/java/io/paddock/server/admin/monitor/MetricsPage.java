@@ -12,12 +12,12 @@ public final class MetricsPage {
     private static final String PATH = "/metrics";
     private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final boolean tellsOfJvm;
+    private final boolean includesJvm;
     private volatile Supplier<Page> page = Page::notYet;
 
     /** The page before the server serves clients. */
-    public MetricsPage(boolean tellsOfJvm) {
-        this.tellsOfJvm = tellsOfJvm;
+    public MetricsPage(boolean includesJvm) {
+        this.includesJvm = includesJvm;
     }
 
     /** The page reports on this server from here on. */
@@ -33,7 +33,7 @@ public final class MetricsPage {
             long nowNanos = System.nanoTime() - startNanos;
             Map<Timing, long[]> counts = new EnumMap<>(Timing.class);
             recent.forEach((timing, quantiles) -> counts.put(timing, quantiles.counts(nowNanos)));
-            return new Page(200, CONTENT_TYPE, PrometheusText.of(status, statistics, counts, tellsOfJvm));
+            return new Page(200, CONTENT_TYPE, PrometheusText.of(status, statistics, counts, includesJvm));
         };
     }
 

@@ -17,12 +17,12 @@ import java.util.function.BiConsumer;
 final class MntrFields {
     private final ServerStatus status;
     private final ServerStatistics statistics;
-    private final BiConsumer<String, Object> teller;
+    private final BiConsumer<String, Object> fields;
 
-    private MntrFields(ServerStatus status, ServerStatistics statistics, BiConsumer<String, Object> teller) {
+    private MntrFields(ServerStatus status, ServerStatistics statistics, BiConsumer<String, Object> fields) {
         this.status = status;
         this.statistics = statistics;
-        this.teller = teller;
+        this.fields = fields;
     }
 
     /** The answer to {@code mntr}. */
@@ -46,56 +46,56 @@ final class MntrFields {
     }
 
     /** The current values: numbers, and a few texts. */
-    static void forEachFigure(ServerStatus status, ServerStatistics statistics, BiConsumer<String, Object> teller) {
-        MntrFields monitor = new MntrFields(status, statistics, teller);
+    static void forEachFigure(ServerStatus status, ServerStatistics statistics, BiConsumer<String, Object> fields) {
+        MntrFields monitor = new MntrFields(status, statistics, fields);
         monitor.server();
         monitor.tree();
         monitor.process();
         monitor.ensemble();
-        status.paddockMetrics().forEach(teller);
+        status.paddockMetrics().forEach(fields);
     }
 
     private void server() {
-        teller.accept("version", status.version());
-        teller.accept("server_state", status.mode().text());
+        fields.accept("version", status.version());
+        fields.accept("server_state", status.mode().text());
         if (!status.mode().peerState().isEmpty()) {
-            teller.accept("peer_state", status.mode().peerState());
+            fields.accept("peer_state", status.mode().peerState());
         }
         Summary latency = statistics.latency();
-        teller.accept("avg_latency", latency.average());
-        teller.accept("max_latency", latency.max());
-        teller.accept("min_latency", latency.min());
-        teller.accept("packets_received", statistics.packetsReceived());
-        teller.accept("packets_sent", statistics.packetsSent());
-        teller.accept("num_alive_connections", status.connections().size());
-        teller.accept("outstanding_requests", status.outstandingRequests());
-        teller.accept("uptime", status.uptimeMs());
-        teller.accept("connection_drop_probability", status.connectionDropProbability());
-        teller.accept("last_client_response_size", statistics.responseSizes().last());
-        teller.accept("max_client_response_size", statistics.responseSizes().max());
-        teller.accept("min_client_response_size", statistics.responseSizes().min());
+        fields.accept("avg_latency", latency.average());
+        fields.accept("max_latency", latency.max());
+        fields.accept("min_latency", latency.min());
+        fields.accept("packets_received", statistics.packetsReceived());
+        fields.accept("packets_sent", statistics.packetsSent());
+        fields.accept("num_alive_connections", status.connections().size());
+        fields.accept("outstanding_requests", status.outstandingRequests());
+        fields.accept("uptime", status.uptimeMs());
+        fields.accept("connection_drop_probability", status.connectionDropProbability());
+        fields.accept("last_client_response_size", statistics.responseSizes().last());
+        fields.accept("max_client_response_size", statistics.responseSizes().max());
+        fields.accept("min_client_response_size", statistics.responseSizes().min());
     }
 
     private void tree() {
         ServerStatus.TreeFigures tree = status.tree();
-        teller.accept("znode_count", tree.nodeCount());
-        teller.accept("watch_count", status.watchCount());
-        teller.accept("ephemerals_count", tree.ephemeralCount());
-        teller.accept("approximate_data_size", tree.approximateDataBytes());
-        teller.accept("global_sessions", status.sessionCount());
-        teller.accept("local_sessions", 0);
+        fields.accept("znode_count", tree.nodeCount());
+        fields.accept("watch_count", status.watchCount());
+        fields.accept("ephemerals_count", tree.ephemeralCount());
+        fields.accept("approximate_data_size", tree.approximateDataBytes());
+        fields.accept("global_sessions", status.sessionCount());
+        fields.accept("local_sessions", 0);
     }
 
     private void process() {
-        teller.accept("open_file_descriptor_count", status.fileDescriptors().open());
-        teller.accept("max_file_descriptor_count", status.fileDescriptors().max());
+        fields.accept("open_file_descriptor_count", status.fileDescriptors().open());
+        fields.accept("max_file_descriptor_count", status.fileDescriptors().max());
     }
 
     private void ensemble() {
         if (status.mode() == ServerMode.STANDALONE) {
             return;
         }
-        teller.accept(
+        fields.accept(
                 "quorum_size",
                 status.members().stream()
                         .filter(member -> member.role() == Role.PARTICIPANT)
@@ -104,14 +104,14 @@ final class MntrFields {
             return;
         }
         ServerStatus.LeaderFigures leader = status.leader();
-        teller.accept("leader_uptime", leader.uptimeMs());
-        teller.accept("learners", leader.syncedFollowers() + leader.syncedObservers());
-        teller.accept("synced_followers", leader.syncedFollowers());
-        teller.accept("synced_non_voting_followers", 0);
-        teller.accept("synced_observers", leader.syncedObservers());
-        teller.accept("pending_syncs", leader.pendingSyncs());
-        teller.accept("last_proposal_size", statistics.proposalSizes().last());
-        teller.accept("max_proposal_size", statistics.proposalSizes().max());
-        teller.accept("min_proposal_size", statistics.proposalSizes().min());
+        fields.accept("leader_uptime", leader.uptimeMs());
+        fields.accept("learners", leader.syncedFollowers() + leader.syncedObservers());
+        fields.accept("synced_followers", leader.syncedFollowers());
+        fields.accept("synced_non_voting_followers", 0);
+        fields.accept("synced_observers", leader.syncedObservers());
+        fields.accept("pending_syncs", leader.pendingSyncs());
+        fields.accept("last_proposal_size", statistics.proposalSizes().last());
+        fields.accept("max_proposal_size", statistics.proposalSizes().max());
+        fields.accept("min_proposal_size", statistics.proposalSizes().min());
     }
 }

@@ -24,7 +24,8 @@ final class PrometheusText {
      *
      * @param recent the recent values of each timing that has quantiles
      */
-    static String of(ServerStatus status, ServerStatistics statistics, Map<Timing, long[]> recent, boolean tellsOfJvm) {
+    static String of(
+            ServerStatus status, ServerStatistics statistics, Map<Timing, long[]> recent, boolean includesJvm) {
         PrometheusText metrics = new PrometheusText();
         MntrFields.forEachFigure(status, statistics, (name, value) -> {
             if (value instanceof Number number) {
@@ -37,8 +38,8 @@ final class PrometheusText {
         for (Timing timing : Timing.values()) {
             metrics.timing(timing, statistics.summary(timing), recent.getOrDefault(timing, NONE));
         }
-        if (tellsOfJvm) {
-            JvmMetrics.tell(metrics);
+        if (includesJvm) {
+            JvmMetrics.addTo(metrics);
         }
         return metrics.text.toString();
     }

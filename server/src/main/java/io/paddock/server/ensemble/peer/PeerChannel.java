@@ -231,7 +231,7 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
     }
 
     @Override
-    public boolean saysRemoved() {
+    public boolean confirmsRemoval() {
         List<Standing> answers = standings();
         return answers.contains(Standing.STRANGER) && !answers.contains(Standing.MEMBER);
     }
@@ -242,7 +242,7 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
     }
 
     @Override
-    public boolean saysMember() {
+    public boolean confirmsMembership() {
         return standings().contains(Standing.MEMBER);
     }
 

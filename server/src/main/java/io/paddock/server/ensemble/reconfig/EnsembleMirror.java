@@ -62,11 +62,11 @@ public final class EnsembleMirror {
             return;
         }
         List<RaftMember> members = listed.current(settled.get());
-        EnsembleText told = config.read().ensemble();
-        List<EnsembleMember> wanted = written(members, told);
-        if (wanted.equals(told.members())) {
+        EnsembleText stored = config.read().ensemble();
+        List<EnsembleMember> wanted = written(members, stored);
+        if (wanted.equals(stored.members())) {
             differing = Optional.empty();
-        } else if (differsForLong(members, told.members().isEmpty())) {
+        } else if (differsForLong(members, stored.members().isEmpty())) {
             String lines = new EnsembleText(wanted, 0).lines();
             LOG.info("writing the members to /zookeeper/config: {}", lines.replace('\n', ' '));
             batcher.add(ServerRequester.write(
@@ -79,9 +79,9 @@ public final class EnsembleMirror {
     /** The configuration of a new ensemble is written at once, but only once. */
     private boolean differsForLong(List<RaftMember> members, boolean isNew) {
         long now = System.nanoTime();
-        boolean isNews = !differing.equals(Optional.of(members));
-        boolean isDue = isNews ? isNew : now - differingNanos > WAIT_TIMEOUT_NANOS;
-        if (isNews || isDue) {
+        boolean hasChanged = !differing.equals(Optional.of(members));
+        boolean isDue = hasChanged ? isNew : now - differingNanos > WAIT_TIMEOUT_NANOS;
+        if (hasChanged || isDue) {
             differing = Optional.of(members);
             differingNanos = now;
         }
@@ -89,9 +89,9 @@ public final class EnsembleMirror {
     }
 
     /** Keeps what clients know about unchanged servers, because Raft does not store all of it. */
-    private List<EnsembleMember> written(List<RaftMember> members, EnsembleText told) {
+    private List<EnsembleMember> written(List<RaftMember> members, EnsembleText stored) {
         Map<Integer, EnsembleMember> lines =
-                told.members().stream().collect(Collectors.toMap(EnsembleMember::id, Function.identity()));
+                stored.members().stream().collect(Collectors.toMap(EnsembleMember::id, Function.identity()));
         return members.stream()
                 .map(member -> {
                     EnsembleMember line = lines.get(member.id());

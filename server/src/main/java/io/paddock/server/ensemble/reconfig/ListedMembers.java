@@ -44,7 +44,7 @@ public final class ListedMembers {
     private final AtomicBoolean isBusy = new AtomicBoolean();
     private long lookedNanos = System.nanoTime() - PAUSE_NANOS;
     /** The last warning, which is logged only once. Only for the executor. */
-    private String said = "";
+    private String lastWarning = "";
 
     /**
      * @param self this server's id
@@ -85,8 +85,8 @@ public final class ListedMembers {
     }
 
     private void bring(List<RaftMember> members, MembersLeader changes) {
-        EnsembleText told = config.read().ensemble();
-        if (!RaftMembers.areSame(RaftMembers.raft(told.members()), members)) {
+        EnsembleText stored = config.read().ensemble();
+        if (!RaftMembers.areSame(RaftMembers.raft(stored.members()), members)) {
             // The znode will be written soon, and the next change has to start from it.
             return;
         }
@@ -96,14 +96,14 @@ public final class ListedMembers {
                     + ": " + hindrance.get());
             return;
         }
-        ChangeAnswer answer = changes.change(new ChangeRequest(true, told.version(), wanted(told)));
+        ChangeAnswer answer = changes.change(new ChangeRequest(true, stored.version(), wanted(stored)));
         LOG.info("result of changing the members to servers {}, as the configuration lists them: {}", roster, answer);
-        said = "";
+        lastWarning = "";
     }
 
     private void warn(String text) {
-        if (!text.equals(said)) {
-            said = text;
+        if (!text.equals(lastWarning)) {
+            lastWarning = text;
             LOG.warn("{}", text);
         }
     }
@@ -137,9 +137,9 @@ public final class ListedMembers {
     }
 
     /** Returns the members as clients know them, with the new votes. */
-    private List<EnsembleMember> wanted(EnsembleText told) {
+    private List<EnsembleMember> wanted(EnsembleText stored) {
         Map<Integer, EnsembleMember> known =
-                told.members().stream().collect(Collectors.toMap(EnsembleMember::id, Function.identity()));
+                stored.members().stream().collect(Collectors.toMap(EnsembleMember::id, Function.identity()));
         return listed.stream()
                 .map(line -> known.containsKey(line.id()) ? known.get(line.id()).withRole(line.role()) : line)
                 .toList();

@@ -107,12 +107,12 @@ public final class MembersLeader {
     }
 
     private ChangeAnswer begin(ChangeRequest request) throws InterruptedException {
-        EnsembleText told = config.read().ensemble();
-        if (told.version() != request.version()) {
+        EnsembleText stored = config.read().ensemble();
+        if (stored.version() != request.version()) {
             // This server may be behind the one that sent the request.
-            return told.version() < request.version() ? ChangeAnswer.AGAIN : ChangeAnswer.OUTDATED;
+            return stored.version() < request.version() ? ChangeAnswer.AGAIN : ChangeAnswer.OUTDATED;
         }
-        List<RaftMember> before = RaftMembers.raft(told.members());
+        List<RaftMember> before = RaftMembers.raft(stored.members());
         List<RaftMember> wanted = RaftMembers.raft(sorted(request.wanted()));
         List<RaftMember> now = listed.current(raft.members());
         if (movesAMember(before, wanted)) {
@@ -193,7 +193,7 @@ public final class MembersLeader {
     private ChangeAnswer go(MembersPath path, List<RaftMember> wanted) throws InterruptedException {
         for (List<RaftMember> stop : path.stops()) {
             if (stop.stream().noneMatch(member -> member.id() == self && !member.observer())) {
-                handOver(wanted);
+                transferLeadership(wanted);
                 return ChangeAnswer.AGAIN;
             }
             MembersOutcome outcome = step(stop);
@@ -255,7 +255,7 @@ public final class MembersLeader {
     }
 
     /** Transfers the leadership to a server that will still have a vote. */
-    private void handOver(List<RaftMember> wanted) throws InterruptedException {
+    private void transferLeadership(List<RaftMember> wanted) throws InterruptedException {
         Set<Integer> heirs = raft.members().stream()
                 .filter(member -> member.id() != self && !member.observer())
                 .map(RaftMember::id)

@@ -102,7 +102,7 @@ public final class EntryApplier {
         }
         wakeups.wake();
         if (batcher.leads()) {
-            quotas.tell(decision.excesses(), System.nanoTime());
+            quotas.log(decision.excesses(), System.nanoTime());
         }
         statistics.entryApplied(System.currentTimeMillis() - entry.timeMs());
         batcher.move();

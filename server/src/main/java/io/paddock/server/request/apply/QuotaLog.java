@@ -20,7 +20,7 @@ final class QuotaLog {
     static final int LIMITS_MAX = 1000;
 
     private final Consumer<String> lines;
-    private final Map<String, Long> toldNanos = new HashMap<>();
+    private final Map<String, Long> loggedNanos = new HashMap<>();
 
     /** @param lines receives each line */
     QuotaLog(Consumer<String> lines) {
@@ -28,14 +28,14 @@ final class QuotaLog {
     }
 
     /** Logs these excesses, which have just occurred. */
-    void tell(List<QuotaExcess> excesses, long nowNanos) {
+    void log(List<QuotaExcess> excesses, long nowNanos) {
         for (QuotaExcess excess : excesses) {
-            Long told = toldNanos.get(key(excess));
-            if (told == null || nowNanos - told >= QUIET_NANOS) {
-                if (toldNanos.size() >= LIMITS_MAX) {
-                    toldNanos.clear();
+            Long logged = loggedNanos.get(key(excess));
+            if (logged == null || nowNanos - logged >= QUIET_NANOS) {
+                if (loggedNanos.size() >= LIMITS_MAX) {
+                    loggedNanos.clear();
                 }
-                toldNanos.put(key(excess), nowNanos);
+                loggedNanos.put(key(excess), nowNanos);
                 lines.accept(line(excess));
             }
         }

@@ -30,9 +30,9 @@ final class WatchEvents {
     /** Queues the events for the changes of an outcome. */
     void send(Outcome outcome) {
         for (Change change : outcome.changes()) {
-            int told = watches.tell(change, new Sender(change));
-            if (told > 0) {
-                statistics.measured(timing(change.kind()), told);
+            int notified = watches.trigger(change, new Sender(change));
+            if (notified > 0) {
+                statistics.measured(timing(change.kind()), notified);
             }
         }
     }
@@ -52,7 +52,7 @@ final class WatchEvents {
                 event = ReplyWriter.event(change.kind(), change.path(), change.zxid());
             }
             if (watcher.event(change, event)) {
-                wakeups.addTold(watcher);
+                wakeups.addNotified(watcher);
             }
         }
     }

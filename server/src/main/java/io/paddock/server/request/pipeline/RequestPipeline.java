@@ -213,13 +213,13 @@ public final class RequestPipeline implements ConnectedClient {
     /** Serves a session on this connection without the ensemble, unless the password is known to be wrong. Event loop. */
     public void openReadOnly(long session, Bytes password, int sessionTimeoutMs, boolean withReadOnly) {
         if (!isPasswordOf(session, password)) {
-            tell(ReplyWriter.connected(0, 0, NO_PASSWORD, withReadOnly, true));
+            sendFrame(ReplyWriter.connected(0, 0, NO_PASSWORD, withReadOnly, true));
             link.closeAfterFlush("wrong password for the session");
             return;
         }
         sessionId = session;
         timeoutMs = sessionTimeoutMs;
-        tell(ReplyWriter.connected(sessionTimeoutMs, session, password, withReadOnly, true));
+        sendFrame(ReplyWriter.connected(sessionTimeoutMs, session, password, withReadOnly, true));
     }
 
     /** Returns whether the password is right, or the session unknown here. */
@@ -461,7 +461,7 @@ public final class RequestPipeline implements ConnectedClient {
         }
         if (outcome.error() != ErrorCode.OK) {
             sessionId = 0;
-            tell(ReplyWriter.connected(0, 0, NO_PASSWORD, connectsWithReadOnly, false));
+            sendFrame(ReplyWriter.connected(0, 0, NO_PASSWORD, connectsWithReadOnly, false));
             link.closeAfterFlush("the session does not exist, or the password is wrong");
             return;
         }
@@ -469,7 +469,8 @@ public final class RequestPipeline implements ConnectedClient {
         sessionId = session.id();
         timeoutMs = session.timeoutMs();
         parts.state().attached().put(session.id(), this);
-        tell(ReplyWriter.connected(session.timeoutMs(), session.id(), session.password(), connectsWithReadOnly, false));
+        sendFrame(ReplyWriter.connected(
+                session.timeoutMs(), session.id(), session.password(), connectsWithReadOnly, false));
         loop().execute(() -> link.opened());
     }
 
@@ -478,12 +479,12 @@ public final class RequestPipeline implements ConnectedClient {
         if (isClosed || !AccessCheck.allows(change.readers(), Permission.READ, identities)) {
             return false;
         }
-        parts.statistics().eventMade(tell(event));
+        parts.statistics().eventMade(sendFrame(event));
         return true;
     }
 
     @Override
-    public int tell(Outbox.Frame frame) {
+    public int sendFrame(Outbox.Frame frame) {
         statistics.packetSent();
         parts.statistics().packetSent();
         return outbox.append(frame);

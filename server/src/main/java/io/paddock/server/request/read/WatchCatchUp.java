@@ -103,16 +103,16 @@ final class WatchCatchUp {
             case DATA -> {
                 Znode znode = znode(path, view);
                 if (!znode.exists()) {
-                    tell(Change.Kind.DELETED, path);
+                    addEvent(Change.Kind.DELETED, path);
                 } else if (znode.stat().mzxid() > relativeZxid) {
-                    tell(Change.Kind.DATA_CHANGED, path);
+                    addEvent(Change.Kind.DATA_CHANGED, path);
                 } else {
                     watches.add(path, WatchKind.DATA, client);
                 }
             }
             case CREATION -> {
                 if (znode(path, view).exists()) {
-                    tell(Change.Kind.CREATED, path);
+                    addEvent(Change.Kind.CREATED, path);
                 } else {
                     watches.add(path, WatchKind.DATA, client);
                 }
@@ -120,9 +120,9 @@ final class WatchCatchUp {
             case CHILDREN -> {
                 Znode znode = znode(path, view);
                 if (!znode.exists()) {
-                    tell(Change.Kind.DELETED, path);
+                    addEvent(Change.Kind.DELETED, path);
                 } else if (znode.stat().pzxid() > relativeZxid) {
-                    tell(Change.Kind.CHILDREN_CHANGED, path);
+                    addEvent(Change.Kind.CHILDREN_CHANGED, path);
                 } else {
                     watches.add(path, WatchKind.CHILDREN, client);
                 }
@@ -136,7 +136,7 @@ final class WatchCatchUp {
         return ReadPaths.znode(view, path).orElseThrow();
     }
 
-    private void tell(Change.Kind kind, String path) {
-        client.tell(ReplyWriter.event(kind, path, NO_ZXID));
+    private void addEvent(Change.Kind kind, String path) {
+        client.sendFrame(ReplyWriter.event(kind, path, NO_ZXID));
     }
 }

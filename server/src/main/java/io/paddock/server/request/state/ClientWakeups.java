@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 public final class ClientWakeups {
 
     /** After this many watchers of a loop, it is woken to send their events while the next ones are queued. */
-    public static final int TOLD_MAX = 256;
+    public static final int NOTIFIED_MAX = 256;
 
     private static final int PORTION_BYTES = 256 << 10;
 
@@ -27,14 +27,14 @@ public final class ClientWakeups {
         /** Clients with an answered write or a reached marker, whose next reads may now be answered. */
         private final List<ConnectedClient> answered = new ArrayList<>();
         /** Clients that have events to send. */
-        private List<ConnectedClient> told = new ArrayList<>();
+        private List<ConnectedClient> notified = new ArrayList<>();
 
         private void goOn(PublishLock lock) {
             for (int next = 0; next < answered.size(); ) {
                 next = answerPortion(lock, next);
             }
             answered.forEach(ConnectedClient::flush);
-            told.forEach(ConnectedClient::flush);
+            notified.forEach(ConnectedClient::flush);
         }
 
         /**
@@ -71,13 +71,13 @@ public final class ClientWakeups {
      * Adds a client that has an event to send. If many have, the loop starts sending before the whole entry is
      * published. A client that receives the event and reads the change gets its reply afterwards, like all others.
      */
-    public void addTold(ConnectedClient watcher) {
+    public void addNotified(ConnectedClient watcher) {
         Group group = groupOf(watcher);
-        group.told.add(watcher);
-        if (group.told.size() >= TOLD_MAX) {
-            List<ConnectedClient> told = group.told;
-            group.told = new ArrayList<>(TOLD_MAX);
-            watcher.loop().execute(() -> told.forEach(ConnectedClient::flush));
+        group.notified.add(watcher);
+        if (group.notified.size() >= NOTIFIED_MAX) {
+            List<ConnectedClient> notified = group.notified;
+            group.notified = new ArrayList<>(NOTIFIED_MAX);
+            watcher.loop().execute(() -> notified.forEach(ConnectedClient::flush));
         }
     }
 

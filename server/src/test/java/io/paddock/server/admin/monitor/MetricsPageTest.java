@@ -83,8 +83,8 @@ class MetricsPageTest {
         assertThat(page.page("/", Map.of()).status()).isEqualTo(404);
     }
 
-    private String metrics(boolean tellsOfJvm) {
-        MetricsPage page = new MetricsPage(tellsOfJvm);
+    private String metrics(boolean includesJvm) {
+        MetricsPage page = new MetricsPage(includesJvm);
         page.serve(server, statistics);
         return page.page("/metrics", Map.of()).text();
     }

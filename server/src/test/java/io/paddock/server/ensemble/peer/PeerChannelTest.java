@@ -166,15 +166,15 @@ class PeerChannelTest {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory);
                 TestPeer three = TestPeer.start(3, all, directory)) {
-            assertThat(three.channel().saysRemoved()).isFalse();
+            assertThat(three.channel().confirmsRemoval()).isFalse();
             one.standing(Standing.STRANGER);
-            assertThat(three.channel().saysRemoved()).isTrue();
-            assertThat(three.channel().saysMember()).isFalse();
+            assertThat(three.channel().confirmsRemoval()).isTrue();
+            assertThat(three.channel().confirmsMembership()).isFalse();
             assertThat(three.channel().isDisputed()).isFalse();
             two.standing(Standing.MEMBER);
-            assertThat(three.channel().saysMember()).isTrue();
+            assertThat(three.channel().confirmsMembership()).isTrue();
             assertThat(three.channel().isDisputed()).isTrue();
-            assertThat(three.channel().saysRemoved()).isFalse();
+            assertThat(three.channel().confirmsRemoval()).isFalse();
         }
     }
 

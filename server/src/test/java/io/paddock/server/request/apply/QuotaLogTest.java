@@ -15,7 +15,7 @@ final class QuotaLogTest {
 
     @Test
     void eachExceededLimitIsLoggedWithZooKeepersText() {
-        log.tell(
+        log.log(
                 List.of(
                         new QuotaExcess("/a", Measure.COUNT, 3, 2, false),
                         new QuotaExcess("/a", Measure.BYTES, 30, 20, true),
@@ -32,7 +32,7 @@ final class QuotaLogTest {
     @Test
     void aRepeatedlyExceededLimitIsLoggedOnceAMinute() {
         for (int i = 0; i < 100; i++) {
-            log.tell(List.of(new QuotaExcess("/a", Measure.COUNT, i, 2, false)), i * QuotaLog.QUIET_NANOS / 50);
+            log.log(List.of(new QuotaExcess("/a", Measure.COUNT, i, 2, false)), i * QuotaLog.QUIET_NANOS / 50);
         }
 
         assertThat(lines)
@@ -44,9 +44,9 @@ final class QuotaLogTest {
     @Test
     void theNumberOfRememberedQuotasIsLimited() {
         for (int i = 0; i <= 2 * QuotaLog.LIMITS_MAX; i++) {
-            log.tell(List.of(new QuotaExcess("/a" + i, Measure.COUNT, 3, 2, false)), 7);
+            log.log(List.of(new QuotaExcess("/a" + i, Measure.COUNT, 3, 2, false)), 7);
         }
-        log.tell(List.of(new QuotaExcess("/a0", Measure.COUNT, 3, 2, false)), 7);
+        log.log(List.of(new QuotaExcess("/a0", Measure.COUNT, 3, 2, false)), 7);
 
         assertThat(lines).hasSize(2 * QuotaLog.LIMITS_MAX + 2);
     }

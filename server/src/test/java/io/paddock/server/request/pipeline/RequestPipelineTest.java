@@ -144,7 +144,7 @@ class RequestPipelineTest {
         writer.send(OneServer.create("/a"));
         server.applyAll();
         List<Client> watchers = new ArrayList<>();
-        for (int i = 0; i < 2 * ClientWakeups.TOLD_MAX + 1; i++) {
+        for (int i = 0; i < 2 * ClientWakeups.NOTIFIED_MAX + 1; i++) {
             Client watcher = server.client();
             watcher.send(new Call.GetData("/a", true));
             watchers.add(watcher);

@@ -149,12 +149,12 @@ public sealed interface Contestant extends AutoCloseable {
         private static void awaitMembersKnown(ServerProcess leader) throws IOException, InterruptedException {
             Deadline deadline = Deadline.in(TIMEOUT);
             try (RawClient client = RawClient.openSession(leader.address(), (int) TIMEOUT.toMillis())) {
-                deadline.await(leader + " lists the members", () -> tellsMembers(client, deadline));
+                deadline.await(leader + " lists the members", () -> reportsMembers(client, deadline));
                 client.call(Requests.closeSession(2), deadline);
             }
         }
 
-        private static boolean tellsMembers(RawClient client, Deadline deadline) throws InterruptedException {
+        private static boolean reportsMembers(RawClient client, Deadline deadline) throws InterruptedException {
             try {
                 Received.Reply reply = client.call(Requests.getData(1, CONFIG), deadline);
                 return reply.body().text().contains("version=");

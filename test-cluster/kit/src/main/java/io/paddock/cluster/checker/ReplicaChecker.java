@@ -30,29 +30,29 @@ public final class ReplicaChecker {
     public static void awaitEqual(List<FourLetterClient> servers, Deadline deadline) throws InterruptedException {
         long[] atLeast = {-1};
         deadline.await("all servers report equal digests of one index", () -> {
-            List<NavigableMap<Long, String>> told = tell(servers);
-            if (told.size() < servers.size()) {
+            List<NavigableMap<Long, String>> reported = digestsOf(servers);
+            if (reported.size() < servers.size()) {
                 return false;
             }
             if (atLeast[0] < 0) {
                 atLeast[0] =
-                        told.stream().mapToLong(NavigableMap::lastKey).max().orElseThrow();
+                        reported.stream().mapToLong(NavigableMap::lastKey).max().orElseThrow();
             }
-            OptionalLong common = newestEqual(told);
+            OptionalLong common = newestEqual(reported);
             return common.isPresent() && common.getAsLong() >= atLeast[0];
         });
     }
 
-    private static List<NavigableMap<Long, String>> tell(List<FourLetterClient> servers) {
-        List<NavigableMap<Long, String>> told = new ArrayList<>();
+    private static List<NavigableMap<Long, String>> digestsOf(List<FourLetterClient> servers) {
+        List<NavigableMap<Long, String>> reported = new ArrayList<>();
         for (FourLetterClient server : servers) {
             try {
-                told.add(byIndex(server.digests()));
+                reported.add(byIndex(server.digests()));
             } catch (IOException silent) {
                 return List.of();
             }
         }
-        return told;
+        return reported;
     }
 
     /** Parses the answer of one server into digests by index. */
@@ -68,14 +68,14 @@ public final class ReplicaChecker {
     }
 
     /** Returns the newest index that all servers report. Compares their digests at every common index. */
-    static OptionalLong newestEqual(List<NavigableMap<Long, String>> told) {
+    static OptionalLong newestEqual(List<NavigableMap<Long, String>> reported) {
         OptionalLong newest = OptionalLong.empty();
-        for (Map.Entry<Long, String> entry : told.get(0).entrySet()) {
+        for (Map.Entry<Long, String> entry : reported.get(0).entrySet()) {
             long index = entry.getKey();
-            if (told.stream().allMatch(one -> one.containsKey(index))) {
-                if (told.stream().anyMatch(one -> !one.get(index).equals(entry.getValue()))) {
+            if (reported.stream().allMatch(one -> one.containsKey(index))) {
+                if (reported.stream().anyMatch(one -> !one.get(index).equals(entry.getValue()))) {
                     throw new IllegalStateException("expected equal digests at index " + index + " but got "
-                            + told.stream().map(one -> one.get(index)).toList());
+                            + reported.stream().map(one -> one.get(index)).toList());
                 }
                 newest = OptionalLong.of(index);
             }

@@ -122,17 +122,17 @@ final class ClassArchive {
     }
 
     private void make(Path archive) throws IOException, InterruptedException {
-        Path beside = archive.resolveSibling(
+        Path temporary = archive.resolveSibling(
                 archive.getFileName() + "." + ProcessHandle.current().pid());
         try {
-            recorder.record(beside);
+            recorder.record(temporary);
             try {
-                Files.move(beside, archive, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(temporary, archive, StandardCopyOption.ATOMIC_MOVE);
             } catch (AtomicMoveNotSupportedException e) {
                 throw new IOException("expected a file system with atomic renames", e);
             }
         } finally {
-            Files.deleteIfExists(beside);
+            Files.deleteIfExists(temporary);
         }
     }
 

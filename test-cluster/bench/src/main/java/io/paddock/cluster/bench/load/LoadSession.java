@@ -227,7 +227,7 @@ final class LoadSession implements FrameParser.Listener {
     public void frame(int xid, int error, int length) throws IOException {
         if (xid < 0) {
             if (xid == Xid.EVENT) {
-                work.told();
+                work.notified();
             }
             return;
         }

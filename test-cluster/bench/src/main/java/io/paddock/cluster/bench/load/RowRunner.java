@@ -37,13 +37,13 @@ public record RowRunner(Ground ground, String root, Span span, int watchers) {
                 try (LoadRun run = LoadRun.prepare(ground, row.spec(sessions, keyspace), path);
                         LargeReader reader =
                                 LargeReader.start(ground.addresses().get(0), path + "-large")) {
-                    yield besideLargeReads(run, reader);
+                    yield nextToLargeReads(run, reader);
                 }
             }
         };
     }
 
-    private Figures besideLargeReads(LoadRun run, LargeReader reader) {
+    private Figures nextToLargeReads(LoadRun run, LargeReader reader) {
         long before = reader.answers();
         long start = System.nanoTime();
         Figures figures = run.measure(span);

@@ -33,7 +33,7 @@ final class WatchRun {
     private final Ground ground;
     private final int watchers;
     private final byte[] znode;
-    private int told;
+    private int notified;
 
     WatchRun(Ground ground, int watchers, String root) {
         this.ground = ground;
@@ -72,13 +72,13 @@ final class WatchRun {
     }
 
     private double fire(LoadLoop loop, Duration quiet) {
-        told = 0;
+        notified = 0;
         loop.perform("setting the watches", session -> session == 0 ? Work.NONE : new Watcher(), 1, TIMEOUT);
         loop.runFor(quiet);
         long start = System.nanoTime();
         loop.sessions().get(0).perform(Work.once(this::change), 1);
         loop.sessions().get(0).tick(start);
-        loop.runUntil("the events of all watchers", () -> told >= watchers, TIMEOUT);
+        loop.runUntil("the events of all watchers", () -> notified >= watchers, TIMEOUT);
         double took = (System.nanoTime() - start) / NANOS_PER_MS;
         // The events may arrive before the reply to the write.
         loop.runUntil("the reply to the write", () -> loop.sessions().get(0).isIdle(), TIMEOUT);
@@ -112,8 +112,8 @@ final class WatchRun {
         }
 
         @Override
-        public void told() {
-            told++;
+        public void notified() {
+            notified++;
         }
     }
 }

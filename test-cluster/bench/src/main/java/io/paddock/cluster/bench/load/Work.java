@@ -46,7 +46,7 @@ interface Work {
     default void replied(Kind kind, int error, int bytes) {}
 
     /** Handles a watch event. */
-    default void told() {}
+    default void notified() {}
 
     /** Handles a new connection of the session. Requests that were in flight on the previous connection are lost. */
     default void opened(LoadSession session) {}
