@@ -53,6 +53,9 @@ import org.junit.jupiter.api.Test;
  */
 final class ExtremeRequestsTest {
 
+    private static final long MINUTES = Long.getLong("extreme.minutes", 0);
+    private static final boolean IS_LONG_RUN = MINUTES > 0 || System.getProperty("extreme.rounds") != null;
+
     private static final EnsembleSettings SETTINGS = EnsembleSettings.of(ServerKind.PADDOCK, 3)
             .withConfig("maxSessionTimeout", Integer.toString(Sender.SESSION_TIMEOUT_MS))
             .withJvmArgument("-Dzookeeper.extendedTypesEnabled=true")
@@ -74,7 +77,8 @@ final class ExtremeRequestsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        ensemble = LocalEnsemble.start(SETTINGS);
+        ensemble = LocalEnsemble.start(
+                IS_LONG_RUN ? SETTINGS.withJvmDefaults().withJvmArgument("-XX:+UseParallelGC") : SETTINGS);
         soon().await(
                         "the new ensemble writes the newest format",
                         () -> ensemble.servers().stream()
@@ -90,9 +94,8 @@ final class ExtremeRequestsTest {
     @Test
     void allServersSurviveExtremeRequestsAndRestartWithAnEmptyBudget() throws Exception {
         try {
-            long minutes = Long.getLong("extreme.minutes", 0);
-            if (minutes > 0 || System.getProperty("extreme.rounds") != null) {
-                search(minutes, Long.getLong("extreme.seed", System.nanoTime()));
+            if (IS_LONG_RUN) {
+                search(MINUTES, Long.getLong("extreme.seed", System.nanoTime()));
             } else {
                 runTheCostliestPairs();
             }
