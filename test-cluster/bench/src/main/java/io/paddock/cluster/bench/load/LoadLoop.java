@@ -144,6 +144,15 @@ final class LoadLoop implements AutoCloseable {
         }
     }
 
+    /** Runs for the measured time of the span, and in its overtime until the condition holds. */
+    void runFor(Span span, BooleanSupplier isComplete) {
+        runFor(span.measured());
+        long end = System.nanoTime() + span.overtime().toNanos();
+        while (System.nanoTime() - end < 0 && !isComplete.getAsBoolean()) {
+            turn(TICK_NANOS);
+        }
+    }
+
     private void turn(long nanosMax) {
         try {
             // Rounded up, because a time-out of 0 would wait without a limit.

@@ -4,6 +4,7 @@ import io.paddock.cluster.bench.measure.Figures;
 import io.paddock.cluster.bench.measure.Metric;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -85,17 +86,18 @@ public final class LoadRun implements AutoCloseable {
      * Applies the load for this time and returns the figures. Requests that are in flight at the end stay in flight.
      */
     public Figures measure(Span span) {
+        return measure(span, () -> true);
+    }
+
+    /** Does the same, and also uses the overtime while another client has not been served. */
+    Figures measure(Span span, BooleanSupplier isOtherServed) {
         loop.tally().reset();
         loop.assign(session -> new MixedWork(spec, root, session), spec.depth());
         loop.runFor(span.settling());
-        return measureOn(span.measured());
-    }
-
-    private Figures measureOn(Duration wanted) {
         CpuSpan cpu = CpuSpan.start(ground);
         long start = System.nanoTime();
         loop.tally().startMeasuring(start);
-        loop.runFor(wanted);
+        loop.runFor(span, () -> loop.tally().hasMeasured(spec.mix()) && isOtherServed.getAsBoolean());
         long end = System.nanoTime();
         loop.tally().stopMeasuring(end);
         return cpu.figures(loop.tally(), Duration.ofNanos(end - start));

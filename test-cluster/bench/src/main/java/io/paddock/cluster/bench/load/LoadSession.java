@@ -291,12 +291,17 @@ final class LoadSession implements FrameParser.Listener {
                 }
             }
             case CONNECTING, SHAKING_HANDS -> {
-                if (nowNanos - stateNanos > CONNECT_NANOS_MAX) {
+                if (nowNanos - stateNanos > connectNanosMax()) {
                     lost(new IOException("no answer to the handshake"), nowNanos);
                 }
             }
             case OPEN -> tickOpen(nowNanos);
         }
+    }
+
+    /** Giving up early helps only if there is another server to try. */
+    private long connectNanosMax() {
+        return ground.servers().size() > 1 ? CONNECT_NANOS_MAX : TimeUnit.MILLISECONDS.toNanos(ground.timeoutMs());
     }
 
     private void tickOpen(long nowNanos) {

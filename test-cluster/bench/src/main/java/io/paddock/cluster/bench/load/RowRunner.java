@@ -46,7 +46,7 @@ public record RowRunner(Ground ground, String root, Span span, int watchers) {
     private Figures nextToLargeReads(LoadRun run, LargeReader reader) {
         long before = reader.answers();
         long start = System.nanoTime();
-        Figures figures = run.measure(span);
+        Figures figures = run.measure(span, () -> reader.answers() > before);
         return figures.with(Metric.LARGE_READS, reader.rateSince(before, Duration.ofNanos(System.nanoTime() - start)));
     }
 

@@ -30,7 +30,7 @@ final class SessionRun {
             CpuSpan cpu = CpuSpan.start(ground);
             long start = System.nanoTime();
             loop.tally().startMeasuring(start);
-            loop.runFor(span.measured());
+            loop.runFor(span, () -> loop.tally().operations() > 0);
             long end = System.nanoTime();
             loop.tally().stopMeasuring(end);
             isOver = true;

@@ -96,6 +96,12 @@ final class Tally {
         return reads.getTotalCount() + writes.getTotalCount();
     }
 
+    /** Returns whether each kind of request in this mix has been measured. */
+    boolean hasMeasured(Mix mix) {
+        return (mix.writePercent() == 0 || writes.getTotalCount() > 0)
+                && (mix.writePercent() == 100 || reads.getTotalCount() > 0);
+    }
+
     /** Returns the longest time without an answered write during the measurement. */
     Duration longestGap() {
         return Duration.ofNanos(longestGapNanos);

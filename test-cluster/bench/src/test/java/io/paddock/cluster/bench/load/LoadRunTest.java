@@ -10,7 +10,6 @@ import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -24,8 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the load with a real server. No test depends on the server's speed. */
 final class LoadRunTest {
-    private static final Span SHORT = new Span(Duration.ofMillis(50), Duration.ofMillis(500));
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Span SHORT = new Span(Duration.ofMillis(50), Duration.ofMillis(500), Duration.ofMinutes(1));
     private static final Keyspace KEYSPACE = new Keyspace(5, 100, false);
     private static final int SESSIONS = 4;
     private static final int WATCHERS = 30;
@@ -47,15 +45,8 @@ final class LoadRunTest {
         return new ProcessGround(ensemble.servers());
     }
 
-    /**
-     * Repeats the run until an operation has completed, because a busy machine may stall for the whole of a short run.
-     */
-    private static Figures runUntilSomethingIsDone(Row row, Keyspace keyspace) {
-        Deadline deadline = Deadline.in(TIMEOUT);
-        Figures figures;
-        do {
-            figures = new RowRunner(ground(), newRoot(), SHORT, WATCHERS).run(row, SESSIONS, keyspace, "x");
-        } while (figures.value(Metric.OPERATIONS).orElse(0) == 0 && !deadline.hasPassed());
+    private static Figures run(Row row, Keyspace keyspace) {
+        Figures figures = new RowRunner(ground(), newRoot(), SHORT, WATCHERS).run(row, SESSIONS, keyspace, "x");
         assertThat(figures.value(Metric.OPERATIONS).orElse(0)).isPositive();
         return figures;
     }
@@ -83,13 +74,27 @@ final class LoadRunTest {
             names = {"WATCH", "SESSION"},
             mode = EnumSource.Mode.EXCLUDE)
     void everyRowOfRequestsIsAnsweredWithoutErrors(Row row) {
-        Figures figures = runUntilSomethingIsDone(row, KEYSPACE);
+        Figures figures = run(row, KEYSPACE);
 
         assertThat(figures.value(Metric.ERRORS)).hasValue(0);
         boolean hasWrites = row != Row.R16 && row != Row.R100;
         boolean hasReads = !hasWrites || row == Row.M16 || row == Row.LARGE;
         assertThat(figures.value(Metric.WRITE_P999).isPresent()).isEqualTo(hasWrites);
         assertThat(figures.value(Metric.READ_P999).isPresent()).isEqualTo(hasReads);
+        assertThat(figures.value(Metric.LARGE_READS).orElse(0) > 0).isEqualTo(row == Row.LARGE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Row.class,
+            names = {"ONE", "LARGE", "SESSION"})
+    void aMeasurementWithoutAnswersContinuesInItsOvertime(Row row) {
+        Span instant = new Span(Duration.ZERO, Duration.ofNanos(1), SHORT.overtime());
+
+        Figures figures = new RowRunner(ground(), newRoot(), instant, WATCHERS).run(row, SESSIONS, KEYSPACE, "x");
+
+        assertThat(figures.value(Metric.WRITE_P999)).isPresent();
+        assertThat(figures.value(Metric.READ_P999).isPresent()).isEqualTo(row == Row.LARGE);
         assertThat(figures.value(Metric.LARGE_READS).orElse(0) > 0).isEqualTo(row == Row.LARGE);
     }
 
@@ -103,7 +108,7 @@ final class LoadRunTest {
 
     @Test
     void sessionsAreOpenedAndClosed() {
-        Figures figures = runUntilSomethingIsDone(Row.SESSION, KEYSPACE);
+        Figures figures = run(Row.SESSION, KEYSPACE);
 
         assertThat(figures.value(Metric.ERRORS)).hasValue(0);
     }
@@ -112,7 +117,7 @@ final class LoadRunTest {
     void allSessionsWorkBelowASharedParent() {
         Keyspace shared = new Keyspace(50, 10, true);
 
-        Figures figures = runUntilSomethingIsDone(Row.M16, shared);
+        Figures figures = run(Row.M16, shared);
 
         assertThat(figures.value(Metric.ERRORS)).hasValue(0);
     }

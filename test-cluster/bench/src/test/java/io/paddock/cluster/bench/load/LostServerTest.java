@@ -44,7 +44,7 @@ final class LostServerTest {
             String reason = run.errorText();
             ensemble.server(1).start();
             ensemble.awaitServing();
-            Figures back = run.measure(new Span(Duration.ofSeconds(1), Duration.ofMillis(300)));
+            Figures back = run.measure(new Span(Duration.ZERO, Duration.ofMillis(300), Duration.ofMinutes(1)));
 
             // Each of the three sessions had requests in flight, or at least one refused attempt to connect.
             assertThat(lost.value(Metric.ERRORS).orElse(0)).isGreaterThanOrEqualTo(3);
