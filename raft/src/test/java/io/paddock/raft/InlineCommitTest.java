@@ -27,7 +27,8 @@ final class InlineCommitTest {
 
     @Test
     void eitherOfTwoFollowersIsEnoughForACommit() throws Exception {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, LogLimits.USUAL).start()) {
             leaveOutEachFollower(ensemble);
         }
     }
@@ -38,7 +39,8 @@ final class InlineCommitTest {
      */
     @Test
     void eitherFollowerIsEnoughAlsoIfNeitherHasClients() throws Exception {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, LogLimits.USUAL).start()) {
             ensemble.running().forEach(node -> node.state().loseClients());
             ensemble.awaitEverywhere(RaftNodeTest.writeMany(ensemble.leader(), "x", 200));
 

@@ -46,11 +46,15 @@ class LatestMembersTest {
 
     @Test
     void aServerThatCannotStoreItsMembersStops() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL)) {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode node = ensemble.node(1);
             node.start(StartMode.FOUNDING);
             // A directory at the path of the temporary file that would replace the old one.
             Files.createDirectories(node.settings().logDirectory().resolve(MEMBERS_FILE + ".tmp"));
+
+            // Nothing is committed before a second voter runs.
+            ensemble.node(2).start(StartMode.FOUNDING);
+            ensemble.node(3).start(StartMode.FOUNDING);
 
             Wait.until("the halt", () -> !node.halts().isEmpty());
         }

@@ -45,6 +45,9 @@ final class PlayedLeader implements Closeable {
     /** The time-out of a real leader. */
     private static final int ANSWER_MS = 3_000;
 
+    /** The time-out for requests that the test sends only once. Their answers wait for the disk. */
+    private static final int ONLY_ANSWER_MS = 60_000;
+
     private static final ClientId CLIENT = ClientId.randomId();
 
     private final int id;
@@ -85,6 +88,10 @@ final class PlayedLeader implements Closeable {
      * before {@code first}.
      */
     AppendEntriesReplyProto append(long first, long last, long commit) throws IOException {
+        return append(first, last, commit, ONLY_ANSWER_MS);
+    }
+
+    private AppendEntriesReplyProto append(long first, long last, long commit, int timeoutMs) throws IOException {
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(request())
                 .setLeaderTerm(term)
@@ -98,21 +105,23 @@ final class PlayedLeader implements Closeable {
         for (long index = first; index <= last; index++) {
             request.addEntries(entry(index));
         }
-        return send(request);
+        return send(request, timeoutMs);
     }
 
     /** Sends one entry that sets these members. */
     AppendEntriesReplyProto appendMembers(long index, List<RaftMember> members) throws IOException {
-        return send(AppendEntriesRequestProto.newBuilder()
-                .setServerRequest(request())
-                .setLeaderTerm(term)
-                .setLeaderCommit(0)
-                .setPreviousLog(position(index - 1).toProto())
-                .addEntries(members(index, members)));
+        return send(
+                AppendEntriesRequestProto.newBuilder()
+                        .setServerRequest(request())
+                        .setLeaderTerm(term)
+                        .setLeaderCommit(0)
+                        .setPreviousLog(position(index - 1).toProto())
+                        .addEntries(members(index, members)),
+                ONLY_ANSWER_MS);
     }
 
-    private AppendEntriesReplyProto send(AppendEntriesRequestProto.Builder request) throws IOException {
-        return AppendEntriesReplyProto.parseFrom(ask(APPEND, request.build()));
+    private AppendEntriesReplyProto send(AppendEntriesRequestProto.Builder request, int timeoutMs) throws IOException {
+        return AppendEntriesReplyProto.parseFrom(ask(APPEND, request.build(), timeoutMs));
     }
 
     /**
@@ -125,7 +134,7 @@ final class PlayedLeader implements Closeable {
                 .setCandidateTerm(term + 1)
                 .setCandidateLastEntry(position(last).toProto())
                 .build();
-        return RequestVoteReplyProto.parseFrom(ask(VOTE, request))
+        return RequestVoteReplyProto.parseFrom(ask(VOTE, request, ONLY_ANSWER_MS))
                 .getServerReply()
                 .getSuccess();
     }
@@ -138,7 +147,8 @@ final class PlayedLeader implements Closeable {
                 .setCandidateLastEntry(position(last).toProto())
                 .setPreVote(true)
                 .build();
-        return RequestVoteReplyProto.parseFrom(ask(VOTE, request)).getShouldShutdown();
+        return RequestVoteReplyProto.parseFrom(ask(VOTE, request, ONLY_ANSWER_MS))
+                .getShouldShutdown();
     }
 
     /** Notifies the follower that the log begins at {@code first} and that a snapshot contains the earlier entries. */
@@ -150,7 +160,7 @@ final class PlayedLeader implements Closeable {
                         .setFirstAvailableTermIndex(position(first).toProto()))
                 .setLastRaftConfigurationLogEntryProto(entry(0))
                 .build();
-        return InstallSnapshotReplyProto.parseFrom(ask(SNAPSHOT_NOTICE, notice));
+        return InstallSnapshotReplyProto.parseFrom(ask(SNAPSHOT_NOTICE, notice, ANSWER_MS));
     }
 
     /**
@@ -168,7 +178,7 @@ final class PlayedLeader implements Closeable {
                     next[0] = hasSnapshot(reply) ? reply.getSnapshotIndex() + 1 : next[0];
                     return false;
                 }
-                AppendEntriesReplyProto reply = append(next[0], last, last);
+                AppendEntriesReplyProto reply = append(next[0], last, last, ANSWER_MS);
                 answer[0] = reply.getResult() + ", next " + reply.getNextIndex();
                 if (reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
                     return reply.getFollowerCommit() >= last;
@@ -228,13 +238,13 @@ final class PlayedLeader implements Closeable {
     }
 
     /** Sends a request and returns the reply. Reconnects if the previous connection is broken. */
-    private byte[] ask(int kind, MessageLite question) throws IOException {
+    private byte[] ask(int kind, MessageLite question, int timeoutMs) throws IOException {
         if (socket == null) {
             socket = new Socket(
                     InetAddress.getLoopbackAddress(), follower.settings().self().raftPort());
-            socket.setSoTimeout(ANSWER_MS);
         }
         try {
+            socket.setSoTimeout(timeoutMs);
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
             out.writeInt(HEADER_BYTES + question.getSerializedSize());
             out.writeByte(kind);

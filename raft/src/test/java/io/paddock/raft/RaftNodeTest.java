@@ -50,7 +50,8 @@ class RaftNodeTest {
 
     @Test
     void everyServerAppliesTheSameEntriesInTheSameOrder() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, LogLimits.USUAL).start()) {
             List<String> written = writeMany(ensemble.leader(), "x", 200);
 
             ensemble.awaitEverywhere(written);
@@ -59,7 +60,8 @@ class RaftNodeTest {
 
     @Test
     void followersLearnOfACommitAlsoIfNoFurtherEntryCarriesTheNotification() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
             leader.state().expectMore();
 
@@ -74,14 +76,16 @@ class RaftNodeTest {
 
     @Test
     void aFollowerRefusesProposals() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, LogLimits.USUAL).start()) {
             assertThat(ensemble.follower().write("a")).isEqualTo(SubmitOutcome.NOT_LEADER);
         }
     }
 
     @Test
     void anotherServerLeadsWhenTheLeaderStopsAndNothingIsLost() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, LogLimits.USUAL).start()) {
             TestNode first = ensemble.leader();
             List<String> written = writeMany(first, "x", 50);
 
@@ -97,7 +101,8 @@ class RaftNodeTest {
 
     @Test
     void serversThatMovedFindEachOtherAtTheConfiguredAddresses() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, LogLimits.USUAL).start()) {
             List<String> written = writeMany(ensemble.leader(), "x", 20);
             ensemble.awaitEverywhere(written);
             for (TestNode node : ensemble.running()) {
@@ -112,7 +117,8 @@ class RaftNodeTest {
 
     @Test
     void aConnectionWithAForeignProtocolIsClosedWithoutHarm() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
             for (byte[] junk : List.of(
                     "GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII),

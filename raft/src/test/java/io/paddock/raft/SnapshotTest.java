@@ -33,7 +33,8 @@ class SnapshotTest {
 
     @Test
     void aDeadFollowerDoesNotStopThePurgeAndCatchesUpFromASnapshot() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, TestEnsemble.SMALL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, TestEnsemble.SMALL).start()) {
             TestNode away = ensemble.follower();
             TestNode leader = ensemble.leader();
             List<String> written = new ArrayList<>(RaftNodeTest.writeMany(leader, "x", 5));
@@ -53,7 +54,8 @@ class SnapshotTest {
 
     @Test
     void aFollowerThatWasAwayForAShortTimeCatchesUpFromTheLog() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, LogLimits.USUAL).start()) {
             TestNode away = ensemble.follower();
             TestNode leader = ensemble.leader();
             away.stop();

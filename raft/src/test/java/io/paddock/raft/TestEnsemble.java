@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -22,6 +24,7 @@ public final class TestEnsemble implements AutoCloseable {
     private volatile IntFunction<CheckpointSource> sources = id -> this::copy;
     private final RaftTimeouts timeouts;
     private static final RaftTimeouts QUICK = new RaftTimeouts(1_000, 2_000, 100, 400);
+    private static final RaftTimeouts STEADY = new RaftTimeouts(10_000, 15_000, 50, 400);
 
     private final Path directory;
     private final LogLimits limits;
@@ -43,6 +46,11 @@ public final class TestEnsemble implements AutoCloseable {
         this.directory = directory;
         this.limits = limits;
         this.members = members;
+    }
+
+    /** Creates three voters that keep their leader also if this process or its disk stalls for some seconds. */
+    public static TestEnsemble steady(Path directory, LogLimits limits) {
+        return new TestEnsemble(directory, 3, 0, limits, STEADY);
     }
 
     private static List<RaftMember> newMembers(int voters, int observers) {
@@ -158,25 +166,23 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Waits for a leader that is ready and that all running servers know. */
     public TestNode leader() {
-        Wait.until(
+        return awaitLeader(
                 "a leader that all know",
-                () -> running().stream().anyMatch(TestEnsemble::leads)
-                        && running().stream()
-                                        .map(n -> n.raft().leader())
-                                        .distinct()
-                                        .count()
-                                == 1);
-        return running().stream().filter(TestEnsemble::leads).findFirst().orElseThrow();
+                () -> running().stream().map(n -> n.raft().leader()).distinct().count() == 1);
     }
 
     /** Waits for a leader that is ready, even if other servers do not know it. */
     TestNode leading() {
-        Wait.until("a leader", () -> running().stream().anyMatch(TestEnsemble::leads));
-        return running().stream().filter(TestEnsemble::leads).findFirst().orElseThrow();
+        return awaitLeader("a leader", () -> true);
     }
 
-    private static boolean leads(TestNode node) {
-        return node.raft().isLeaderReady();
+    private TestNode awaitLeader(String what, BooleanSupplier condition) {
+        AtomicReference<Optional<TestNode>> found = new AtomicReference<>(Optional.empty());
+        Wait.until(what, () -> {
+            found.set(running().stream().filter(n -> n.raft().isLeaderReady()).findFirst());
+            return found.get().isPresent() && condition.getAsBoolean();
+        });
+        return found.get().orElseThrow();
     }
 
     /** Returns a server that does not lead. */

@@ -27,7 +27,8 @@ class CatchUpTest {
     void aFollowerThatWasAwayPastThePurgeCatchesUpThroughThePeerChannel() throws IOException {
         Map<Integer, PeerAddress> all = TestPeer.addresses(3);
         Map<Integer, TestPeer> peers = new HashMap<>();
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, TestEnsemble.SMALL).start()) {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, TestEnsemble.SMALL).start()) {
             for (int id = 1; id <= 3; id++) {
                 peers.put(
                         id,
