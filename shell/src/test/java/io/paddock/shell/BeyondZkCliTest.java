@@ -90,7 +90,7 @@ class BeyondZkCliTest {
         CompletableFuture<ExitStatus> locking = CompletableFuture.supplyAsync(
                 () -> run(
                         "--timeout",
-                        "2000",
+                        "8000",
                         "lock",
                         servers.substring(servers.indexOf('/')) + "/lock",
                         "--",

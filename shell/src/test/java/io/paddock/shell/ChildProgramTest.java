@@ -67,7 +67,7 @@ class ChildProgramTest {
             environment.put("PADDOCK_SERVERS", relay.address() + servers.substring(servers.indexOf('/')));
             ShellUnderTest shell = new ShellUnderTest(environment);
             try (ShellUnderTest.Running leading = shell.start(
-                    "--timeout", "2000", "--connect-timeout", "500", "elect", "/lead", "--", "sh", "-c", program)) {
+                    "--timeout", "8000", "--connect-timeout", "5000", "elect", "/lead", "--", "sh", "-c", program)) {
                 ShellUnderTest.await(() -> Files.exists(runs), "the leader begins: ", shell.transcript());
 
                 relay.cut();

@@ -66,7 +66,7 @@ class ControlCharactersTest {
     @Test
     void completionsWatchEventsAndThePromptShowControlCharactersAsText() throws Exception {
         try (TerminalSession session = TerminalSession.start(environment)) {
-            session.awaitOutput("(CONNECTED) 0] ");
+            session.awaitConnection();
             session.type("stat /names/x\t\r");
             String completed = session.awaitOutput("numChildren = 0");
             session.awaitOutput("(CONNECTED) 1] ");

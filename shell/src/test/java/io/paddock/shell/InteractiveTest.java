@@ -55,7 +55,7 @@ class InteractiveTest {
         environment.put("TERM", "xterm-ghostty");
         try (TerminalSession session = TerminalSession.start(environment)) {
             String before = session.awaitOutput("Paddock shell. ");
-            session.awaitOutput("(CONNECTED) 0] ");
+            session.awaitConnection();
             session.type("set / \"{\\\"a\\\": \\\"b c\\\"}\"\r");
             session.awaitOutput("(CONNECTED) 1] ");
             session.type("get /\r");
@@ -230,6 +230,24 @@ class InteractiveTest {
         }
     }
 
+    @Test
+    void aShellThatStartsWithoutAServerConnectsInTheBackground(ServerUnderTest.Server server) throws Exception {
+        try (Relay relay = new Relay(server.address())) {
+            servers = relay.address() + servers.substring(servers.indexOf('/'));
+            relay.cut();
+            try (TerminalSession session = TerminalSession.start(environment())) {
+                session.awaitOutput("Not connected yet");
+
+                relay.reconnect();
+
+                session.awaitConnection();
+                session.type("ls /\r");
+                session.awaitOutput("[]");
+                session.awaitOutput("(CONNECTED) 1] ");
+            }
+        }
+    }
+
     private TerminalSession start() throws IOException {
         return start(Map.of());
     }
@@ -238,7 +256,7 @@ class InteractiveTest {
         Map<String, String> environment = new HashMap<>(environment());
         environment.putAll(more);
         TerminalSession session = TerminalSession.start(environment);
-        session.awaitOutput("(CONNECTED) 0] ");
+        session.awaitConnection();
         return session;
     }
 

@@ -58,7 +58,7 @@ class LostConnectionTest {
 
     @Test
     void anExpiredSessionIsReplacedWithItsWatchesAndIdentities() throws Exception {
-        try (ShellUnderTest.Running session = shell.start("--timeout", "2000", "-f", "-")) {
+        try (ShellUnderTest.Running session = shell.start("--timeout", "8000", "-f", "-")) {
             session.type("create /w x", "Created /w");
             session.type("create -e /mine x", "Created /mine");
             session.type("addauth digest env:ANN", "");

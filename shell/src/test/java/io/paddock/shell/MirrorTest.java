@@ -85,9 +85,9 @@ class MirrorTest {
             ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", servers));
             List<String> words = List.of(
                     "--timeout",
-                    "2000",
+                    "8000",
                     "--connect-timeout",
-                    "500",
+                    "5000",
                     "mirror",
                     from,
                     "/to",

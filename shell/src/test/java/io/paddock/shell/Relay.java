@@ -14,6 +14,7 @@ final class Relay implements AutoCloseable {
     private final int port;
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private volatile ServerSocket listening;
+    private volatile Thread accepting;
 
     Relay(String address) throws IOException {
         int colon = address.indexOf(':');
@@ -21,7 +22,7 @@ final class Relay implements AutoCloseable {
         this.port = Integer.parseInt(address.substring(colon + 1));
         this.ownPort = FreePort.next();
         this.listening = new ServerSocket(ownPort, 50, InetAddress.getLoopbackAddress());
-        accept(listening);
+        accepting = accept(listening);
     }
 
     String address() {
@@ -37,9 +38,11 @@ final class Relay implements AutoCloseable {
     }
 
     /** Passes on again, at the same port. */
-    void reconnect() throws IOException {
+    void reconnect() throws IOException, InterruptedException {
+        // The system keeps the port until no thread waits for a connection.
+        accepting.join();
         listening = new ServerSocket(ownPort, 50, InetAddress.getLoopbackAddress());
-        accept(listening);
+        accepting = accept(listening);
     }
 
     @Override
@@ -47,8 +50,8 @@ final class Relay implements AutoCloseable {
         cut();
     }
 
-    private void accept(ServerSocket at) {
-        start("relay-accept", () -> {
+    private Thread accept(ServerSocket at) {
+        return start("relay-accept", () -> {
             try {
                 while (true) {
                     Socket near = at.accept();
@@ -78,9 +81,10 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    private static void start(String name, Runnable work) {
+    private static Thread start(String name, Runnable work) {
         Thread thread = new Thread(work, name);
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 }

@@ -21,9 +21,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * else that of the module that runs the tests, else a real ZooKeeper, started as a process of its own on a free port.
  */
 public final class ServerUnderTest implements ParameterResolver {
-    /** The settings that the tests need: short time-outs, all four-letter commands, all types of znodes, enforced quotas. */
+    /** The settings that the tests need: short ticks but long sessions, all four-letter commands, all types of znodes, enforced quotas. */
     private static final Map<String, String> CONFIG = Map.of(
             "tickTime", "500",
+            "maxSessionTimeout", "30000",
             "4lw.commands.whitelist", "*",
             "extendedTypesEnabled", "true",
             "enforceQuota", "true",

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /** A shell at a pseudo-terminal, to type into and to wait for what it prints. Needs python3. */
 final class TerminalSession implements AutoCloseable {
     private static final long TIMEOUT_S = 60;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Process process;
     private final TemporaryFolder folder;
@@ -93,6 +95,19 @@ final class TerminalSession implements AutoCloseable {
             throw new IllegalStateException(e);
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Waits for a first prompt that shows a connection. The shell prompts earlier if connecting takes long. */
+    void awaitConnection() throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
+        while (!awaitOutput(") 0] ").endsWith("(CONNECTED")) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new AssertionError("expected the shell to connect within " + TIMEOUT_S + " s");
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+            // An empty line prints the prompt again, with the same number.
+            type("\r");
         }
     }
 
