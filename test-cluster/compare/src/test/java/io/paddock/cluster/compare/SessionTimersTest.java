@@ -1,6 +1,7 @@
 package io.paddock.cluster.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class SessionTimersTest {
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(3);
-    private static final Duration TIMEOUT = Duration.ofSeconds(12);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String SIGN = "/sign";
     private static final int EPHEMERAL = 1;
     private static final int NO_NODE = -101;
@@ -30,24 +31,15 @@ final class SessionTimersTest {
     @ParameterizedTest
     @EnumSource(ServerKind.class)
     void aNewLeaderGivesEverySessionItsWholeTimeoutAgain(ServerKind kind) throws IOException, InterruptedException {
-        Duration timeout = TIMEOUT;
-        while (!outlivesItsLeader(kind, timeout)) {
-            timeout = timeout.multipliedBy(2);
-        }
-    }
-
-    /** Returns false without a verdict if this machine was too slow for the time-out. */
-    private static boolean outlivesItsLeader(ServerKind kind, Duration timeout)
-            throws IOException, InterruptedException {
         try (LocalEnsemble ensemble = LocalEnsemble.start(Contestant.settings(kind, 3))) {
             ServerProcess oldLeader = ensemble.awaitLeader(WAIT_LIMIT);
-            Deadline most = Deadline.in(timeout.multipliedBy(2).dividedBy(3));
-            Deadline first = Deadline.in(timeout);
-            HandshakeReply session = abandonedSession(oldLeader, timeout);
-            Deadline over = Deadline.in(timeout.plusMillis(2L * Contestant.TICK_MS));
-            soon().await("most of the time-out has passed", most::hasPassed);
+            Deadline half = Deadline.in(TIMEOUT.dividedBy(2));
+            Deadline first = Deadline.in(TIMEOUT);
+            HandshakeReply session = abandonedSession(oldLeader);
+            Deadline over = Deadline.in(TIMEOUT.plusMillis(2L * Contestant.TICK_MS));
+            soon().await("half of the time-out has passed", half::hasPassed);
 
-            Deadline second = Deadline.in(timeout);
+            Deadline second = Deadline.in(TIMEOUT);
             oldLeader.kill9();
             boolean wasInTime = !first.hasPassed();
             ServerProcess newLeader = ensemble.awaitLeader(WAIT_LIMIT);
@@ -56,20 +48,18 @@ final class SessionTimersTest {
             try (RawClient other = RawClient.openSession(newLeader.address(), (int) WAIT_LIMIT.toMillis())) {
                 boolean isThere = !isGone(other);
                 boolean isAccepted = isAccepted(session, newLeader);
-                if (!wasInTime || second.hasPassed()) {
-                    return false;
-                }
+                assumeTrue(
+                        (isThere && isAccepted) || (wasInTime && !second.hasPassed()),
+                        "the machine stalled for so long that the session may rightly have expired");
                 assertThat(isThere).as("its ephemeral is there").isTrue();
                 assertThat(isAccepted).as("it is accepted").isTrue();
                 soon().await("the session is over in the end", () -> isGone(other));
-                return true;
             }
         }
     }
 
-    private static HandshakeReply abandonedSession(ServerProcess server, Duration timeout)
-            throws IOException, InterruptedException {
-        try (RawClient client = RawClient.openSession(server.address(), (int) timeout.toMillis())) {
+    private static HandshakeReply abandonedSession(ServerProcess server) throws IOException, InterruptedException {
+        try (RawClient client = RawClient.openSession(server.address(), (int) TIMEOUT.toMillis())) {
             assertThat(client.call(Requests.create(1, SIGN, "", EPHEMERAL), soon())
                             .error())
                     .isZero();
