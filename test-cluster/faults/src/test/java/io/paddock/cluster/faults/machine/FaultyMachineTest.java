@@ -42,7 +42,7 @@ final class FaultyMachineTest {
         FaultyMachine machine =
                 new FaultyMachine(FaultyMachine.compile(folder), data, folder.resolve("host"), Optional.empty());
 
-        machine.setClockOffset(-365L * 24 * 60 * 60 * 1000);
+        machine.setClockOffset(-366L * 24 * 60 * 60 * 1000);
         assertThat(run(machine, "test $(date +%Y) -lt " + Year.now(ZoneId.systemDefault())))
                 .isZero();
         machine.setDisk(FaultyMachine.Disk.CANNOT_FLUSH);
