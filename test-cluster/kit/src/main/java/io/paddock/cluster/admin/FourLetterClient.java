@@ -13,6 +13,9 @@ import java.util.TreeMap;
 public final class FourLetterClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /** Callers ask for the role again and again, also while a server is paused. */
+    private static final int ROLE_TIMEOUT_MS = 2_000;
+
     private final InetSocketAddress server;
     private final int timeoutMs;
 
@@ -33,9 +36,13 @@ public final class FourLetterClient {
      * @throws IOException when the server cannot be reached, does not answer in time or resets the connection
      */
     public String answer(String word) throws IOException {
+        return answer(word, timeoutMs);
+    }
+
+    private String answer(String word, int waitMs) throws IOException {
         try (Socket socket = new Socket()) {
-            socket.connect(server, timeoutMs);
-            socket.setSoTimeout(timeoutMs);
+            socket.connect(server, waitMs);
+            socket.setSoTimeout(waitMs);
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             socket.getOutputStream().flush();
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -54,11 +61,12 @@ public final class FourLetterClient {
 
     /**
      * Returns the role that the server reports ({@code leader}, {@code follower}, ...); empty while it does not serve
-     * clients.
+     * clients, or if it is silent for two seconds.
      */
     public Optional<String> role() {
         try {
-            return Optional.ofNullable(monitor().get("zk_server_state"));
+            String answer = answer("mntr", Math.min(timeoutMs, ROLE_TIMEOUT_MS));
+            return Optional.ofNullable(table(answer, '\t').get("zk_server_state"));
         } catch (IOException notServing) {
             return Optional.empty();
         }

@@ -47,7 +47,12 @@ public final class ReplicaChecker {
         List<NavigableMap<Long, String>> reported = new ArrayList<>();
         for (FourLetterClient server : servers) {
             try {
-                reported.add(byIndex(server.digests()));
+                Map<String, String> answer = server.digests();
+                if (!answer.containsKey(INDEX)) {
+                    // The server is starting.
+                    return List.of();
+                }
+                reported.add(byIndex(answer));
             } catch (IOException silent) {
                 return List.of();
             }

@@ -213,6 +213,43 @@ public final class LocalEnsemble implements AutoCloseable {
         return found.get(0);
     }
 
+    /**
+     * Waits until {@code /zookeeper/config} lists the members on every server. A new ensemble of Paddock serves clients
+     * before its leader writes that znode. Needs several servers, all of them running.
+     */
+    public void awaitConfiguration() throws InterruptedException {
+        if (settings.kind() == ServerKind.PADDOCK) {
+            Deadline.in(START_TIMEOUT)
+                    .await(
+                            "the members are written, files in " + folder,
+                            () -> servers.stream().allMatch(LocalEnsemble::hasConfiguration));
+        }
+    }
+
+    private static boolean hasConfiguration(ServerProcess server) {
+        try {
+            return server.words()
+                    .answer("conf")
+                    .lines()
+                    .anyMatch(line -> line.startsWith("version=") && !line.equals("version=0"));
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
+    /** Waits until a server reports this role, such as {@code follower}, and returns the first one that does. */
+    public ServerProcess awaitRole(String role, Duration timeout) throws InterruptedException {
+        List<ServerProcess> found = new ArrayList<>();
+        Deadline.in(timeout).await("a server of " + connectString() + " is " + role + ", files in " + folder, () -> {
+            servers.stream()
+                    .filter(server -> server.words().role().equals(Optional.of(role)))
+                    .findFirst()
+                    .ifPresent(found::add);
+            return !found.isEmpty();
+        });
+        return found.get(0);
+    }
+
     private static boolean isLeading(ServerProcess server) {
         Optional<String> role = server.isAlive() ? server.words().role() : Optional.empty();
         return role.filter(name -> name.equals("leader") || name.equals("standalone"))

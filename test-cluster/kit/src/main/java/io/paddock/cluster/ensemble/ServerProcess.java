@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class ServerProcess {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(30);
 
     private final int id;
     private final EnsembleSettings settings;

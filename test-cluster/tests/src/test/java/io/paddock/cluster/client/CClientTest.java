@@ -39,6 +39,7 @@ final class CClientTest {
                 "the C client (Debian's libzookeeper-mt-dev and a compiler)",
                 List.of("sh", "-c", "command -v cc && test -e /usr/include/zookeeper/zookeeper.h"));
         ensemble = LocalEnsemble.start(settings);
+        ensemble.awaitConfiguration();
     }
 
     @AfterParameterizedClassInvocation

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -182,8 +183,9 @@ interface MemberRecipes {
                 soon().await("its own word that it is in", () -> isSet(first, "other"));
                 soon().await("the new data", () -> seesData(third, "other"));
             }
-            soon().await("two members", () -> first.getCurrentMembers().size() == 2);
-            assertThat(first.getCurrentMembers()).containsOnlyKeys("first", "second");
+            soon().await(
+                            "the third has left",
+                            () -> first.getCurrentMembers().keySet().equals(Set.of("first", "second")));
         }
     }
 

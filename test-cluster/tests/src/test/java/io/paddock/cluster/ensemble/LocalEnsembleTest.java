@@ -27,7 +27,7 @@ final class LocalEnsembleTest {
             ensemble.awaitServing();
 
             assertThat(second.id()).isNotEqualTo(first.id());
-            assertThat(first.words().role()).contains("follower");
+            first.awaitRole("follower", Deadline.in(TIMEOUT));
         }
     }
 

@@ -4,7 +4,6 @@ import static io.paddock.cluster.fault.FaultTrial.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.workload.OfficialClient;
@@ -42,7 +41,11 @@ final class DivergenceTest {
 
             wrong.start();
             wrong.awaitServing(soon());
-            write(ensemble);
+            // The wrong server may drop its clients at any time.
+            ServerProcess right = ensemble.server(wrong.id() % 3 + 1);
+            write(right);
+
+            Operator.awaitLog(wrong, 0, "this server is out of service: this server's state");
             soon().await(
                             "the wrong server to serve nobody, its log is " + wrong.log(),
                             () -> wrong.words().role().isEmpty());
@@ -54,7 +57,7 @@ final class DivergenceTest {
             soon().await(
                             "the others to count it",
                             () -> ensemble.servers().stream().anyMatch(server -> mismatches(server) > 0));
-            write(ensemble);
+            write(right);
             wrong.stop();
             wrong.start();
             assertThat(wrong.awaitExit(soon())).isEqualTo(NOT_STARTED);
@@ -62,8 +65,8 @@ final class DivergenceTest {
         });
     }
 
-    private static void write(LocalEnsemble ensemble) throws Exception {
-        try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {
+    private static void write(ServerProcess server) throws Exception {
+        try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
             client.zookeeper().create("/new-", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
         }
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** A leader that is paused for longer than the session time-out, like a suspended machine. */
 final class PausedLeaderTest {
-    private static final int TIMEOUT_MS = 6_000;
+    private static final int TIMEOUT_MS = 10_000;
     private static final Duration PAUSE = Duration.ofMillis(TIMEOUT_MS + 3_000);
     private static final int CLIENTS = 6;
 

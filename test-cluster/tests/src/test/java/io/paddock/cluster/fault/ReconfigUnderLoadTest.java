@@ -8,10 +8,9 @@ import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.membership.Administrator;
 import io.paddock.cluster.workload.Workload;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +25,11 @@ final class ReconfigUnderLoadTest {
 
     @RegisterExtension
     static final EnsembleExtension SERVERS = new EnsembleExtension(Administrator.admittedTo(FaultTrial.settings()));
+
+    @BeforeAll
+    static void awaitConfiguration() throws InterruptedException {
+        SERVERS.ensemble().awaitConfiguration();
+    }
 
     @Test
     void serversJoinLeaveAndChangeTheirVoteUnderLoad() throws Exception {
@@ -170,15 +174,7 @@ final class ReconfigUnderLoadTest {
 
     /** Waits for a follower and returns it. During an election no server is a follower. */
     private static ServerProcess follower(LocalEnsemble ensemble) throws InterruptedException {
-        List<ServerProcess> found = new ArrayList<>();
-        FaultTrial.soon().await("a server of " + ensemble.connectString() + " follows", () -> {
-            ensemble.servers().stream()
-                    .filter(server -> server.words().role().equals(Optional.of("follower")))
-                    .findFirst()
-                    .ifPresent(found::add);
-            return !found.isEmpty();
-        });
-        return found.get(0);
+        return ensemble.awaitRole("follower", FaultTrial.TIMEOUT);
     }
 
     /** Waits until the server runs but serves no clients. */

@@ -1,7 +1,6 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleExtension;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -49,7 +48,7 @@ final class StandingDiskTest {
     }
 
     private static int connections(ServerProcess server) throws IOException {
-        return Integer.parseInt(server.words().monitor().get("zk_num_alive_connections"));
+        return Integer.parseInt(server.words().monitor().getOrDefault("zk_num_alive_connections", "0"));
     }
 
     private static void run(Choice choice) throws Exception {
@@ -59,7 +58,7 @@ final class StandingDiskTest {
 
             try (DiskStall stall = DiskStall.of(choice.among(ensemble))) {
                 workload.awaitRounds(ROUNDS, soon());
-                assertThat(stall.isWaitedFor()).isTrue();
+                soon().await("the server waits for its disk", stall::isWaitedFor);
             }
 
             workload.awaitRounds(ROUNDS, soon());

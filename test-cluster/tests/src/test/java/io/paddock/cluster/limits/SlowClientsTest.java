@@ -30,7 +30,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients that request a lot of data and read it slowly, or not at all, from a server with little memory. */
 final class SlowClientsTest {
-    private static final int TIMEOUT_MS = 30_000;
+    /** These clients send no pings, so their sessions must outlast the slowest test. */
+    private static final int TIMEOUT_MS = 600_000;
+
+    /** Long enough that a pause of the test's own process does not end the session. */
+    private static final int STEADY_TIMEOUT_MS = 6_000;
+
     private static final int SHORT_TIMEOUT_MS = 2_000;
     private static final int DATA_BYTES = 1_000_000;
     private static final int STAT_BYTES = 68;
@@ -152,11 +157,11 @@ final class SlowClientsTest {
 
     @Test
     void theSessionOfAClientThatReadsSlowlyButSteadilyLives() throws Exception {
-        try (SlowReadingClient slow = SlowReadingClient.open(server, Handshake.forNewSession(SHORT_TIMEOUT_MS))) {
-            int reads = 20;
+        try (SlowReadingClient slow = SlowReadingClient.open(server, Handshake.forNewSession(STEADY_TIMEOUT_MS))) {
+            int reads = 40;
             slow.send(reads(reads));
             long begin = System.nanoTime();
-            long spanNanos = Duration.ofMillis(3 * SHORT_TIMEOUT_MS).toNanos();
+            long spanNanos = Duration.ofMillis(2 * STEADY_TIMEOUT_MS).toNanos();
 
             for (int xid = 1; xid < reads; xid++) {
                 assertThat(slow.read().xid()).isEqualTo(xid);

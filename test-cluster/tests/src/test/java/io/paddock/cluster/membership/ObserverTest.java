@@ -14,6 +14,7 @@ import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.CreateMode;
@@ -37,6 +38,8 @@ final class ObserverTest {
     void anObserverReportsItsRole() throws Exception {
         ServerProcess observer = RUNNING.ensemble().server(OBSERVER);
 
+        observer.awaitRole("observer", Deadline.in(TIMEOUT));
+
         assertThat(observer.words().answer("srvr")).contains("Mode: observer\n");
         assertThat(observer.words().monitor())
                 .containsEntry("zk_server_state", "observer")
@@ -46,9 +49,8 @@ final class ObserverTest {
 
     @Test
     void theLeaderCountsAnObserverAmongItsLearners() throws Exception {
-        ServerProcess leader = RUNNING.ensemble().awaitLeader(TIMEOUT);
-
         Deadline.in(TIMEOUT).await("the leader knows its observer", () -> {
+            ServerProcess leader = RUNNING.ensemble().awaitLeader(TIMEOUT);
             try {
                 return "1".equals(leader.words().monitor().get("zk_synced_observers"));
             } catch (IOException silent) {
@@ -85,10 +87,14 @@ final class ObserverTest {
         LocalEnsemble ensemble = RUNNING.ensemble();
         ServerProcess observer = ensemble.server(OBSERVER);
         ensemble.awaitLeader(TIMEOUT);
-        Deadline.in(TIMEOUT)
-                .await("two servers follow", () -> followers(ensemble).size() == 2);
-        ServerProcess first = followers(ensemble).get(0);
-        ServerProcess second = followers(ensemble).get(1);
+        List<ServerProcess> followers = new ArrayList<>();
+        Deadline.in(TIMEOUT).await("two servers follow", () -> {
+            followers.clear();
+            followers.addAll(followers(ensemble));
+            return followers.size() == 2;
+        });
+        ServerProcess first = followers.get(0);
+        ServerProcess second = followers.get(1);
 
         observer.kill9();
         first.kill9();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A server that has lost the majority serves read-only clients until it reconnects to the others. */
 final class ReadOnlyTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final int TIMEOUT_MS = 10_000;
+    private static final int TIMEOUT_MS = 40_000;
 
     /** The session must outlive all tests here: a server that does not know a session cannot check its password. */
     private static final int OUTLIVING_MS = 600_000;

@@ -46,7 +46,9 @@ final class ReconfigTest {
     @BeforeAll
     void start() throws Exception {
         for (ServerKind kind : KindsUnderTest.all()) {
-            ensembles.add(LocalEnsemble.start(Administrator.admittedTo(EnsembleSettings.of(kind, 3))));
+            LocalEnsemble ensemble = LocalEnsemble.start(Administrator.admittedTo(EnsembleSettings.of(kind, 3)));
+            ensembles.add(ensemble);
+            ensemble.awaitConfiguration();
         }
     }
 
@@ -248,10 +250,6 @@ final class ReconfigTest {
         LocalEnsemble ensemble = paddock();
 
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
-            Deadline.in(TIMEOUT)
-                    .await(
-                            "the leader to write down its new ensemble",
-                            () -> !returned(admin).isEmpty());
             List<String> servers = servers(admin);
             for (String wrong : List.of(
                     "server.1=127.0.0.1:0:1:participant;2181\nversion=1",

@@ -148,6 +148,7 @@ final class ShellReconfigTest {
                 System.getProperty("java.class.path"),
                 Shell.class.getName(),
                 "--server=" + server.connectString(),
+                "--connect-timeout=60000",
                 "--keep-going",
                 "--file=" + script);
 

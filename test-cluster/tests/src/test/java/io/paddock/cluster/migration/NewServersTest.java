@@ -15,6 +15,7 @@ import io.paddock.cluster.wire.HandshakeReply;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ final class NewServersTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 20_000;
     private static final int GONE = 410;
+    private static final int UNAVAILABLE = 503;
 
     @TempDir
     Path folder;
@@ -49,6 +51,7 @@ final class NewServersTest {
             server.startWith(List.of("-Dzookeeper.admin.serverPort=" + httpPort));
             next.awaitServing();
             Deadline.in(TIMEOUT).await("the new server writes the newest format", () -> hasNewestFormat(server));
+            Deadline.in(TIMEOUT).await("the HTTP API serves", () -> resume(httpPort, seen) != UNAVAILABLE);
             assertThat(resume(httpPort, seen)).as("before the restore").isEqualTo(GONE);
 
             String printed =
@@ -87,10 +90,12 @@ final class NewServersTest {
         }
     }
 
-    private static int resume(int httpPort, Seen seen) throws IOException {
+    private static int resume(int httpPort, Seen seen) {
         InetSocketAddress http = new InetSocketAddress(InetAddress.getLoopbackAddress(), httpPort);
         try (EventStream stream = EventStream.open(http, "me:secret", "/", "0x" + Long.toHexString(seen.zxid()))) {
             return stream.status();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 

@@ -125,7 +125,7 @@ final class SnapshotTest {
 
     private void readScheduled(ShellProgram shell) throws Exception {
         List<Path> files = new ArrayList<>();
-        Deadline.in(Duration.ofMillis(TIMEOUT_MS)).await("each server has saved a backup", () -> {
+        Deadline.in(TIMEOUT).await("each server has saved a backup", () -> {
             files.clear();
             try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "server-[123]-*.snapshot")) {
                 found.forEach(files::add);

@@ -59,12 +59,12 @@ final class SettingsTest {
         settings = way.give(settings, "znode.container.maxPerMinute", "60000");
         settings = way.give(settings, "DigestAuthenticationProvider.superDigest", SUPER_DIGEST);
         settings = way.give(settings, "jute.maxbuffer", "5000");
-        settings = way.give(settings, "maxSessionTimeout", "9000");
+        settings = way.give(settings, "maxSessionTimeout", "19000");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
                 OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
             ZooKeeper zk = client.zookeeper();
 
-            assertThat(zk.getSessionTimeout()).as("maxSessionTimeout").isEqualTo(9000);
+            assertThat(zk.getSessionTimeout()).as("maxSessionTimeout").isEqualTo(19_000);
             zk.create("/ttl", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_WITH_TTL, new Stat(), 1_000_000);
             assertThatAHardQuotaIsEnforced(zk);
             assertThatAnEmptiedContainerGoes(zk);

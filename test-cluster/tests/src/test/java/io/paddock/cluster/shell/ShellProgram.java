@@ -72,6 +72,7 @@ public final class ShellProgram {
                 "-cp",
                 classPath,
                 "io.paddock.shell.Shell",
+                "--connect-timeout=60000",
                 "--server=" + servers));
         command.addAll(List.of(words));
         return new ProcessBuilder(command).redirectErrorStream(true);

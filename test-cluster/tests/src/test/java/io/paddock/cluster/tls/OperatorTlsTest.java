@@ -7,6 +7,7 @@ import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.time.Deadline;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +58,7 @@ final class OperatorTlsTest {
 
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
             assertThat(ensemble.server(1).words().answer("ruok")).isEqualTo("imok");
-            assertThat(isAnswered("https", port, "operator")).as("operator").isTrue();
+            await("the operator is answered", () -> isAnswered("https", port, "operator"));
             assertThat(isAnswered("https", port, "")).as("nobody").isEqualTo(needsClientAuth.equals("false"));
             assertThat(isAnswered("http", port, "")).as("plain").isEqualTo(encryption.equals("admin.portUnification"));
         }
@@ -76,6 +78,11 @@ final class OperatorTlsTest {
 
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
             ensemble.awaitServing();
+            await(
+                    "the HTTP API serves",
+                    () -> get("https://127.0.0.1:" + port + "/v1/servers", "operator")
+                                    .statusCode()
+                            != 503);
             for (String page :
                     List.of(metrics + "/metrics", port + "/commands/dump", port + "/v1/servers", port + "/")) {
                 assertThat(get("https://127.0.0.1:" + page, "operator").statusCode())
@@ -96,6 +103,15 @@ final class OperatorTlsTest {
                     .contains(" 200 ");
             assertThat(withHost(port, "other.example", "Mozilla/5.0")).contains(" 403 ");
             assertThat(withHost(port, "other.example", "curl/8")).contains(" 200 ");
+        }
+    }
+
+    /** The pages start to serve a moment after the client port. */
+    private static void await(String what, Callable<Boolean> condition) throws Exception {
+        Deadline deadline = Deadline.in(TIMEOUT);
+        while (!condition.call()) {
+            assertThat(deadline.hasPassed()).as("time is up: " + what).isFalse();
+            Deadline.pause();
         }
     }
 

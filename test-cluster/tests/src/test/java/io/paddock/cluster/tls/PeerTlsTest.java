@@ -65,7 +65,8 @@ final class PeerTlsTest {
     @Test
     void anEnsembleServesOverMutualTlsAndSurvivesTheLossOfItsLeader() throws Exception {
         Path trust = certificates.trust("p12", List.of("peer", "signer"));
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings(trust).withConfig("ssl.quorum.ocsp", "true"))) {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(
+                settings(trust).withConfig("ssl.quorum.ocsp", "true").withJvmArgument(Responder.LONG_TIMEOUT))) {
             for (ServerProcess server : ensemble.servers()) {
                 server.startWith(List.of(keys("peer")));
             }

@@ -21,6 +21,9 @@ import java.util.HexFormat;
  * for all threads.
  */
 final class Responder implements HttpHandler {
+    /** The JVM argument for a server that asks this responder. A test's process may pause for longer than the default of 2 s. */
+    static final String LONG_TIMEOUT = "-Dcom.sun.security.ocsp.timeout=8";
+
     private static final int BITS = 0x03;
     private static final int OCTETS = 0x04;
     private static final int OBJECT_ID = 0x06;

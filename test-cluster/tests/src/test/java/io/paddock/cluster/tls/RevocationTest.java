@@ -84,7 +84,8 @@ final class RevocationTest {
     void aClientWithARevokedCertificateCannotResumeItsTlsSession() throws Exception {
         int port = FreePorts.next();
         SSLContext ann = certificates.context("ann", List.of("server"));
-        try (LocalEnsemble ensemble = LocalEnsemble.start(settings(ServerKind.PADDOCK, port, "ssl.ocsp", true))) {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(
+                settings(ServerKind.PADDOCK, port, "ssl.ocsp", true).withJvmArgument(Responder.LONG_TIMEOUT))) {
             assertThat(ensemble.server(1).words().answer("ruok")).isEqualTo("imok");
             assertThat(isServed(port, ann)).isTrue();
 
@@ -108,6 +109,8 @@ final class RevocationTest {
                         certificates.trust("p12", List.of("signer")).toString())
                 .withConfig("ssl.trustStore.password", Certificates.PASSWORD)
                 .withConfig(setting, Boolean.toString(isAsked))
+                // The list comes from this process, which may pause for longer than the default of 2 s.
+                .withJvmArgument("-Dcom.sun.security.crl.readtimeout=8")
                 // The server's own setting takes precedence over this property.
                 .withJvmArgument("-Dcom.sun.net.ssl.checkRevocation=true");
         return kind == ServerKind.PADDOCK

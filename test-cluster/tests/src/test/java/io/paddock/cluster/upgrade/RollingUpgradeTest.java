@@ -11,7 +11,9 @@ import io.paddock.cluster.fault.FaultTrial;
 import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.cluster.workload.Workload;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -98,7 +100,10 @@ final class RollingUpgradeTest {
             replace(ensemble.server(1), earlier, workload);
             replace(ensemble.server(1), next, workload);
 
-            assertThat(ensemble.servers()).allMatch(server -> format(server).equals(String.valueOf(release.format())));
+            soon().await(
+                            "every server still writes the old format",
+                            () -> ensemble.servers().stream()
+                                    .allMatch(server -> format(server).equals(String.valueOf(release.format()))));
             finalizeUpgrade(ensemble, release);
             rollBackTooLate(ensemble, release, next);
             deleteTree(ensemble);
@@ -141,8 +146,10 @@ final class RollingUpgradeTest {
 
         assertThat(follower.awaitExit(soon())).isNotZero();
         assertThat(follower.log()).content().contains(release.ownRefusal());
-        assertThat(ensemble.servers())
-                .anySatisfy(server -> assertThat(server.log()).content().contains(release.othersRefusal()));
+        soon().await(
+                        "a server logs  + release.othersRefusal() + ",
+                        () -> ensemble.servers().stream()
+                                .anyMatch(server -> logOf(server).contains(release.othersRefusal())));
 
         follower.install(next);
         follower.start();
@@ -154,6 +161,14 @@ final class RollingUpgradeTest {
             client.zookeeper().delete("/zookeeper/paddock/tree/tree", -1);
 
             assertThat(client.zookeeper().exists("/tree", false)).isNull();
+        }
+    }
+
+    private static String logOf(ServerProcess server) {
+        try {
+            return Files.readString(server.log(), StandardCharsets.ISO_8859_1);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 
