@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -16,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryNTimes;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -94,9 +97,18 @@ final class CuratorCrew implements BeforeEachCallback, AfterEachCallback {
         return clients.get(number);
     }
 
-    /** Syncs the client, so that it sees every acknowledged write. */
+    /** Syncs the client. Afterwards it sees every acknowledged write, and its watchers have got all earlier events. */
     void catchUp(int number) throws Exception {
-        clients.get(number).sync().forPath("/");
+        // Curator's sync always runs in the background, where later reads can overtake it.
+        CompletableFuture<Integer> result = new CompletableFuture<>();
+        clients.get(number)
+                .sync()
+                .inBackground((client, event) -> result.complete(event.getResultCode()))
+                .forPath("/");
+        Code code = Code.get(result.get(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        if (code != Code.OK) {
+            throw KeeperException.create(code);
+        }
     }
 
     /** Whether the first client sees this znode. */

@@ -128,11 +128,13 @@ interface QueueRecipes {
         Collecting got = new Collecting(item -> times.add(System.currentTimeMillis()));
         try (DistributedDelayQueue<String> out = queue(1, got).buildDelayQueue();
                 DistributedDelayQueue<String> in = queue(0, null).buildDelayQueue()) {
-            out.start();
             in.start();
             long soonest = System.currentTimeMillis() + 5 * SHORT_MS;
             in.put("last", soonest + 5 * SHORT_MS);
             in.put("first", soonest);
+            assertThat(in.flushPuts(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+            CREW.catchUp(1);
+            out.start();
 
             soon().await("all items", () -> got.items().size() >= 2);
             assertThat(got.items()).containsExactly("first", "last");

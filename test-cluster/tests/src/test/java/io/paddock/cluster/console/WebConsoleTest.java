@@ -23,6 +23,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,10 @@ final class WebConsoleTest {
     private static final List<Integer> PORTS = new ArrayList<>();
 
     private static LocalEnsemble ensemble;
+
+    /** Connected to the server of the console, so each sees the writes of the other at once. New for each test. */
     private static OfficialClient other;
+
     private static Browser browser;
 
     @BeforeAll
@@ -60,7 +64,6 @@ final class WebConsoleTest {
         }
         browser = new Browser(profile);
         ensemble.awaitServing();
-        other = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS);
     }
 
     private static void start(ServerProcess server) throws IOException {
@@ -69,7 +72,7 @@ final class WebConsoleTest {
 
     @AfterAll
     static void stop() {
-        Stream.of(browser, other, ensemble).filter(Objects::nonNull).forEach(WebConsoleTest::close);
+        Stream.of(browser, ensemble).filter(Objects::nonNull).forEach(WebConsoleTest::close);
     }
 
     private static void close(AutoCloseable part) {
@@ -82,9 +85,15 @@ final class WebConsoleTest {
 
     @BeforeEach
     void openConsole() throws Exception {
+        other = OfficialClient.connect(ensemble.server(1).connectString(), TIMEOUT_MS);
         browser.resize(1280, 900);
         browser.open("about:blank");
         browser.open("http://127.0.0.1:" + PORTS.get(0) + "/");
+    }
+
+    @AfterEach
+    void closeClient() {
+        other.close();
     }
 
     private static void logIn() throws InterruptedException {

@@ -219,11 +219,20 @@ final class PromisesTest {
         List<String> both = List.of(make("/half-one", maker), make("/half-other", maker));
         AtomicInteger writersLeft = new AtomicInteger(1);
         CountDownLatch begun = new CountDownLatch(THREADS);
+        CountDownLatch moved = new CountDownLatch(THREADS);
         RawClient writer = open(1);
         crew.add(() -> {
             try {
                 assertThat(begun.await(1, TimeUnit.MINUTES)).as("all read").isTrue();
-                writeInBunches(writer, ROUNDS * PIPELINED, (xid, value) -> Requests.setAll(xid, both, value));
+                writeInBunches(writer, ROUNDS * PIPELINED, (xid, value) -> {
+                    // Otherwise a reader whose server pauses can miss all writes.
+                    if (Integer.parseInt(value) == ROUNDS * PIPELINED / 2) {
+                        assertThat(moved.await(1, TimeUnit.MINUTES))
+                                .as("all see a write")
+                                .isTrue();
+                    }
+                    return Requests.setAll(xid, both, value);
+                });
             } finally {
                 writersLeft.decrementAndGet();
             }
@@ -234,15 +243,20 @@ final class PromisesTest {
             readers.add(reader);
             crew.add(() -> {
                 int xid = FIRST_XID;
+                boolean hasMoved = false;
                 while (writersLeft.get() > 0) {
                     List<Request> reads = new ArrayList<>();
                     for (int i = 0; i < PIPELINED; i++) {
                         reads.add(Requests.getData(xid++, both.get(i % 2)));
                     }
                     reader.send(reads);
-                    reader.takeReply(xid - 1, soon());
+                    String last =
+                            DataReply.of(reader.takeReply(xid - 1, soon())).data();
                     if (xid == FIRST_XID + PIPELINED) {
                         begun.countDown();
+                    } else if (!hasMoved && !last.equals("0")) {
+                        hasMoved = true;
+                        moved.countDown();
                     }
                 }
             });
@@ -385,6 +399,6 @@ final class PromisesTest {
     /** Creates the request for one of several writes. */
     @FunctionalInterface
     private interface Write {
-        Request request(int xid, String value);
+        Request request(int xid, String value) throws InterruptedException;
     }
 }
