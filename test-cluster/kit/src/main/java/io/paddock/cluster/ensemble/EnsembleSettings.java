@@ -23,6 +23,7 @@ public record EnsembleSettings(
         Map<String, String> config,
         List<String> jvmArguments) {
     private static final int TICK_TIME_MS = 2000;
+    private static final int STEADY_TICK_TIME_MS = 10_000;
     /** Most servers run for seconds only, so a quick start matters more than optimised code. */
     private static final List<String> QUICK_START = List.of(
             "-Xshare:auto",
@@ -60,6 +61,14 @@ public record EnsembleSettings(
     /** Returns a copy with another tick. */
     public EnsembleSettings withTickTimeMs(int newTickTimeMs) {
         return new EnsembleSettings(kind, size, observers, newTickTimeMs, config, jvmArguments);
+    }
+
+    /**
+     * Returns a copy for tests that need the leader to stay. Paddock replaces a leader that is silent for half a tick:
+     * here 5 s instead of 1 s, which a busy machine often exceeds. Sessions last at least 20 s.
+     */
+    public EnsembleSettings withSteadyLeader() {
+        return withTickTimeMs(STEADY_TICK_TIME_MS);
     }
 
     /** Returns a copy with {@code more} additional observers. */

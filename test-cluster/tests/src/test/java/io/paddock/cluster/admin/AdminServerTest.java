@@ -118,6 +118,7 @@ final class AdminServerTest {
             if (ensemble.settings().size() == 1) {
                 note(Part.STANDALONE, kind, leader);
             } else {
+                ensemble.awaitConfiguration();
                 note(Part.LEADER, kind, leader);
                 note(Part.FOLLOWER, kind, ensemble.server(leader.id() == 1 ? 2 : 1));
             }
@@ -125,8 +126,8 @@ final class AdminServerTest {
     }
 
     private static void startWithPorts(ServerKind kind, int size) throws IOException {
-        LocalEnsemble ensemble =
-                LocalEnsemble.prepare(EnsembleSettings.of(kind, size).withConfig("admin.enableServer", "true"));
+        LocalEnsemble ensemble = LocalEnsemble.prepare(
+                EnsembleSettings.of(kind, size).withSteadyLeader().withConfig("admin.enableServer", "true"));
         ENSEMBLES.add(ensemble);
         for (ServerProcess server : ensemble.servers()) {
             int port = FreePorts.next();
@@ -308,7 +309,11 @@ final class AdminServerTest {
             for (String expression : expressions) {
                 // With 'bool', a comparison returns 0 instead of nothing.
                 String comparing = expression.replaceAll(" (==|[<>]=?) ", " $1 bool ");
-                assertThat(prometheus.query(comparing)).as(comparing).isNotEmpty();
+                // A server that answers one scrape too late has no samples until the next one.
+                Deadline.in(TIMEOUT)
+                        .await(
+                                comparing + " has samples",
+                                () -> !prometheus.query(comparing).isEmpty());
             }
         }
     }

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -117,12 +116,9 @@ final class BesideZooKeeperTest {
             this.role = role;
         }
 
-        ServerProcess of(ServerKind kind) {
+        ServerProcess of(ServerKind kind) throws InterruptedException {
             LocalEnsemble ensemble = (this == STANDALONE ? ALONE : ENSEMBLES).get(kind);
-            return ensemble.servers().stream()
-                    .filter(server -> server.words().role().equals(Optional.of(role)))
-                    .findFirst()
-                    .orElseThrow();
+            return ensemble.awaitRole(role, TIMEOUT);
         }
     }
 
@@ -133,10 +129,11 @@ final class BesideZooKeeperTest {
             ALONE.put(kind, LocalEnsemble.start(settings(kind, 1)));
             ENSEMBLES.get(kind).awaitLeader(TIMEOUT);
         }
+        ENSEMBLES.get(ServerKind.PADDOCK).awaitConfiguration();
     }
 
     private static EnsembleSettings settings(ServerKind kind, int size) {
-        return EnsembleSettings.of(kind, size).withConfig("enforceQuota", "true");
+        return EnsembleSettings.of(kind, size).withSteadyLeader().withConfig("enforceQuota", "true");
     }
 
     @AfterAll
@@ -301,7 +298,7 @@ final class BesideZooKeeperTest {
     }
 
     @Test
-    void theStateOfRaftIsReported() throws IOException {
+    void theStateOfRaftIsReported() throws IOException, InterruptedException {
         Map<String, String> reported =
                 Part.LEADER.of(ServerKind.PADDOCK).words().monitor();
 
@@ -371,6 +368,7 @@ final class BesideZooKeeperTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Shell.class.getName(),
+                "--connect-timeout=60000",
                 "-s",
                 servers,
                 "status"));

@@ -29,7 +29,7 @@ final class MovingClientTest {
 
     @RegisterExtension
     private static final EnsembleExtension RUNNING =
-            new EnsembleExtension(EnsembleSettings.of(KindsUnderTest.first(), 3));
+            new EnsembleExtension(EnsembleSettings.of(KindsUnderTest.first(), 3).withSteadyLeader());
 
     @Test
     void theNextServerAcceptsAClientRightAfterItsWrite() throws Exception {

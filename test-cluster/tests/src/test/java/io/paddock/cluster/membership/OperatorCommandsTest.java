@@ -28,7 +28,9 @@ final class OperatorCommandsTest {
 
     @BeforeAll
     static void startServers() throws Exception {
-        ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3));
+        ensemble =
+                LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3).withSteadyLeader());
+        ensemble.awaitConfiguration();
         shell = new ShellProgram(ensemble.connectString());
     }
 
