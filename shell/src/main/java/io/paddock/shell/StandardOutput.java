@@ -12,6 +12,8 @@ final class StandardOutput extends FileOutputStream {
     private static final int PIPE = 0010000;
     private static final int SOCKET = 0140000;
 
+    private volatile boolean hasLostReader;
+
     StandardOutput() {
         super(FileDescriptor.out);
     }
@@ -21,14 +23,19 @@ final class StandardOutput extends FileOutputStream {
         try {
             super.write(bytes, offset, length);
         } catch (IOException e) {
-            if (!hasReader()) {
+            if (!isPipe()) {
                 throw e;
             }
+            hasLostReader = true;
         }
     }
 
-    /** Returns whether the reader still exists. The text of the exception depends on the language. */
-    private static boolean hasReader() throws IOException {
+    boolean hasLostReader() {
+        return hasLostReader;
+    }
+
+    /** A write to a pipe fails only if the reader has gone. The text of the exception depends on the language. */
+    private static boolean isPipe() throws IOException {
         int type = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & TYPE;
         return type == PIPE || type == SOCKET;
     }

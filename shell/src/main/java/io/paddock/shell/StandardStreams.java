@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
 /** Opens standard output and standard error, and finds out for each whether it is a terminal. */
 final class StandardStreams {
@@ -18,16 +19,17 @@ final class StandardStreams {
     private StandardStreams() {}
 
     static Sink output() {
-        return sink(new StandardOutput(), Path.of("/dev/fd/1"));
+        StandardOutput output = new StandardOutput();
+        return sink(output, Path.of("/dev/fd/1"), output::hasLostReader);
     }
 
     static Sink error() {
-        return sink(new FileOutputStream(FileDescriptor.err), Path.of("/dev/fd/2"));
+        return sink(new FileOutputStream(FileDescriptor.err), Path.of("/dev/fd/2"), () -> false);
     }
 
     /** Uses UTF-8 regardless of the locale, because the contents of znodes do not depend on the terminal. */
-    private static Sink sink(OutputStream bytes, Path descriptor) {
-        return new Sink(new PrintStream(bytes, true, StandardCharsets.UTF_8), isTerminal(descriptor));
+    private static Sink sink(OutputStream bytes, Path descriptor, BooleanSupplier hasLostReader) {
+        return new Sink(new PrintStream(bytes, true, StandardCharsets.UTF_8), isTerminal(descriptor), hasLostReader);
     }
 
     /**

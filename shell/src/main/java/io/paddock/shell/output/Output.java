@@ -1,5 +1,6 @@
 package io.paddock.shell.output;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -65,17 +66,20 @@ public final class Output {
         data.write(bytes);
     }
 
-    /** Returns a stream that prints by {@link #bytes}. Closing it has no effect. */
+    /** Returns a stream for data that must arrive completely, so it fails when the reader has gone. Closing it has no effect. */
     public OutputStream byteStream() {
         return new OutputStream() {
             @Override
-            public void write(int one) {
-                bytes(new byte[] {(byte) one});
+            public void write(int one) throws IOException {
+                write(new byte[] {(byte) one}, 0, 1);
             }
 
             @Override
-            public void write(byte[] some, int offset, int length) {
+            public void write(byte[] some, int offset, int length) throws IOException {
                 bytes(Arrays.copyOfRange(some, offset, offset + length));
+                if (data.hasLostReader().getAsBoolean()) {
+                    throw new IOException("the reader of standard output has gone");
+                }
             }
         };
     }

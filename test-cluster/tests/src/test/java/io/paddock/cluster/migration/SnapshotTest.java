@@ -111,6 +111,10 @@ final class SnapshotTest {
     private void assertSavedToStandardOutput(ShellProgram shell) throws Exception {
         Path piped = Files.write(folder.resolve("piped.snapshot"), shell.standardOutput("snapshot", "save", "-"));
         assertThat(shell.run("snapshot", "inspect", piped.toString())).contains("/first/many");
+        assertThat(shell.runWithoutReader("snapshot", "save", "-"))
+                .startsWith("1 ")
+                .contains("the reader of standard output has gone")
+                .doesNotContain("Saved");
     }
 
     private static void assertPrivate(Path root) throws IOException {

@@ -59,6 +59,14 @@ public final class ShellProgram {
         return process.getInputStream().readAllBytes();
     }
 
+    /** Runs a command whose standard output is a pipe without a reader. Returns its exit status and its errors. */
+    public String runWithoutReader(String... words) throws IOException, InterruptedException {
+        Process process = builder(words).redirectErrorStream(false).start();
+        process.getInputStream().close();
+        String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+        return process.waitFor() + " " + errors;
+    }
+
     /** Starts a command that prints to a file. */
     public Process start(Path output, String... words) throws IOException {
         return builder(words).redirectOutput(output.toFile()).start();
