@@ -76,7 +76,10 @@ public final class Reconfigurations implements EnsembleChanger {
     }
 
     private Optional<Command> run(Call.Reconfig wanted, List<Identity> identities) {
-        ConfigNode.Content content = config.read();
+        ConfigNode.Content content = awaitMembers();
+        if (lacksMembers(content)) {
+            return Optional.empty();
+        }
         long version = content.ensemble().version();
         if (wanted.configId() != -1 && wanted.configId() != version) {
             return refused(ErrorCode.BAD_VERSION);
@@ -98,6 +101,26 @@ public final class Reconfigurations implements EnsembleChanger {
         };
     }
 
+    /** A new ensemble serves a moment before its leader has written the members. */
+    private ConfigNode.Content awaitMembers() {
+        long begin = System.nanoTime();
+        ConfigNode.Content content = config.read();
+        while (lacksMembers(content) && mayWait(begin)) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            content = config.read();
+        }
+        return content;
+    }
+
+    private boolean lacksMembers(ConfigNode.Content content) {
+        return content.ensemble().members().isEmpty() && raft.members().size() > 1;
+    }
+
+    private static boolean mayWait(long beginNanos) {
+        return System.nanoTime() - beginNanos < WAIT_TIMEOUT_NANOS
+                && !Thread.currentThread().isInterrupted();
+    }
+
     private static Optional<Command> refused(ErrorCode error) {
         return Optional.of(new Command.Refused(error));
     }
@@ -105,9 +128,7 @@ public final class Reconfigurations implements EnsembleChanger {
     private ChangeAnswer askUntilFinal(ChangeRequest request) {
         long begin = System.nanoTime();
         ChangeAnswer answer = ask(request);
-        while (answer == ChangeAnswer.AGAIN
-                && System.nanoTime() - begin < WAIT_TIMEOUT_NANOS
-                && !Thread.currentThread().isInterrupted()) {
+        while (answer == ChangeAnswer.AGAIN && mayWait(begin)) {
             LockSupport.parkNanos(PAUSE_NANOS);
             answer = ask(request);
         }
