@@ -67,6 +67,11 @@ public final class MemoryBudget {
         return bytesMax;
     }
 
+    /** Returns the most that one reply may ask for: all but the lasting memory, and at least a quarter of the limit. */
+    public long replyBytesMax() {
+        return Math.max(bytesMax - lasting.get(), bytesMax - bytesMax * LASTING_PARTS / PARTS);
+    }
+
     /** Returns approximately how much is held. */
     public long bytes() {
         return lasting.get() + passing.get();

@@ -289,7 +289,7 @@ final class RequestQueue {
 
     /** Requests memory for a long reply to the first read. The apply thread does not wait for memory. */
     Room roomFor(long wanted) {
-        if (wanted > parts.budget().bytesMax()) {
+        if (wanted > parts.budget().replyBytesMax()) {
             return Room.NEVER;
         }
         if (isApplying || room >= wanted) {

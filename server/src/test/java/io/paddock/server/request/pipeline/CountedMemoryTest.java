@@ -83,6 +83,19 @@ final class CountedMemoryTest {
     }
 
     @Test
+    void aListingIsRefusedIfContainersHoldTheMemoryThatItNeeds() throws InterruptedException {
+        write(creating(CreateForm.CREATE, "/some", Acl.OPEN.entries()));
+        for (int i = 0; i < 50; i++) {
+            assertThat(write(creating(CreateForm.CONTAINER, "/some/" + i + LONG, Acl.OPEN.entries())))
+                    .isZero();
+        }
+
+        assertThat(read(new Call.GetChildren("/some", false, false))).isEqualTo(THROTTLED);
+        IntStream.range(0, 20).forEach(i -> write(new Command.Delete("/some/" + i + LONG, -1)));
+        assertThat(read(new Call.GetChildren("/some", false, false))).isZero();
+    }
+
+    @Test
     void shortIdentitiesCountWithTheirObjectsUntilTheConnectionCloses() {
         IntStream.range(0, 1_000).forEach(i -> client.pipeline().addIdentity(new Identity("digest", i + ":x")));
 
