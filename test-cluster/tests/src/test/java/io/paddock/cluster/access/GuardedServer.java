@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.paddock.acl.DigestIds;
 import io.paddock.cluster.auth.JaasUsers;
-import io.paddock.cluster.auth.ToldClient;
+import io.paddock.cluster.auth.StateRecordingClient;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -59,7 +59,7 @@ final class GuardedServer implements AutoCloseable {
     private final int metricsPort = FreePorts.next();
     private final int jmxPort = FreePorts.next();
     private final LocalEnsemble ensemble;
-    private final Map<Caller, ToldClient> clients = new EnumMap<>(Caller.class);
+    private final Map<Caller, StateRecordingClient> clients = new EnumMap<>(Caller.class);
     private final HttpClient withCertificate;
     private final HttpClient withoutCertificate;
     private final List<JMXConnector> jmx = new ArrayList<>();
@@ -156,7 +156,7 @@ final class GuardedServer implements AutoCloseable {
     }
 
     /** Returns a new client, which the caller closes. */
-    ToldClient connect(Caller caller) throws Exception {
+    StateRecordingClient connect(Caller caller) throws Exception {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty("zookeeper.fips-mode", "false");
         config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, Boolean.toString(caller == Caller.OTHER_SASL_USER));
@@ -176,7 +176,7 @@ final class GuardedServer implements AutoCloseable {
         String address = caller == Caller.CERTIFICATE
                 ? "127.0.0.1:" + securePort
                 : process().connectString();
-        ToldClient client = new ToldClient(address, TIMEOUT_MS, config);
+        StateRecordingClient client = new StateRecordingClient(address, TIMEOUT_MS, config);
         if (caller == Caller.OTHER_SASL_USER) {
             return client.await(KeeperState.SaslAuthenticated, soon());
         }
@@ -273,7 +273,7 @@ final class GuardedServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (ensemble) {
-            clients.values().parallelStream().forEach(ToldClient::close);
+            clients.values().parallelStream().forEach(StateRecordingClient::close);
             for (JMXConnector connector : jmx) {
                 connector.close();
             }

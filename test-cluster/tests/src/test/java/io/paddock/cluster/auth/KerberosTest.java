@@ -146,9 +146,9 @@ final class KerberosTest {
                     .withJvmArgument("-Djdk.net.hosts.file=" + folder.resolve("hosts"));
         }
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
-                ToldClient bob = client(ensemble, "bob");
-                ToldClient eve = client(ensemble, "eve");
-                ToldClient root = client(ensemble, "root")) {
+                StateRecordingClient bob = client(ensemble, "bob");
+                StateRecordingClient eve = client(ensemble, "eve");
+                StateRecordingClient root = client(ensemble, "root")) {
             bob.zookeeper().create("/own", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
 
             assertThat(who(bob)).containsExactlyInAnyOrder("ip:127.0.0.1", "sasl:bob@" + REALM);
@@ -178,8 +178,8 @@ final class KerberosTest {
                 .withJvmArgument("-Dzookeeper.kerberos.removeHostFromPrincipal=true")
                 .withJvmArgument("-Dzookeeper.kerberos.removeRealmFromPrincipal=true");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
-                ToldClient bob = client(ensemble, "bob");
-                ToldClient hbase = client(ensemble, "hbase/h-1")) {
+                StateRecordingClient bob = client(ensemble, "bob");
+                StateRecordingClient hbase = client(ensemble, "hbase/h-1")) {
             assertThat(who(bob)).contains(ofBob);
             assertThat(who(hbase)).contains(ofHbase);
         }
@@ -282,15 +282,15 @@ final class KerberosTest {
         return client.call(new Request(1, OpCode.SASL, body), soon());
     }
 
-    private static ToldClient client(LocalEnsemble ensemble, String principal) throws Exception {
+    private static StateRecordingClient client(LocalEnsemble ensemble, String principal) throws Exception {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, principal);
         config.setProperty(ZKClientConfig.ZOOKEEPER_SERVER_PRINCIPAL, SERVER + "@" + REALM);
-        return new ToldClient(ensemble.connectString(), TIMEOUT_MS, config)
+        return new StateRecordingClient(ensemble.connectString(), TIMEOUT_MS, config)
                 .await(KeeperState.SaslAuthenticated, soon());
     }
 
-    private static List<String> who(ToldClient client) throws InterruptedException {
+    private static List<String> who(StateRecordingClient client) throws InterruptedException {
         return client.zookeeper().whoAmI().stream()
                 .map(info -> info.getAuthScheme() + ":" + info.getUser())
                 .toList();

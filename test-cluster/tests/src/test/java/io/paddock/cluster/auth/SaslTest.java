@@ -99,9 +99,9 @@ final class SaslTest {
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void aUserOfTheJaasFileCanProtectItsZnodesFromOtherClients(ServerKind kind) throws Exception {
         on(settings(kind), server -> {
-            try (ToldClient bob = user(server, "bob").await(KeeperState.SaslAuthenticated, soon());
-                    ToldClient eve = user(server, "eve").await(KeeperState.SaslAuthenticated, soon());
-                    ToldClient root = user(server, "super").await(KeeperState.SaslAuthenticated, soon())) {
+            try (StateRecordingClient bob = user(server, "bob").await(KeeperState.SaslAuthenticated, soon());
+                    StateRecordingClient eve = user(server, "eve").await(KeeperState.SaslAuthenticated, soon());
+                    StateRecordingClient root = user(server, "super").await(KeeperState.SaslAuthenticated, soon())) {
                 bob.zookeeper().create("/explicit", new byte[0], acl("sasl", "bob"), CreateMode.PERSISTENT);
                 bob.zookeeper().create("/own", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
 
@@ -122,8 +122,8 @@ final class SaslTest {
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void letAnySaslUserDoXAppliesToEveryAuthenticatedUser(ServerKind kind) throws Exception {
         on(lenient(kind), server -> {
-            try (ToldClient bob = user(server, "bob").await(KeeperState.SaslAuthenticated, soon());
-                    ToldClient eve = user(server, "eve").await(KeeperState.SaslAuthenticated, soon());
+            try (StateRecordingClient bob = user(server, "bob").await(KeeperState.SaslAuthenticated, soon());
+                    StateRecordingClient eve = user(server, "eve").await(KeeperState.SaslAuthenticated, soon());
                     RawClient nobody = RawClient.openSession(server.server(1).address(), TIMEOUT_MS)) {
                 bob.zookeeper().create("/all", new byte[0], acl("sasl", "everybody"), CreateMode.PERSISTENT);
                 bob.zookeeper().create("/own", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
@@ -145,7 +145,7 @@ final class SaslTest {
     void aWrongPasswordOrUserFails(ServerKind kind) throws Exception {
         on(settings(kind), server -> {
             for (String user : List.of("bob-wrong", "mallory")) {
-                try (ToldClient client = user(server, user)) {
+                try (StateRecordingClient client = user(server, user)) {
                     client.await(KeeperState.AuthFailed, soon());
 
                     assertThat(client.hasSeen(KeeperState.SaslAuthenticated)).isFalse();
@@ -169,7 +169,7 @@ final class SaslTest {
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void onlyAuthenticatedClientsAreServedIfSaslIsRequired(ServerKind kind) throws Exception {
         on(settings(kind).withJvmArgument("-Dzookeeper.sessionRequireClientSASLAuth=true"), server -> {
-            try (ToldClient bob = user(server, "bob").await(KeeperState.SaslAuthenticated, soon());
+            try (StateRecordingClient bob = user(server, "bob").await(KeeperState.SaslAuthenticated, soon());
                     RawClient nobody = RawClient.openSession(server.server(1).address(), TIMEOUT_MS);
                     RawClient failing = RawClient.openSession(server.server(1).address(), TIMEOUT_MS)) {
                 assertThat(bob.zookeeper().exists("/", false)).isNotNull();
@@ -234,12 +234,12 @@ final class SaslTest {
         return new WireWriter().int32(-1).toBytes();
     }
 
-    private static ToldClient user(LocalEnsemble server, String section) throws IOException {
+    private static StateRecordingClient user(LocalEnsemble server, String section) throws IOException {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, section);
         // In FIPS mode, its default, the client of 3.9.5 rejects DIGEST-MD5.
         config.setProperty("zookeeper.fips-mode", "false");
-        return new ToldClient(server.connectString(), TIMEOUT_MS, config);
+        return new StateRecordingClient(server.connectString(), TIMEOUT_MS, config);
     }
 
     /** Returns a mutable list, because the client calls contains(null), which lists of List.of reject. */

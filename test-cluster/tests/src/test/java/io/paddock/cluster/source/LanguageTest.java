@@ -1,16 +1,15 @@
 package io.paddock.cluster.source;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -21,15 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Counts unclear wording in docs, comments, messages and identifiers. Each group of files may contain as much of it as {@code language.txt} lists, and that file
- * may only shrink: {@code -Dgolden.rewrite=true} lowers its counts, and never raises one.
+ * Finds unclear wording in docs, comments, messages and identifiers.
  *
  * <p>The patterns are typical signs, not proofs: a match is often fixed by naming who does what.
  */
 @Tag("short")
 final class LanguageTest {
     private static final Path ROOT = Path.of("..", "..");
-    private static final Path BASELINE = Path.of("src/test/resources/language.txt");
 
     /** The patterns to look for, by the advice to print. */
     private static final Map<String, Pattern> PATTERNS = new TreeMap<>(Map.of(
@@ -59,27 +56,15 @@ final class LanguageTest {
     private static final Pattern LINE_START = Pattern.compile("\\s*\\n[\\s#/*]*");
 
     @Test
-    void wordingOnlyGetsClearer() throws IOException {
-        SortedMap<String, Integer> allowed = read();
-        SortedMap<String, SortedMap<String, String>> places = new TreeMap<>();
+    void noTextOrIdentifierHasUnclearWording() throws IOException {
+        List<String> places = new ArrayList<>();
         for (Path file : files()) {
-            findInTexts(file, places.computeIfAbsent(group(file), group -> new TreeMap<>()));
+            findInTexts(file, places);
             if (file.toString().endsWith(".java")) {
-                findInIdentifiers(file, places.computeIfAbsent(module(file) + " names", group -> new TreeMap<>()));
+                findInIdentifiers(file, places);
             }
         }
-        places.values().removeIf(Map::isEmpty);
-        SortedMap<String, Integer> found = new TreeMap<>();
-        places.forEach((group, unclear) -> found.put(group, unclear.size()));
-
-        String more = found.keySet().stream()
-                .filter(group -> found.get(group) > allowed.getOrDefault(group, 0))
-                .map(group -> group + " has " + found.get(group) + " unclear places, " + allowed.getOrDefault(group, 0)
-                        + " are allowed:\n"
-                        + String.join("\n", places.get(group).values()))
-                .collect(joining("\n"));
-        assertThat(more).isEmpty();
-        lower(allowed, found);
+        assertThat(places).isEmpty();
     }
 
     @ParameterizedTest
@@ -97,18 +82,16 @@ final class LanguageTest {
         assertThat(adviceFor(identifier).isPresent()).isEqualTo(isUnclear);
     }
 
-    private static void findInTexts(Path file, Map<String, String> places) throws IOException {
+    private static void findInTexts(Path file, List<String> places) throws IOException {
         for (String text : texts(file)) {
             PATTERNS.forEach((advice, pattern) -> pattern.matcher(text)
                     .results()
-                    .forEach(match -> places.put(
-                            file + " " + places.size(),
-                            ROOT.relativize(file) + ": " + excerpt(text, match) + " -> " + advice)));
+                    .forEach(match ->
+                            places.add(ROOT.relativize(file) + ": " + excerpt(text, match) + " -> " + advice)));
         }
     }
 
-    /** Counts each identifier once in a module, so that a new use of an existing name is no new place. */
-    private static void findInIdentifiers(Path file, Map<String, String> places) throws IOException {
+    private static void findInIdentifiers(Path file, List<String> places) throws IOException {
         String code = JAVA_TEXT.matcher(Files.readString(file)).replaceAll(" ");
         IDENTIFIER
                 .matcher(code)
@@ -116,8 +99,7 @@ final class LanguageTest {
                 .map(MatchResult::group)
                 .distinct()
                 .forEach(name -> adviceFor(name)
-                        .ifPresent(advice ->
-                                places.putIfAbsent(name, ROOT.relativize(file) + ": " + name + " -> " + advice)));
+                        .ifPresent(advice -> places.add(ROOT.relativize(file) + ": " + name + " -> " + advice)));
     }
 
     private static Optional<String> adviceFor(String identifier) {
@@ -130,15 +112,6 @@ final class LanguageTest {
                 .findFirst();
     }
 
-    private static SortedMap<String, Integer> read() throws IOException {
-        SortedMap<String, Integer> counts = new TreeMap<>();
-        for (String line : Files.readAllLines(BASELINE)) {
-            int end = line.lastIndexOf(' ');
-            counts.put(line.substring(0, end), Integer.parseInt(line.substring(end + 1)));
-        }
-        return counts;
-    }
-
     private static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.walk(ROOT)) {
             return files.filter(Files::isRegularFile)
@@ -149,20 +122,6 @@ final class LanguageTest {
                     .sorted()
                     .toList();
         }
-    }
-
-    private static String group(Path file) {
-        String name = file.toString();
-        if (name.endsWith(".java")) {
-            return module(file);
-        }
-        return name.endsWith(".md") ? "docs" : "scripts";
-    }
-
-    /** Returns the module of a Java file, followed by "tests" for test code. */
-    private static String module(Path file) {
-        String path = ROOT.relativize(file).toString();
-        return path.replaceFirst("/src/.*", path.contains("/src/test/") ? " tests" : "");
     }
 
     private static List<String> texts(Path file) throws IOException {
@@ -180,20 +139,5 @@ final class LanguageTest {
 
     private static String excerpt(String text, MatchResult match) {
         return text.substring(Math.max(0, match.start() - 30), Math.min(text.length(), match.start() + 60));
-    }
-
-    private static void lower(SortedMap<String, Integer> allowed, SortedMap<String, Integer> found) throws IOException {
-        String lowered = found.entrySet().stream()
-                .map(entry -> entry.getKey() + " " + entry.getValue() + "\n")
-                .collect(joining());
-        if (found.equals(allowed)) {
-            return;
-        }
-        if (Boolean.getBoolean("golden.rewrite")) {
-            Files.writeString(BASELINE, lowered);
-        } else {
-            System.out.println("The wording is clearer than " + BASELINE + " allows. Run this test with"
-                    + " -Dgolden.rewrite=true, or write there:\n" + lowered);
-        }
     }
 }

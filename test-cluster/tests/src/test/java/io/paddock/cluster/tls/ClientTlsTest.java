@@ -3,7 +3,7 @@ package io.paddock.cluster.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.cluster.auth.ToldClient;
+import io.paddock.cluster.auth.StateRecordingClient;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -65,9 +65,10 @@ final class ClientTlsTest {
         EnsembleSettings settings = secure(kind, form, port)
                 .withJvmArgument("-Dzookeeper.X509AuthenticationProvider.superUser=" + certificates.id("root"));
         on(settings, ensemble -> {
-            try (ToldClient bob = client(port, "bob");
-                    ToldClient root = client(port, "root");
-                    ToldClient plain = new ToldClient(ensemble.connectString(), TIMEOUT_MS, new ZKClientConfig())) {
+            try (StateRecordingClient bob = client(port, "bob");
+                    StateRecordingClient root = client(port, "root");
+                    StateRecordingClient plain =
+                            new StateRecordingClient(ensemble.connectString(), TIMEOUT_MS, new ZKClientConfig())) {
                 plain.await(KeeperState.SyncConnected, soon());
                 String id = certificates.id("bob");
                 bob.zookeeper().create("/own", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
@@ -113,7 +114,7 @@ final class ClientTlsTest {
     void aClientNeedsNoCertificateIfClientAuthAllowsThat(ServerKind kind, String clientAuth) throws Exception {
         int port = FreePorts.next();
         on(secure(kind, "p12", port).withConfig("ssl.clientAuth", clientAuth), ensemble -> {
-            try (ToldClient nobody = new ToldClient("127.0.0.1:" + port, TIMEOUT_MS, tls(""))) {
+            try (StateRecordingClient nobody = new StateRecordingClient("127.0.0.1:" + port, TIMEOUT_MS, tls(""))) {
                 nobody.await(KeeperState.SyncConnected, soon());
 
                 assertThat(nobody.zookeeper().whoAmI().stream().map(info -> info.getAuthScheme()))
@@ -128,14 +129,15 @@ final class ClientTlsTest {
         EnsembleSettings settings = tlsSettings(kind, "p12").withConfig("client.portUnification", "true");
         on(settings, ensemble -> {
             int port = ensemble.server(1).address().getPort();
-            try (ToldClient plain = new ToldClient(ensemble.connectString(), TIMEOUT_MS, new ZKClientConfig())) {
+            try (StateRecordingClient plain =
+                    new StateRecordingClient(ensemble.connectString(), TIMEOUT_MS, new ZKClientConfig())) {
                 plain.await(KeeperState.SyncConnected, soon());
                 plain.zookeeper().create("/plain", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 assertThat(plainSrvr(port)).contains("Node count: 6");
                 if (kind == ServerKind.PADDOCK) {
                     // Without secureClientPort, ZooKeeper has no x509 provider and closes the connection of such a
                     // client.
-                    try (ToldClient encrypted = client(port, "bob")) {
+                    try (StateRecordingClient encrypted = client(port, "bob")) {
                         assertThat(encrypted.zookeeper().exists("/plain", false))
                                 .isNotNull();
                     }
@@ -170,7 +172,7 @@ final class ClientTlsTest {
         on(settings, ensemble -> {
             SSLContext bob = certificates.context("bob", List.of("server", "next"));
             SSLContext stranger = certificates.context("stranger", List.of("next"));
-            try (ToldClient connected = client(port, "bob")) {
+            try (StateRecordingClient connected = client(port, "bob")) {
                 assertThat(srvr(bob, port, "TLSv1.3")).contains("Zookeeper version");
                 assertThat(srvr(stranger, port, "TLSv1.3")).isEmpty();
 
@@ -255,8 +257,9 @@ final class ClientTlsTest {
                 : settings.withConfig("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
     }
 
-    private static ToldClient client(int port, String alias) throws Exception {
-        return new ToldClient("127.0.0.1:" + port, TIMEOUT_MS, tls(alias)).await(KeeperState.SyncConnected, soon());
+    private static StateRecordingClient client(int port, String alias) throws Exception {
+        return new StateRecordingClient("127.0.0.1:" + port, TIMEOUT_MS, tls(alias))
+                .await(KeeperState.SyncConnected, soon());
     }
 
     private static ZKClientConfig tls(String alias) throws IOException, GeneralSecurityException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Checks in the servers' logs why a new leader was elected. Each test ends with all servers running. */
-final class SuccessionTest {
+final class ElectionCauseTest {
     /**
      * Sets the longest possible election time-out, 10 s or more, so that even on a busy machine it does not fire first.
      */

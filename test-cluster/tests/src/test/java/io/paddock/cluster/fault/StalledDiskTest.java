@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A disk that stalls but does not fail, as network storage sometimes does. */
-final class StandingDiskTest {
+final class StalledDiskTest {
     /** Long enough that no client leaves its server within {@link FaultTrial#TIMEOUT}. */
     private static final int SESSION_TIMEOUT_MS = 600_000;
 
@@ -32,7 +32,7 @@ final class StandingDiskTest {
 
     @Test
     void allClientsContinueWhileTheDiskOfAFollowerStalls() throws Exception {
-        run(StandingDiskTest::followerWithMostClients);
+        run(StalledDiskTest::followerWithMostClients);
     }
 
     /** Clients choose their servers at random, and stalling a server without clients would prove nothing. */

@@ -10,12 +10,12 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /** The official client with its own settings; it records all states of its connection. Safe for all threads. */
-public final class ToldClient implements AutoCloseable {
+public final class StateRecordingClient implements AutoCloseable {
     private final List<KeeperState> states = new CopyOnWriteArrayList<>();
     private final ZooKeeper zookeeper;
 
     /** Starts to connect; does not wait. */
-    public ToldClient(String connectString, int timeoutMs, ZKClientConfig config) throws IOException {
+    public StateRecordingClient(String connectString, int timeoutMs, ZKClientConfig config) throws IOException {
         zookeeper = new ZooKeeper(connectString, timeoutMs, this::heard, config);
     }
 
@@ -24,7 +24,7 @@ public final class ToldClient implements AutoCloseable {
     }
 
     /** Waits until the client has reported this state, which may be long ago. */
-    public ToldClient await(KeeperState state, Deadline deadline) throws InterruptedException {
+    public StateRecordingClient await(KeeperState state, Deadline deadline) throws InterruptedException {
         deadline.await("the client reaches the state " + state + ", not only " + states, () -> states.contains(state));
         return this;
     }
