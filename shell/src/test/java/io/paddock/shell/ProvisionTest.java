@@ -176,7 +176,15 @@ class ProvisionTest {
     }
 
     @Test
-    void aRollbackIsRefusedOnOtherServersThanThoseOfTheBackup(ServerUnderTest.Server server) throws Exception {
+    void aRollbackOfABackupNamesTheRightCommand() throws Exception {
+        Path backup = Files.write(folder.resolve("tree.snapshot"), new byte[] {0x1f, (byte) 0x8b});
+
+        assertThat(run("rollback", backup.toString(), "--yes")).isEqualTo(ExitStatus.USAGE);
+        assertThat(shell.transcript().toString()).contains("restore it with 'snapshot restore'");
+    }
+
+    @Test
+    void aRollbackIsRefusedOnOtherServersThanThoseOfItsFile(ServerUnderTest.Server server) throws Exception {
         String other = server.addressOfEmptyTree();
         Path source = file("c.yaml", "a: 1\n");
         apply(source, "--root", "/app");
@@ -189,7 +197,7 @@ class ProvisionTest {
         assertThat(run("rollback", mirrored, "--yes", "--no-backup")).isEqualTo(ExitStatus.REFUSED);
 
         assertThat(transcript.text())
-                .contains("The backup is from " + other + ", but this shell is connected to " + servers);
+                .contains("The rollback file is from " + other + ", but this shell is connected to " + servers);
         assertThat(run("stat", "/app/a")).isEqualTo(ExitStatus.DONE);
         assertThat(run("-s", other, "rollback", applied, "--yes", "--no-backup"))
                 .isEqualTo(ExitStatus.DONE);

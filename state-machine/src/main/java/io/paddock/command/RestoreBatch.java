@@ -3,10 +3,10 @@ package io.paddock.command;
 import java.util.List;
 
 /**
- * The batches that replace the whole state with an uploaded snapshot, or refuse to. They are empty and have special
+ * The batches that replace the whole state with an uploaded backup, or refuse to. They are empty and have special
  * origins. So each takes effect at most once, even if it is sent again, and the replicated state shows the outcome.
  *
- * <p>The snapshot is restored before the rest of the entry is applied. The restored state already contains the origins
+ * <p>The backup is restored before the rest of the entry is applied. The restored state already contains the origins
  * with the sequence number {@link #RESTORED}, so the batch itself then is a duplicate. A batch that restores nothing is
  * applied like any other, which every release can do.
  */
@@ -39,7 +39,7 @@ public final class RestoreBatch {
      * The outcome of the last restore.
      *
      * @param upload the number of the upload, -1 if there was none
-     * @param isRestored false if the snapshot was refused
+     * @param isRestored false if the backup was refused
      */
     public record Outcome(long upload, boolean isRestored) {
 

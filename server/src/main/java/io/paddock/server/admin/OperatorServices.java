@@ -4,6 +4,7 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.monitor.ServerStatus;
+import io.paddock.server.admin.operations.BackupReading;
 import io.paddock.server.admin.operations.ChangeReading;
 import io.paddock.server.admin.operations.ChildPages;
 import io.paddock.server.admin.operations.LeadershipMove;
@@ -12,7 +13,6 @@ import io.paddock.server.admin.operations.Operations.Handler;
 import io.paddock.server.admin.operations.OperatorRights;
 import io.paddock.server.admin.operations.RestoreCoordinator;
 import io.paddock.server.admin.operations.RestoreRequest;
-import io.paddock.server.admin.operations.SnapshotReading;
 import io.paddock.server.admin.operations.SubtreeDeletion;
 import io.paddock.server.admin.operations.SystemZnodes;
 import io.paddock.server.admin.operations.Upload;
@@ -129,7 +129,7 @@ public final class OperatorServices implements AutoCloseable {
             Optional<ChangeFeed> changes,
             Threads threads,
             AuditLog audit) {
-        SnapshotReading snapshots = new SnapshotReading(
+        BackupReading snapshots = new BackupReading(
                 () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
         threads.timer().every(IDLE_SNAPSHOTS_MS, () -> threads.worker().execute(snapshots::closeIdle));
         OperatorRights rights = new OperatorRights(settings.listed(), published, threads.rights());
@@ -138,10 +138,7 @@ public final class OperatorServices implements AutoCloseable {
     }
 
     private Function<ReservedRequest, Handler> handlers(
-            OperatorSettings settings,
-            EnsembleDuties ensemble,
-            Optional<ChangeFeed> changes,
-            SnapshotReading snapshots) {
+            OperatorSettings settings, EnsembleDuties ensemble, Optional<ChangeFeed> changes, BackupReading snapshots) {
         Upload upload = new Upload(() -> published.znode(ZnodePath.UPLOAD), new SystemZnodes(published)::areOpenTo);
         RestoreCoordinator coordinator = new RestoreCoordinator(
                 new PublishedTree(published),

@@ -17,7 +17,7 @@ final class ApplyCommand implements ShellCommand {
                 .flag("only print the plan", "--dry-run")
                 .value("text", "the revision to record (default: a digest of the source)", "--revision")
                 .argument("source", "a directory, a .yaml, .json or .properties file, or - for YAML on standard input")
-                .example("apply config.yaml --root /app", "asks first, keeps a backup")
+                .example("apply config.yaml --root /app", "asks first, keeps a rollback file")
                 .example("apply base.yaml --overlay prod.yaml --prune --yes", "in CI");
     }
 

@@ -2,8 +2,8 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.Apply;
-import io.paddock.shell.provision.Backup;
 import io.paddock.shell.provision.Plan;
+import io.paddock.shell.provision.RollbackFile;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.tree.Batches;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ final class PlanWriter {
     static Syntax options(Syntax syntax) {
         return syntax.flag("do not ask for confirmation", "--yes", "-y")
                 .value("file", "where to back up replaced data (default: paddock-backup-TIME.json)", "--backup")
-                .flag("keep no backup", "--no-backup")
+                .flag("keep no rollback file", "--no-backup")
                 .value(
                         "bytes",
                         "the maximum size of a transaction (default: " + Batches.BYTES_MAX + ")",
@@ -84,7 +84,7 @@ final class PlanWriter {
     private void keepBackup(String servers, Plan plan) {
         Path file = Path.of(
                 call.value("--backup").orElseGet(() -> "paddock-backup-" + STAMP.format(Instant.now()) + ".json"));
-        Backup.write(file, servers, plan);
+        RollbackFile.write(file, servers, plan);
         call.output().remark("The replaced data is saved in " + file);
     }
 

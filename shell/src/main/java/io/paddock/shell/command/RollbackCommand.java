@@ -2,9 +2,9 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.Backup;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.Planner;
+import io.paddock.shell.provision.RollbackFile;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.tree.FetchedZnode;
 import java.nio.file.Path;
@@ -17,9 +17,10 @@ final class RollbackCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return PlanWriter.options(Syntax.named(
-                        "rollback", "Undoes an 'apply' with its backup, unless somebody has changed the znodes since."))
+                        "rollback",
+                        "Undoes an 'apply' with its rollback file, unless somebody has changed the znodes since."))
                 .flag("also undo changes to znodes that somebody has changed since", "--force")
-                .flag("undo it on these servers, although the backup names others", "--here")
+                .flag("undo it on these servers, although the file names others", "--here")
                 .flag("only print the plan", "--dry-run")
                 .argument("backup", "the file that 'apply' wrote")
                 .example("rollback paddock-backup-20260101-120000-000.json", "");
@@ -29,15 +30,16 @@ final class RollbackCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         Path file = Path.of(call.argument(0));
         if (!call.has("--here")) {
-            refuseElsewhere(call, Backup.servers(file));
+            refuseElsewhere(call, RollbackFile.servers(file));
         }
-        Scope unnamed = ProvisionOptions.scope(call, Backup.root(file), ProvisionOptions.nameOf(call.argument(0)));
+        Scope unnamed =
+                ProvisionOptions.scope(call, RollbackFile.root(file), ProvisionOptions.nameOf(call.argument(0)));
         Planner planner = new Planner(unnamed);
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, call.zooKeeper(), planner);
         // The subtree keeps its owner.
         Scope scope = ProvisionOptions.scope(
                 call, unnamed.root(), planner.owner(actual).orElse(unnamed.source()));
-        Plan plan = Backup.undo(file, actual, call.has("--force"));
+        Plan plan = RollbackFile.undo(file, actual, call.has("--force"));
         ProvisionOptions.announce(call, plan);
         if (call.has("--dry-run")) {
             if (!plan.isEmpty()) {
@@ -54,9 +56,10 @@ final class RollbackCommand implements ShellCommand {
      */
     private static void refuseElsewhere(Invocation call, Optional<String> servers) {
         if (servers.isPresent() && !call.session().isOn(servers.get())) {
-            throw ShellFailure.refused("The backup is from " + servers.get() + ", but this shell is connected to "
-                    + call.session().servers() + ": connect with -s " + servers.get()
-                    + ", or roll back on these servers with --here");
+            throw ShellFailure.refused(
+                    "The rollback file is from " + servers.get() + ", but this shell is connected to "
+                            + call.session().servers() + ": connect with -s " + servers.get()
+                            + ", or roll back on these servers with --here");
         }
     }
 }

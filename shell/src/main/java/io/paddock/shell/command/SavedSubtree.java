@@ -3,7 +3,7 @@ package io.paddock.shell.command;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.snapshot.SnapshotFile;
+import io.paddock.shell.snapshot.BackupInput;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
@@ -28,7 +28,7 @@ final class SavedSubtree {
     static Collection<FetchedZnode> read(Path snapshot, String root) {
         TreeMap<String, FetchedZnode> found = new TreeMap<>(ZnodePaths.ORDER);
         try {
-            new SnapshotFile(snapshot).read(saved -> {
+            new BackupInput(snapshot).read(saved -> {
                 String path = saved.path();
                 if (ZnodePaths.isWithin(root, path) && !ZnodePaths.isWithin("/zookeeper", path)) {
                     found.put(path, znode(saved));

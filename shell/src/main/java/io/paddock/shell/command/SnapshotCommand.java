@@ -8,7 +8,7 @@ import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
-import io.paddock.shell.snapshot.SnapshotFile;
+import io.paddock.shell.snapshot.BackupInput;
 import io.paddock.shell.snapshot.Subtrees;
 import io.paddock.shell.snapshot.ZooKeeperFiles;
 import java.io.IOException;
@@ -71,17 +71,17 @@ final class SnapshotCommand implements ShellCommand {
     }
 
     private interface Action {
-        void run(SnapshotFile file) throws IOException, KeeperException, InterruptedException;
+        void run(BackupInput file) throws IOException, KeeperException, InterruptedException;
     }
 
     private static void withFile(Invocation call, Action action)
             throws IOException, KeeperException, InterruptedException {
-        try (SnapshotSource source = SnapshotSource.open(call.host(), call.argument(1))) {
+        try (BackupSource source = BackupSource.open(call.host(), call.argument(1))) {
             action.run(source.file());
         }
     }
 
-    private static void verify(Invocation call, SnapshotFile file) {
+    private static void verify(Invocation call, BackupInput file) {
         int requestBytesMax = call.intValue("--max-buffer", REQUEST_BYTES_MAX);
         if (requestBytesMax <= 0) {
             throw call.usage("--max-buffer must be positive");
@@ -90,7 +90,7 @@ final class SnapshotCommand implements ShellCommand {
         print(
                 call,
                 info,
-                "The snapshot " + file.name() + " can be restored: " + info.znodes() + " znodes as of zxid 0x"
+                "The backup " + file.name() + " can be restored: " + info.znodes() + " znodes as of zxid 0x"
                         + Long.toHexString(info.zxid()));
     }
 
@@ -162,7 +162,7 @@ final class SnapshotCommand implements ShellCommand {
                 .and("bytes", Json.number(info.bytes()));
     }
 
-    private static void inspect(Invocation call, SnapshotFile file) throws IOException {
+    private static void inspect(Invocation call, BackupInput file) throws IOException {
         Subtrees subtrees = new Subtrees();
         long[] ephemerals = {0};
         BackupDescription info = file.read(znode -> {
@@ -200,7 +200,7 @@ final class SnapshotCommand implements ShellCommand {
                 .and("bytes", Json.number(one.bytes()));
     }
 
-    private static void convert(Invocation call, SnapshotFile file, Path folder) throws IOException {
+    private static void convert(Invocation call, BackupInput file, Path folder) throws IOException {
         Path written = ZooKeeperFiles.write(file, folder);
         if (call.output().isJson()) {
             call.output().json(Json.object("snapshot", Json.string(written.toString())));

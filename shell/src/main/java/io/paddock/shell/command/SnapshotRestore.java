@@ -7,7 +7,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.ServerExtension;
-import io.paddock.shell.snapshot.SnapshotFile;
+import io.paddock.shell.snapshot.BackupInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -49,10 +49,10 @@ final class SnapshotRestore {
     private static final long SILENCE_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
     private final Invocation call;
-    private final SnapshotFile file;
+    private final BackupInput file;
     private long answeredNanos;
 
-    SnapshotRestore(Invocation call, SnapshotFile file) {
+    SnapshotRestore(Invocation call, BackupInput file) {
         this.call = call;
         this.file = file;
     }

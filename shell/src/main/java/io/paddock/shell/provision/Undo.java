@@ -17,14 +17,15 @@ import java.util.Optional;
  */
 record Undo(PlanStep.Kind kind, String path, State before, String afterDigest, String afterAcl, boolean isSecret) {
     static Undo of(SourceNode entry) {
-        PlanStep.Kind kind = PlanStep.Kind.valueOf(Backup.field(entry, "change").text());
+        PlanStep.Kind kind =
+                PlanStep.Kind.valueOf(RollbackFile.field(entry, "change").text());
         return new Undo(
                 kind,
-                Backup.field(entry, "path").text(),
-                kind == PlanStep.Kind.CREATE ? State.ABSENT : Backup.state(Backup.field(entry, "before")),
-                Backup.field(entry, "afterDigest").text(),
-                Backup.field(entry, "afterAcl").text(),
-                Backup.field(entry, "secret").text().equals("true"));
+                RollbackFile.field(entry, "path").text(),
+                kind == PlanStep.Kind.CREATE ? State.ABSENT : RollbackFile.state(RollbackFile.field(entry, "before")),
+                RollbackFile.field(entry, "afterDigest").text(),
+                RollbackFile.field(entry, "afterAcl").text(),
+                RollbackFile.field(entry, "secret").text().equals("true"));
     }
 
     /** Returns the reverse change. Empty if the znode has its previous state already. */

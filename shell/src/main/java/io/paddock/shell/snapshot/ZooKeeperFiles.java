@@ -41,7 +41,7 @@ public final class ZooKeeperFiles {
      * @return the snapshot for ZooKeeper
      * @throws ShellFailure if there is data already, or {@code source} is damaged
      */
-    public static Path write(SnapshotFile source, Path dataDir) throws IOException {
+    public static Path write(BackupInput source, Path dataDir) throws IOException {
         Path folder = dataDir.resolve("version-2");
         refuseData(folder);
         Map<List<SavedAclEntry>, Long> acls = new LinkedHashMap<>();
@@ -78,7 +78,7 @@ public final class ZooKeeperFiles {
         archive.writeLong(magic == SNAPSHOT_MAGIC ? -1 : 0);
     }
 
-    private static void writeSnapshot(SnapshotFile source, Map<List<SavedAclEntry>, Long> acls, Path file)
+    private static void writeSnapshot(BackupInput source, Map<List<SavedAclEntry>, Long> acls, Path file)
             throws IOException {
         try (CheckedOutputStream out =
                 new CheckedOutputStream(new BufferedOutputStream(OwnerOnlyFiles.create(file)), new Adler32())) {

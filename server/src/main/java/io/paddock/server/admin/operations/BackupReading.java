@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe.
  */
-public final class SnapshotReading {
+public final class BackupReading {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotReading.class);
+    private static final Logger LOG = LoggerFactory.getLogger(BackupReading.class);
     private static final Pattern PART = Pattern.compile("(\\d{1,18})/(\\d{1,9})");
     private static final int OPEN_MAX = 4;
     private static final long ID_BOUND = 1_000_000_000_000_000_000L;
@@ -77,7 +77,7 @@ public final class SnapshotReading {
      * @param freeze freezes the tree; may wait for the disk
      * @param release the version of this program, for the description
      */
-    public SnapshotReading(Supplier<FrozenTree> freeze, TreeGrants grants, String release, LongSupplier nanoTime) {
+    public BackupReading(Supplier<FrozenTree> freeze, TreeGrants grants, String release, LongSupplier nanoTime) {
         this.grants = grants;
         this.freeze = freeze;
         this.release = release;

@@ -2,7 +2,7 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.snapshot.SnapshotFile;
+import io.paddock.shell.snapshot.BackupInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,13 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The snapshot that a command reads. Commands read it more than once, so standard input and pipes are copied to a
+ * The backup that a command reads. Commands read it more than once, so standard input and pipes are copied to a
  * temporary file, which only its owner can read.
  */
-record SnapshotSource(SnapshotFile file, boolean isCopy) implements AutoCloseable {
+record BackupSource(BackupInput file, boolean isCopy) implements AutoCloseable {
 
     /** Opens a file, or standard input for {@code -}. */
-    static SnapshotSource open(CommandHost host, String argument) {
+    static BackupSource open(CommandHost host, String argument) {
         boolean isStandardInput = argument.equals("-");
         String name = isStandardInput ? "from standard input" : argument;
         Path path = Path.of(argument);
@@ -25,7 +25,7 @@ record SnapshotSource(SnapshotFile file, boolean isCopy) implements AutoCloseabl
                 return copyOf(host.standardInputStream(), name);
             }
             if (Files.isRegularFile(path) || !Files.exists(path)) {
-                return new SnapshotSource(new SnapshotFile(path), false);
+                return new BackupSource(new BackupInput(path), false);
             }
             try (InputStream pipe = Files.newInputStream(path)) {
                 return copyOf(pipe, name);
@@ -35,14 +35,14 @@ record SnapshotSource(SnapshotFile file, boolean isCopy) implements AutoCloseabl
         }
     }
 
-    private static SnapshotSource copyOf(InputStream in, String name) throws IOException {
+    private static BackupSource copyOf(InputStream in, String name) throws IOException {
         Path copy = Files.createTempFile("paddock-", ".snapshot");
         // Also after a failure, or a signal that ends the shell.
         copy.toFile().deleteOnExit();
         try (OutputStream out = Files.newOutputStream(copy)) {
             in.transferTo(out);
         }
-        return new SnapshotSource(new SnapshotFile(copy, name), true);
+        return new BackupSource(new BackupInput(copy, name), true);
     }
 
     @Override

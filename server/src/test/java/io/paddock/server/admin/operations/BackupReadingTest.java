@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-final class SnapshotReadingTest {
+final class BackupReadingTest {
 
     private static final int ZNODES = 5;
 
@@ -32,7 +32,7 @@ final class SnapshotReadingTest {
     private final TreeGrants grants = new TreeGrants();
     private final AtomicLong nanos = new AtomicLong();
     private final List<Tree> frozen = new ArrayList<>();
-    private final SnapshotReading reading = new SnapshotReading(this::freeze, grants, "1.2", nanos::get);
+    private final BackupReading reading = new BackupReading(this::freeze, grants, "1.2", nanos::get);
 
     /** Has some znodes of 100 KB, so that each part holds three. */
     private static final class Tree implements FrozenTree {
@@ -121,7 +121,7 @@ final class SnapshotReadingTest {
     /** A client whose connection moves there would otherwise mix two snapshots in one file. */
     @Test
     void anotherServerDoesNotKnowTheFrozenTreesOfThisOne() {
-        SnapshotReading other = new SnapshotReading(this::freeze, grants, "1.2", nanos::get);
+        BackupReading other = new BackupReading(this::freeze, grants, "1.2", nanos::get);
         other.read("", SUPER);
 
         assertThat(other.read(idIn(text(read(""))) + "/0", SUPER).error()).isEqualTo(ErrorCode.NO_NODE);

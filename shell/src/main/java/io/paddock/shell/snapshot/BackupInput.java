@@ -16,17 +16,17 @@ import java.nio.file.Path;
 import org.apache.zookeeper.common.PathUtils;
 
 /**
- * Reads a snapshot, and explains to the user why it cannot.
+ * Reads a backup, and explains to the user why it cannot.
  *
  * @param path a file that can be read several times; it may not exist
  * @param name its name in messages
  */
-public record SnapshotFile(Path path, String name) {
+public record BackupInput(Path path, String name) {
     /** The first bytes of ZooKeeper's file. */
     private static final String SNAPSHOT_OF_ZOOKEEPER = "ZKSN";
 
-    /** A snapshot with the name of its file. */
-    public SnapshotFile(Path path) {
+    /** A backup with the name of its file. */
+    public BackupInput(Path path) {
         this(path, path.toString());
     }
 
@@ -37,7 +37,7 @@ public record SnapshotFile(Path path, String name) {
     /**
      * Passes all znodes to {@code taker} and verifies the checksum at the end, so a damaged file may fail only after some znodes were taken.
      *
-     * @throws ShellFailure if the file cannot be opened, is damaged, or is not a snapshot
+     * @throws ShellFailure if the file cannot be opened, is damaged, or is not a backup
      * @throws IOException if {@code taker} or the disk fails
      */
     public BackupDescription read(BackupReader.Taker taker) throws IOException {
@@ -55,7 +55,7 @@ public record SnapshotFile(Path path, String name) {
         try {
             return read(
                     ReadingRules.forRequestsOf(requestBytesMax),
-                    backup -> BackupCheck.run(backup, SnapshotFile::isLegal, scratch, znode -> {}));
+                    backup -> BackupCheck.run(backup, BackupInput::isLegal, scratch, znode -> {}));
         } catch (IOException e) {
             throw ShellFailure.refused("Cannot verify " + name + ": " + FileFailures.reason(e));
         }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SnapshotFileTest {
+class BackupInputTest {
     private static final BackupDescription INFO =
             new BackupDescription(0x1_0000_0007L, 1_700_000_000_000L, 3, 12, "1.2");
 
@@ -68,7 +68,7 @@ class SnapshotFileTest {
 
     private static List<SavedZnode> read(Path path) throws IOException {
         List<SavedZnode> znodes = new ArrayList<>();
-        assertThat(new SnapshotFile(path).read(znodes::add)).isEqualTo(INFO);
+        assertThat(new BackupInput(path).read(znodes::add)).isEqualTo(INFO);
         return znodes;
     }
 
@@ -134,7 +134,7 @@ class SnapshotFileTest {
         assertThatThrownBy(() -> read(folder.resolve("none"))).hasMessageContaining("no such file");
     }
 
-    private SnapshotFile withSystemZnodes(String path, int dataLength, long owner) throws IOException {
+    private BackupInput withSystemZnodes(String path, int dataLength, long owner) throws IOException {
         Path tree = folder.resolve("tree.snapshot");
         try (OutputStream out = Files.newOutputStream(tree)) {
             BackupWriter writer = new BackupWriter(out, new BackupDescription(9, 1, 4, 0, "1.2").text());
@@ -142,7 +142,7 @@ class SnapshotFileTest {
             writer.add(encoded(path, new byte[dataLength], owner));
             writer.finish();
         }
-        return new SnapshotFile(tree, "T");
+        return new BackupInput(tree, "T");
     }
 
     @Test
@@ -164,7 +164,7 @@ class SnapshotFileTest {
     @Test
     void theLargestSubtreesAreFound() throws IOException {
         Subtrees subtrees = new Subtrees();
-        new SnapshotFile(file).read(subtrees::add);
+        new BackupInput(file).read(subtrees::add);
 
         assertThat(subtrees.largest(1)).containsExactly(new Subtrees.Subtree("/a", 2, 2));
         assertThat(subtrees.largest(9)).hasSize(2);

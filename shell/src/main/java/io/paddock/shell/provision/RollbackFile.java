@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
 
@@ -26,8 +27,8 @@ import java.util.Optional;
  *
  * <p>The file contains digests of what the apply wrote, so that a rollback can detect later changes.
  */
-public final class Backup {
-    private Backup() {}
+public final class RollbackFile {
+    private RollbackFile() {}
 
     /** Writes the file, which must not exist, for a plan on these servers. */
     public static void write(Path file, String servers, Plan plan) {
@@ -36,8 +37,8 @@ public final class Backup {
                         .filter(change -> change.kind() == PlanStep.Kind.DELETE)
                         .map(change -> plan.actual().get(change.path()))
                         .toList(),
-                ", or keep no backup with --no-backup");
-        List<Json> changes = plan.changes().stream().map(Backup::json).toList();
+                ", or keep no rollback file with --no-backup");
+        List<Json> changes = plan.changes().stream().map(RollbackFile::json).toList();
         String text = Json.object("format", Json.number(1))
                 + "\n"
                 + Json.object("servers", Json.string(servers))
@@ -48,19 +49,19 @@ public final class Backup {
             // The first line contains only the format of the second one.
             OwnerOnlyFiles.create(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (FileAlreadyExistsException e) {
-            throw ShellFailure.usage("The backup " + file + " already exists");
+            throw ShellFailure.usage("The rollback file " + file + " already exists");
         } catch (IOException e) {
             throw ShellFailure.usage(
-                    "Cannot write the backup " + file + ": " + FileFailures.reason(e) + "; nothing was changed");
+                    "Cannot write the rollback file " + file + ": " + FileFailures.reason(e) + "; nothing was changed");
         }
     }
 
-    /** Returns the connect string in a backup. The first backups did not contain it. */
+    /** Returns the connect string in a file. The first files did not contain it. */
     public static Optional<String> servers(Path file) {
         return Optional.ofNullable(read(file).children().get("servers")).map(SourceNode::text);
     }
 
-    /** Returns the root of the subtree in a backup. */
+    /** Returns the root of the subtree in a file. */
     public static String root(Path file) {
         return field(read(file), "root").text();
     }
@@ -100,7 +101,7 @@ public final class Backup {
     static SourceNode field(SourceNode node, String name) {
         SourceNode field = node.children().get(name);
         if (field == null) {
-            throw SourceNode.failure(node.where(), "not a backup: the field " + name + " is missing");
+            throw SourceNode.failure(node.where(), "not a rollback file: the field " + name + " is missing");
         }
         return field;
     }
@@ -114,12 +115,15 @@ public final class Backup {
     }
 
     private static SourceNode read(Path file) {
+        if (file.toString().toLowerCase(Locale.ROOT).endsWith(".snapshot")) {
+            throw ShellFailure.usage(file + " is a backup of the whole tree: restore it with 'snapshot restore'");
+        }
         String[] lines = InputFiles.read(file).split("\\R", 2);
         SourceNode header = JsonSource.parse(file.toString(), lines[0]);
         boolean isKnown = header.children().containsKey("format")
                 && field(header, "format").text().equals("1");
         if (!isKnown || lines.length < 2) {
-            throw SourceNode.failure(file.toString(), "not a backup of format 1");
+            throw SourceNode.failure(file.toString(), "not a rollback file of format 1");
         }
         return JsonSource.parse(file.toString(), lines[1]);
     }
