@@ -27,7 +27,7 @@ class OldServerTest {
     }
 
     @Test
-    void theStatusOfAnEnsembleOfZooKeeper34AsksForTheOtherAddresses(ServerUnderTest.Server server) throws Exception {
+    void statusAsksForTheOtherAddressesOnZooKeeper34(ServerUnderTest.Server server) throws Exception {
         ShellUnderTest shell = new ShellUnderTest(Map.of());
         try (OldServer old = new OldServer(server.address())) {
             assertThat(shell.run("-s", old.address(), "status")).isEqualTo(ExitStatus.DONE);

@@ -180,7 +180,7 @@ class ProvisionTest {
         Path backup = Files.write(folder.resolve("tree.snapshot"), new byte[] {0x1f, (byte) 0x8b});
 
         assertThat(run("rollback", backup.toString(), "--yes")).isEqualTo(ExitStatus.USAGE);
-        assertThat(shell.transcript().toString()).contains("restore it with 'snapshot restore'");
+        assertThat(transcript.text()).contains("restore it with 'snapshot restore'");
     }
 
     @Test

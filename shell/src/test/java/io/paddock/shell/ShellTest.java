@@ -193,7 +193,7 @@ class ShellTest {
     }
 
     @Test
-    void aScriptOnStandardInputCannotReadDataFromThere() {
+    void aScriptOnStandardInputCannotAlsoReadDataFromIt() {
         input = "create /a x\ncreate /b -\n";
 
         assertThat(run("-f", "-")).isEqualTo(ExitStatus.USAGE);

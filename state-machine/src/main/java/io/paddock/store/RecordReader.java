@@ -113,7 +113,7 @@ final class RecordReader {
     /** Checks that no bytes remain. */
     void end() {
         if (offset != end) {
-            throw new StoreException("the " + what + " has " + (end - offset) + " bytes too many: it is damaged");
+            throw new StoreException("the " + what + " is damaged: it has " + (end - offset) + " extra bytes");
         }
     }
 

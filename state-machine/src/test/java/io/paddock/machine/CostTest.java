@@ -225,7 +225,7 @@ final class CostTest {
     /** A server holds the ephemerals in the order of their creation, or after a restart in that of their paths. */
     @Test
     void theFirstStepOfASessionsEndIsTheSameAfterARestart() {
-        Random random = new Random(46);
+        Random random = new Random(Long.getLong("paddock.seed", 1));
         for (int i = 0; i < 300; i++) {
             fixture.submit(creating("/" + random.nextInt() + LONG.substring(random.nextInt(LONG.length())), 1));
         }

@@ -31,14 +31,14 @@ public record AdminSettings(
         httpHosts = List.copyOf(httpHosts);
     }
 
-    static AdminSettings from(SettingSource source, ConfigEnvironment surroundings) throws ConfigException {
+    static AdminSettings from(SettingSource source, ConfigEnvironment environment) throws ConfigException {
         return new AdminSettings(
                 SettingValues.words(source.text("4lw.commands.whitelist", "").toLowerCase(Locale.ROOT)),
                 source.flag("audit.enable", false),
-                AdminServerSettings.from(source, surroundings.files()),
-                MetricsSettings.from(source, surroundings.files()),
+                AdminServerSettings.from(source, environment.files()),
+                MetricsSettings.from(source, environment.files()),
                 httpHosts(source),
-                surroundings.systemProperties().keySet().stream().anyMatch(name -> name.startsWith(JMX)));
+                environment.systemProperties().keySet().stream().anyMatch(name -> name.startsWith(JMX)));
     }
 
     private static List<String> httpHosts(SettingSource source) throws ConfigException {

@@ -34,10 +34,10 @@ public final class ConfigLoader {
         systemProperties
                 .stringPropertyNames()
                 .forEach(name -> properties.put(name, systemProperties.getProperty(name)));
-        ConfigEnvironment surroundings = new ConfigEnvironment(
+        ConfigEnvironment environment = new ConfigEnvironment(
                 properties, new Disk(), Runtime.getRuntime().maxMemory());
         if (arguments.length == 0) {
-            return ZooCfgParser.of(surroundings);
+            return ZooCfgParser.of(environment);
         }
         if (arguments.length > 1) {
             throw new ConfigException("expected one configuration file but found " + arguments.length + " arguments");
@@ -45,7 +45,7 @@ public final class ConfigLoader {
         Path file = Path.of(arguments[0]);
         Path given = Files.isDirectory(file) ? file.resolve("zoo.cfg") : file;
         String text = new Disk().read(given).orElseThrow(() -> new ConfigException(given + ": no such file"));
-        return ZooCfgParser.of(given.toString(), text, surroundings);
+        return ZooCfgParser.of(given.toString(), text, environment);
     }
 
     private static final class Disk implements ConfigEnvironment.TextFiles {

@@ -23,13 +23,13 @@ final class EnsembleReader {
     private static final int SYNC_LIMIT_TICKS = 5;
 
     private final SettingSource source;
-    private final ConfigEnvironment surroundings;
+    private final ConfigEnvironment environment;
     private final MyidFile myid;
 
-    EnsembleReader(SettingSource source, ConfigEnvironment surroundings, Path dataDir) {
+    EnsembleReader(SettingSource source, ConfigEnvironment environment, Path dataDir) {
         this.source = source;
-        this.surroundings = surroundings;
-        this.myid = new MyidFile(surroundings.files(), dataDir);
+        this.environment = environment;
+        this.myid = new MyidFile(environment.files(), dataDir);
     }
 
     EnsembleSettings read() throws ConfigException {
@@ -116,12 +116,12 @@ final class EnsembleReader {
 
     private List<EnsembleMember> dynamicMembers(Setting setting) throws ConfigException {
         Path path = source.path(setting);
-        String text = surroundings
+        String text = environment
                 .files()
                 .read(path)
                 .orElseThrow(() -> SettingSource.wrong(setting, "expected the name of a file that exists"));
         String file = path.toString();
-        SettingSource dynamic = new SettingSource(file, SettingLines.read(file, text), Map.of(), surroundings.files());
+        SettingSource dynamic = new SettingSource(file, SettingLines.read(file, text), Map.of(), environment.files());
         List<EnsembleMember> members = members(dynamic);
         dynamic.find("version");
         for (Setting stray : dynamic.unknown()) {

@@ -83,14 +83,14 @@ final class IgnoredSettings {
                     "the ports between servers use either TLS or plain text",
                     List.of("portUnification", "ssl.quorum.handshakeDetectionTimeoutMillis")),
             new Group(
-                    "all clients share the threads of paddock.eventLoopThreads",
+                    "the server chooses how long it waits for its threads when it stops",
                     List.of(
-                            "commitProcessor.",
-                            "nio.numSelectorThreads",
-                            "nio.numWorkerThreads",
+                            "commitProcessor.shutdownTimeout",
                             "nio.shutdownTimeout",
-                            "request_throttler.shutdownTimeout",
-                            "serverCnxnFactory")),
+                            "request_throttler.shutdownTimeout")),
+            new Group(
+                    "all clients share the threads of paddock.eventLoopThreads",
+                    List.of("commitProcessor.", "nio.numSelectorThreads", "nio.numWorkerThreads", "serverCnxnFactory")),
             new Group(
                     "the server chooses the size of its buffers",
                     List.of("intBufferStartingSizeBytes", "jute.maxbuffer.extrasize", "nio.directBufferBytes")),

@@ -31,7 +31,7 @@ final class JmxReview {
         }
         for (String name : List.of("password.file", "access.file", "login.config")) {
             if (isSet(name) && is(AUTHENTICATE, "false")) {
-                throw wrong(name, "JMX asks for no password: expected JMXAUTH=true as well");
+                throw wrong(name, "has no effect while JMX authentication is off: expected JMXAUTH=true as well");
             }
         }
         if (is(CLIENT_AUTH, "true") && is(SSL, "false") && !is(REGISTRY_SSL, "true")) {

@@ -145,7 +145,7 @@ final class RestrictionReview {
         refuseIf(
                 config.auth().skipsAcl() && !isMissing(OperatorSettings.OPERATORS),
                 "skipACL",
-                "makes every client a super user, despite " + OperatorSettings.OPERATORS + ": expected no");
+                "makes every client a super user, despite " + OperatorSettings.OPERATORS + ": expected 'no'");
     }
 
     /** An operator who writes {@code false} has switched the restriction off on purpose. */

@@ -24,13 +24,13 @@ public final class ZooCfgParser {
             List.of(StartReport.FILE, StartReport.PIPE, "paddock.logFile");
 
     private final SettingSource source;
-    private final ConfigEnvironment surroundings;
+    private final ConfigEnvironment environment;
     private final String file;
 
-    private ZooCfgParser(String file, SettingSource source, ConfigEnvironment surroundings) {
+    private ZooCfgParser(String file, SettingSource source, ConfigEnvironment environment) {
         this.file = file;
         this.source = source;
-        this.surroundings = surroundings;
+        this.environment = environment;
     }
 
     /**
@@ -40,14 +40,14 @@ public final class ZooCfgParser {
      * @param text its contents
      * @throws ConfigException with the file, the line and the key of the first invalid setting
      */
-    public static ParsedConfig parse(String file, String text, ConfigEnvironment surroundings) throws ConfigException {
-        return of(file, text, surroundings).parsed();
+    public static ParsedConfig parse(String file, String text, ConfigEnvironment environment) throws ConfigException {
+        return of(file, text, environment).parsed();
     }
 
-    static ZooCfgParser of(String file, String text, ConfigEnvironment surroundings) throws ConfigException {
+    static ZooCfgParser of(String file, String text, ConfigEnvironment environment) throws ConfigException {
         List<SettingLines.Line> lines = SettingLines.read(file, text);
-        SettingSource source = new SettingSource(file, lines, surroundings.systemProperties(), surroundings.files());
-        return new ZooCfgParser(file, source, surroundings);
+        SettingSource source = new SettingSource(file, lines, environment.systemProperties(), environment.files());
+        return new ZooCfgParser(file, source, environment);
     }
 
     /**
@@ -56,48 +56,48 @@ public final class ZooCfgParser {
      *
      * @throws ConfigException with the invalid system property
      */
-    public static ParsedConfig withoutFile(ConfigEnvironment surroundings) throws ConfigException {
-        return of(surroundings).parsed();
+    public static ParsedConfig withoutFile(ConfigEnvironment environment) throws ConfigException {
+        return of(environment).parsed();
     }
 
-    static ZooCfgParser of(ConfigEnvironment surroundings) {
-        SettingSource source = new SettingSource("", List.of(), surroundings.systemProperties(), surroundings.files());
-        return new ZooCfgParser("", source, surroundings);
+    static ZooCfgParser of(ConfigEnvironment environment) {
+        SettingSource source = new SettingSource("", List.of(), environment.systemProperties(), environment.files());
+        return new ZooCfgParser("", source, environment);
     }
 
     ParsedConfig parsed() throws ConfigException {
         Path dataDir = dataDir();
-        EnsembleSettings ensemble = new EnsembleReader(source, surroundings, dataDir).read();
-        ClientPortSettings clientPort = ClientPortSettings.from(source, surroundings.files(), clientAddress(ensemble));
+        EnsembleSettings ensemble = new EnsembleReader(source, environment, dataDir).read();
+        ClientPortSettings clientPort = ClientPortSettings.from(source, environment.files(), clientAddress(ensemble));
         if (clientPort.listen().isNone() && clientPort.secureListen().isNone()) {
             throw new ConfigException(
                     file + ": no client port is set: set clientPort, secureClientPort, or a client port in this"
                             + " server's server.N line");
         }
         AuthSettings auth =
-                AuthSettings.from(source, surroundings.systemProperties().getOrDefault(JAAS_FILE, ""));
+                AuthSettings.from(source, environment.systemProperties().getOrDefault(JAAS_FILE, ""));
         ServerConfig config = new ServerConfig(
                 clientPort,
                 ensemble,
                 SessionSettings.from(source, ensemble.tickTimeMs()),
-                LimitSettings.from(source, surroundings.heapBytesMax()),
+                LimitSettings.from(source, environment.heapBytesMax()),
                 ConnectionThrottle.from(source),
                 RequestThrottle.from(source),
                 ZnodeSettings.from(source),
                 RequestSettings.from(source),
-                StorageSettings.from(source, dataDir, surroundings.heapBytesMax()),
+                StorageSettings.from(source, dataDir, environment.heapBytesMax()),
                 BackupSettings.from(source, dataDir),
                 ChangeFeedSettings.from(source),
                 auth,
                 OperatorSettings.from(source, auth.digestAlgorithm()),
-                TlsSettings.ofPeers(source, surroundings.files()),
+                TlsSettings.ofPeers(source, environment.files()),
                 PeerAuthSettings.from(source),
-                AdminSettings.from(source, surroundings));
+                AdminSettings.from(source, environment));
         new ConfigReview(config, source).run();
         IgnoredSettings.note(source);
         LAUNCHER_PROPERTIES.forEach(source::find);
-        new RestrictionReview(config, source, surroundings.systemProperties()).run();
-        new JmxReview(surroundings.systemProperties()).run();
+        new RestrictionReview(config, source, environment.systemProperties()).run();
+        new JmxReview(environment.systemProperties()).run();
         return new ParsedConfig(config, source.notices());
     }
 

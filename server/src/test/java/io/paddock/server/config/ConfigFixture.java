@@ -27,11 +27,11 @@ public final class ConfigFixture {
     }
 
     ParsedConfig parse(String text) throws ConfigException {
-        return ZooCfgParser.parse(FILE, text, surroundings());
+        return ZooCfgParser.parse(FILE, text, environment());
     }
 
     ParsedConfig withoutFile() throws ConfigException {
-        return ZooCfgParser.withoutFile(surroundings());
+        return ZooCfgParser.withoutFile(environment());
     }
 
     /** Parses the lines that every file needs, followed by these. */
@@ -39,7 +39,7 @@ public final class ConfigFixture {
         return parse("dataDir=/d\nclientPort=2181\n" + lines);
     }
 
-    private ConfigEnvironment surroundings() {
+    private ConfigEnvironment environment() {
         return new ConfigEnvironment(properties, path -> Optional.ofNullable(files.get(path)), HEAP_BYTES);
     }
 }

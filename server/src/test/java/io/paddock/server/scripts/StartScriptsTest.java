@@ -257,7 +257,7 @@ class StartScriptsTest {
     }
 
     @Test
-    void aFileOfFlagsMeansTheSameWhenItWasSavedOnWindows() throws Exception {
+    void aFileOfJvmOptionsMayBeSavedOnWindows() throws Exception {
         Path options = installation.script("start-server.sh").resolveSibling("../conf/jvm.options");
         Files.writeString(options, "\ufeff# Flags of Java\r\n-XX:+UseG1GC\r\n\r\n-Dlast=one\r\n");
 

@@ -14,10 +14,10 @@ final class SetQuotaCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         return Syntax.named("setquota", "Limits the number of znodes or bytes in a subtree.")
-                .value("val", "znodes, soft: the server only warns in its log", "-n")
-                .value("val", "bytes, soft", "-b")
-                .value("val", "znodes, hard: the server refuses (where it enforces quotas)", "-N")
-                .value("val", "bytes, hard", "-B")
+                .value("val", "the soft limit of znodes: the server only logs a warning", "-n")
+                .value("val", "the soft limit of bytes", "-b")
+                .value("val", "the hard limit of znodes: a server that enforces quotas refuses more", "-N")
+                .value("val", "the hard limit of bytes", "-B")
                 .argument(Syntax.PATH, "the root of the subtree, which counts too")
                 .example("setquota -n 1000 /app", "")
                 .example("setquota -B 10485760 /app", "");

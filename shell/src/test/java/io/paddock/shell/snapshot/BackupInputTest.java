@@ -97,7 +97,7 @@ class BackupInputTest {
     @Test
     void aDamagedOrShortenedFileIsRefused() throws IOException {
         byte[] good = Files.readAllBytes(file);
-        Random random = new Random(34);
+        Random random = new Random(Long.getLong("paddock.seed", 1));
         for (int i = 0; i < 300; i++) {
             int at = 10 + random.nextInt(good.length - 10);
             byte[] damaged = i % 2 == 0 ? Arrays.copyOf(good, at) : good.clone();

@@ -95,7 +95,7 @@ public final class Operations implements OperatorActions {
                     AuditLine.plain(AuditLine.users(sender.identities())),
                     wanted.request().word(),
                     AuditLine.excerpt(wanted.argument()),
-                    error);
+                    error == ErrorCode.OK ? "accepted" : error);
         }
         return next;
     }

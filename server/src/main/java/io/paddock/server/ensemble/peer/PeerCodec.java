@@ -108,7 +108,7 @@ final class PeerCodec {
         PeerMessage message = decodeFields(kind(code), in);
         if (in.isReadable()) {
             throw new CorruptedFrameException(
-                    in.readableBytes() + " bytes too many in a message of kind " + message.kind());
+                    in.readableBytes() + " extra bytes in a message of kind " + message.kind());
         }
         return message;
     }

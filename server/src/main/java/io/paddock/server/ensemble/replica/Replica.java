@@ -158,7 +158,10 @@ public final class Replica implements ReplicatedState {
         // Each leader's term begins with them, and each start goes through the terms that are in the log.
         if (!members.equals(lastMembers)) {
             lastMembers = List.copyOf(members);
-            LOG.info("the ensemble is {}", members);
+            // Only a standalone server has no ports for other servers.
+            if (members.stream().anyMatch(member -> member.raftPort() != 0)) {
+                LOG.info("the ensemble is {}", members);
+            }
         }
     }
 

@@ -37,7 +37,7 @@ final class Routes {
                         "Returns whether you are the super user or an operator.",
                         List.of(),
                         ApiOperation.Body.NONE,
-                        "super and operator, and whether this server lets operators save and restore the whole tree."),
+                        "The fields super and operator, and whether operators may save and restore backups."),
                 Rights::describe));
     }
 
@@ -162,8 +162,8 @@ final class Routes {
                         List.of(Parameter.LEASE),
                         new ApiOperation.Body(
                                 "application/json",
-                                "An object with a list of steps. A step has create, set, delete or check with the path. version is"
-                                        + " the expected one. data has the encoding text or base64. A creation may have sequential,"
+                                "An object with a list of steps. Each step names its path in create, set, delete or check."
+                                        + " The field version is the expected version; encoding is text or base64. A creation may have sequential,"
                                         + " container, ephemeral, ttl and acl."),
                         "An object with a list of results, in the order of the steps."),
                 Transactions::run));

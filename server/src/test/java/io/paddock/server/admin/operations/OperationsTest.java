@@ -37,7 +37,7 @@ class OperationsTest {
         try (LogRecorder log = LogRecorder.of(Operations.class)) {
             operations.run(new Call.Operate(ReservedRequest.MOVE_LEADER, "2\nforged"), 1, ANN, answer -> {});
 
-            assertThat(log.texts()).containsExactly("operator 10.0.0.7,ann asked for leader 2 forged: OK");
+            assertThat(log.texts()).containsExactly("operator 10.0.0.7,ann asked for leader 2 forged: accepted");
         }
     }
 

@@ -114,7 +114,7 @@ class ServerClocksTest {
     }
 
     @Test
-    void aServerThatIsDownIsAskedOften() {
+    void theClockOfAnUnreachableServerIsPolledOften() {
         lookEverySecond(60);
 
         assertThat(reads).isEqualTo(2 * 30);

@@ -311,7 +311,7 @@ class WriteBatcherTest {
     }
 
     @Test
-    void theNextWriteOfALoneClientLeavesAtOnceThoughItComesBeforeTheLastEntryIsDone() throws Exception {
+    void aLoneClientsNextWriteDoesNotWaitForThePreviousEntry() throws Exception {
         leadWithoutTimer();
         batcher.addForwarded(foreign(1));
         batcher.move();

@@ -57,7 +57,7 @@ class PemFileTest {
 
     @ParameterizedTest
     @MethodSource("copies")
-    void aKeyIsReadHoweverItWasCopied(String copy) throws IOException, GeneralSecurityException {
+    void aKeyIsReadDespiteCopyAndPasteChanges(String copy) throws IOException, GeneralSecurityException {
         checkOwner(copied(resource("identity.pem")).get(copy).getBytes(StandardCharsets.UTF_8));
     }
 
