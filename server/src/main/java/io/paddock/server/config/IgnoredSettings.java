@@ -90,7 +90,13 @@ final class IgnoredSettings {
                             "request_throttler.shutdownTimeout")),
             new Group(
                     "all clients share the threads of paddock.eventLoopThreads",
-                    List.of("commitProcessor.", "nio.numSelectorThreads", "nio.numWorkerThreads", "serverCnxnFactory")),
+                    List.of(
+                            "commitProcessor.maxCommitBatchSize",
+                            "commitProcessor.maxReadBatchSize",
+                            "commitProcessor.numWorkerThreads",
+                            "nio.numSelectorThreads",
+                            "nio.numWorkerThreads",
+                            "serverCnxnFactory")),
             new Group(
                     "the server chooses the size of its buffers",
                     List.of("intBufferStartingSizeBytes", "jute.maxbuffer.extrasize", "nio.directBufferBytes")),

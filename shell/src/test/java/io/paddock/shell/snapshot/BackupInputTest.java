@@ -9,6 +9,7 @@ import io.paddock.backupfile.SavedAclEntry;
 import io.paddock.backupfile.SavedStat;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.shell.outcome.ShellFailure;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -104,12 +105,25 @@ class BackupInputTest {
             if (i % 2 == 1) {
                 damaged[at] ^= (byte) (1 << random.nextInt(8));
             }
+            if (i % 2 == 1 && hasSameContents(damaged, good)) {
+                continue;
+            }
             Path copy = Files.write(folder.resolve("damaged"), damaged);
 
             assertThatThrownBy(() -> read(copy))
                     .as("%s at %d", i % 2 == 0 ? "cut" : "flipped", at)
                     .isInstanceOf(ShellFailure.class)
                     .hasMessageContaining(copy.toString());
+        }
+    }
+
+    /** Some bits of compressed data have no meaning, such as those that fill the last byte. */
+    private static boolean hasSameContents(byte[] one, byte[] other) {
+        try (InputStream first = new GZIPInputStream(new ByteArrayInputStream(one));
+                InputStream second = new GZIPInputStream(new ByteArrayInputStream(other))) {
+            return Arrays.equals(first.readAllBytes(), second.readAllBytes());
+        } catch (IOException damaged) {
+            return false;
         }
     }
 
