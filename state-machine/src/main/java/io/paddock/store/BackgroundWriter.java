@@ -193,7 +193,7 @@ final class BackgroundWriter {
         if (current.isEmpty()) {
             return FOREVER_MS;
         }
-        if (current.bytes() >= settings.generationBytesMax()) {
+        if (current.isFull(settings)) {
             return 0;
         }
         long now = System.nanoTime();

@@ -35,6 +35,9 @@ final class Generation {
     /** Represents a session that has ended. No session has the id 0. */
     static final Session ENDED = new Session(0, Bytes.EMPTY, 0, new Owner(0, 0));
 
+    /** Data of more than this is long. */
+    static final int SHORT_DATA_BYTES_MAX = 4096;
+
     private static final int ZNODE_BYTES = 280;
     private static final int SMALL_RECORD_BYTES = 200;
 
@@ -50,6 +53,7 @@ final class Generation {
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.IDLE);
     private Position position = Position.START;
     private long bytes;
+    private long longDataBytes;
     private int entries;
 
     /** Whether the writer is waiting for the end of the entry in progress. */
@@ -59,6 +63,7 @@ final class Generation {
     private volatile int endedEntries;
 
     private volatile long endedBytes;
+    private volatile long endedLongDataBytes;
     private volatile int endedZnodes;
 
     private static Generation frozenAndEmpty() {
@@ -83,6 +88,7 @@ final class Generation {
      */
     boolean end(Position newPosition) {
         position = newPosition;
+        endedLongDataBytes = longDataBytes;
         endedBytes = bytes;
         endedZnodes = znodes.size();
         entries++;
@@ -119,6 +125,12 @@ final class Generation {
         return endedBytes;
     }
 
+    /** Returns whether the writer should take it for its size after the last finished entry. */
+    boolean isFull(StoreSettings limits) {
+        long ofLongData = endedLongDataBytes;
+        return ofLongData >= limits.longDataBytesMax() || endedBytes - ofLongData >= limits.generationBytesMax();
+    }
+
     /** Returns the number of znodes after the last finished entry. */
     int size() {
         return endedZnodes;
@@ -143,7 +155,8 @@ final class Generation {
     }
 
     void set(PendingZnode pending, Znode znode, Bytes data) {
-        bytes += data.length() - pending.data().length();
+        countData(pending.data(), -1);
+        countData(data, 1);
         countAcl(pending, znode);
         pending.set(znode, data);
     }
@@ -152,6 +165,13 @@ final class Generation {
     void set(PendingZnode pending, Znode znode) {
         countAcl(pending, znode);
         pending.set(znode);
+    }
+
+    private void countData(Bytes data, long times) {
+        bytes += times * data.length();
+        if (data.length() > SHORT_DATA_BYTES_MAX) {
+            longDataBytes += times * data.length();
+        }
     }
 
     /** An ACL may take more memory than everything else. Usually it is the same object as before. */
@@ -165,7 +185,7 @@ final class Generation {
 
     /** Records that the znode does not exist. Drops its record if it did not exist before this generation either. */
     void remove(String parent, PendingZnode pending) {
-        bytes -= pending.data().length();
+        countData(pending.data(), -1);
         countAcl(pending, Znode.ABSENT);
         pending.remove();
         if (pending.prior() != PendingZnode.Prior.ABSENT) {

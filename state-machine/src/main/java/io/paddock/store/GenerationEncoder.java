@@ -1,5 +1,7 @@
 package io.paddock.store;
 
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 import io.paddock.session.Session;
 import io.paddock.store.PendingZnode.Prior;
 import io.paddock.tree.Bytes;
@@ -11,7 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Encodes a generation as a RocksDB write batch, so that a single native call can write it.
+ * Encodes a generation as a RocksDB write batch, so that a single native call can write it. Long data is added by a call
+ * of its own, which saves copies of the whole batch.
  *
  * <p>The format has not changed since RocksDB's first release: 8 bytes that RocksDB fills in, the number of records (4
  * bytes, little-endian), and the records. A record is a byte for the operation (1 put, 0 delete, 15 delete a range),
@@ -40,6 +43,7 @@ final class GenerationEncoder {
 
     private final RecordWriter batch;
     private final RecordWriter value = new RecordWriter(256);
+    private final List<Keyed> longData = new ArrayList<>();
     private int count;
 
     private GenerationEncoder(int capacity) {
@@ -47,9 +51,23 @@ final class GenerationEncoder {
         batch.putRaw(new byte[HEADER_BYTES]);
     }
 
-    /** Encodes the batch. No record may be {@link Prior#UNKNOWN} or {@link PendingZnode#lacksData lack data}. */
-    static byte[] encode(Generation generation) {
-        return new GenerationEncoder(HEADER_BYTES + RECORD_BYTES + generation.size() * RECORD_BYTES).all(generation);
+    /**
+     * Encodes the batch, which the caller must close. No record may be {@link Prior#UNKNOWN} or {@link
+     * PendingZnode#lacksData lack data}.
+     */
+    static WriteBatch encode(Generation generation) throws RocksDBException {
+        GenerationEncoder encoder =
+                new GenerationEncoder(HEADER_BYTES + RECORD_BYTES + generation.size() * RECORD_BYTES);
+        WriteBatch encoded = new WriteBatch(encoder.all(generation));
+        try {
+            for (Keyed keyed : encoder.longData) {
+                encoded.put(keyed.key, ZnodeCodec.encodeData(keyed.pending.data()));
+            }
+            return encoded;
+        } catch (RocksDBException | RuntimeException failed) {
+            encoded.close();
+            throw failed;
+        }
     }
 
     private byte[] all(Generation generation) {
@@ -117,8 +135,10 @@ final class GenerationEncoder {
         boolean isLong = pending.exists() && !ZnodeCodec.isShort(pending.data().length());
         boolean wasLong = !ZnodeCodec.isShort(pending.priorDataLength());
         keyed.key[0] = KeyLayout.DATA;
-        if (isLong) {
-            ZnodeCodec.encodeData(pending.data(), value);
+        if (isLong && pending.data().length() > Generation.SHORT_DATA_BYTES_MAX) {
+            longData.add(keyed);
+        } else if (isLong) {
+            value.putRaw(ZnodeCodec.encodeData(pending.data()));
             put(keyed.key);
         } else if (wasLong) {
             delete(keyed.key);

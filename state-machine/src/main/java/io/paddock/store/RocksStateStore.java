@@ -317,12 +317,11 @@ final class RocksStateStore implements Disk {
     public void write(Generation generation) {
         resolvePriors(generation);
         resolveData(generation);
-        byte[] bytes = GenerationEncoder.encode(generation);
         use("write", () -> {
-            try (WriteBatch batch = new WriteBatch(bytes)) {
+            try (WriteBatch batch = GenerationEncoder.encode(generation)) {
                 database.write(options.writeOptions(), batch);
+                paceMerging(Math.toIntExact(batch.getDataSize()));
             }
-            paceMerging(bytes.length);
             return null;
         });
     }

@@ -9,6 +9,8 @@ package io.paddock.store;
  * @param memtableBytes native memory that RocksDB fills before it writes a file; up to three times as much may be in
  *     use
  * @param generationBytesMax the heap of published changes at which the writer takes them
+ * @param longDataBytesMax the same for long data, which is counted separately. It waits longer, so that a value that is
+ *     replaced meanwhile is never written
  * @param generationMsMax the age of published changes at which the writer takes them
  * @param unwrittenBytesMax the heap of unwritten changes at which {@link StateStore#awaitRoom} waits
  * @param flushMsMax the age at which written changes are flushed; after a crash, the Raft log replays what was not
@@ -22,6 +24,7 @@ public record StoreSettings(
         long blockCacheBytes,
         long memtableBytes,
         long generationBytesMax,
+        long longDataBytesMax,
         long generationMsMax,
         long unwrittenBytesMax,
         long flushMsMax,
@@ -32,10 +35,12 @@ public record StoreSettings(
 
     /** For a server with 512 MB of heap. */
     public static final StoreSettings DEFAULT =
-            new StoreSettings(64 * MIB, 24 * MIB, 64 * MIB, 32 * MIB, 2 * MIB, 2_000, 48 * MIB, 30_000, 2, -1);
+            new StoreSettings(64 * MIB, 24 * MIB, 64 * MIB, 32 * MIB, 2 * MIB, 2 * MIB, 2_000, 48 * MIB, 30_000, 2, -1);
 
     private static final long DEFAULT_HEAP_BYTES = 512 * MIB;
     private static final long MEMTABLE_BYTES_MIN = 4 * MIB;
+    private static final long MORE_LONG_DATA_BYTES_MAX = 30 * MIB;
+    private static final int SPARE_HEAP_SHARE = 16;
 
     public StoreSettings {
         checkPositive("cacheBytesMax", cacheBytesMax);
@@ -43,6 +48,7 @@ public record StoreSettings(
         checkPositive("blockCacheBytes", blockCacheBytes);
         checkPositive("memtableBytes", memtableBytes);
         checkPositive("generationBytesMax", generationBytesMax);
+        checkPositive("longDataBytesMax", longDataBytesMax);
         checkPositive("generationMsMax", generationMsMax);
         checkPositive("flushMsMax", flushMsMax);
         checkPositive("backgroundJobs", backgroundJobs);
@@ -52,10 +58,11 @@ public record StoreSettings(
         }
     }
 
-    /** Returns {@link #DEFAULT}, scaled down for a smaller heap, so that off-heap memory does not exceed it. */
+    /** Returns {@link #DEFAULT}, scaled down for a smaller heap, so that off-heap memory does not exceed it. With a larger one, more long data may wait. */
     public static StoreSettings forHeap(long heapBytes) {
         if (heapBytes >= DEFAULT_HEAP_BYTES) {
-            return DEFAULT;
+            return DEFAULT.withMoreLongData(
+                    Math.min(MORE_LONG_DATA_BYTES_MAX, (heapBytes - DEFAULT_HEAP_BYTES) / SPARE_HEAP_SHARE));
         }
         double share = (double) heapBytes / DEFAULT_HEAP_BYTES;
         return DEFAULT.withGenerations(
@@ -76,6 +83,7 @@ public record StoreSettings(
                 blockCacheBytes,
                 memtableBytes,
                 generationBytesMax,
+                longDataBytesMax,
                 generationMsMax,
                 unwrittenBytesMax,
                 flushMsMax,
@@ -91,8 +99,25 @@ public record StoreSettings(
                 blockCacheBytes,
                 memtableBytes,
                 bytesMax,
+                bytesMax,
                 msMax,
                 unwrittenMax,
+                flushMsMax,
+                backgroundJobs,
+                openFilesMax);
+    }
+
+    /** Returns a copy in which each of the two unwritten generations may have this much more long data. */
+    StoreSettings withMoreLongData(long bytes) {
+        return new StoreSettings(
+                cacheBytesMax,
+                childSetBytesMax,
+                blockCacheBytes,
+                memtableBytes,
+                generationBytesMax,
+                longDataBytesMax + bytes,
+                generationMsMax,
+                unwrittenBytesMax + 2 * bytes,
                 flushMsMax,
                 backgroundJobs,
                 openFilesMax);
@@ -106,6 +131,7 @@ public record StoreSettings(
                 blockCache,
                 memtable,
                 generationBytesMax,
+                longDataBytesMax,
                 generationMsMax,
                 unwrittenBytesMax,
                 flushMs,
@@ -121,6 +147,7 @@ public record StoreSettings(
                 blockCacheBytes,
                 memtableBytes,
                 generationBytesMax,
+                longDataBytesMax,
                 generationMsMax,
                 unwrittenBytesMax,
                 flushMsMax,

@@ -209,7 +209,7 @@ public final class WriteBehindStore implements StateStore {
     public void publishPosition(Position position) {
         Generation generation = chain.open();
         boolean isTaken = generation.end(position);
-        if (isTaken || generation.entries() == 1 || generation.bytes() >= settings.generationBytesMax()) {
+        if (isTaken || generation.entries() == 1 || generation.isFull(settings)) {
             writer.wake();
         }
     }

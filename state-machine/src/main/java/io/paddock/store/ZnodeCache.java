@@ -20,7 +20,6 @@ final class ZnodeCache {
      * own, which callers get without a copy. These arrays are on the heap, and get the memory that records do not use.
      */
 
-    private static final int SHORT_DATA_BYTES_MAX = 4096;
     /** A znode with an ACL of moderate length. */
     private static final int ZNODE_BYTES = 256;
 
@@ -72,7 +71,7 @@ final class ZnodeCache {
         longData = PathCache.ofSpareHeap(
                 longBytesMin, (path, data) -> LONG_DATA_ENTRY_BYTES + path.length() + data.length());
         dataBytesMax = bytesMax / DATA_SHARE;
-        shortDataBytesMax = Math.min(SHORT_DATA_BYTES_MAX, Math.max(0, records.recordBytesMax() - ZNODE_BYTES));
+        shortDataBytesMax = Math.min(Generation.SHORT_DATA_BYTES_MAX, Math.max(0, records.recordBytesMax() - ZNODE_BYTES));
     }
 
     /** Returns the znode, {@link Znode#ABSENT} if it does not exist, or {@link CachedZnode#NO_ZNODE} if unknown. */

@@ -213,9 +213,11 @@ final class ZnodeCodec {
         return entries.isEmpty() ? Acl.NONE : new Acl(entries);
     }
 
-    static void encodeData(Bytes data, RecordWriter out) {
-        out.putByte(FormatVersion.CURRENT);
-        out.putRaw(data.array());
+    static byte[] encodeData(Bytes data) {
+        byte[] value = new byte[1 + data.length()];
+        value[0] = FormatVersion.CURRENT;
+        System.arraycopy(data.array(), 0, value, 1, data.length());
+        return value;
     }
 
     static Bytes decodeData(byte[] value) {

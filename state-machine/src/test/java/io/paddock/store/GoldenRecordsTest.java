@@ -123,8 +123,8 @@ final class GoldenRecordsTest {
         written.put("znode-with-acl-and-data", bytes(out -> ZnodeCodec.encode(LARGE, TestZnodes.bytes("data"), out)));
         written.put("znode-with-empty-data", bytes(out -> ZnodeCodec.encode(SMALL, Bytes.EMPTY, out)));
         written.put("znode-with-null-data", bytes(out -> ZnodeCodec.encode(SMALL, Bytes.NULL, out)));
-        written.put("data", bytes(out -> ZnodeCodec.encodeData(TestZnodes.bytes("data"), out)));
-        written.put("data-empty", bytes(out -> ZnodeCodec.encodeData(Bytes.EMPTY, out)));
+        written.put("data", bytes(out -> out.putRaw(ZnodeCodec.encodeData(TestZnodes.bytes("data")))));
+        written.put("data-empty", bytes(out -> out.putRaw(ZnodeCodec.encodeData(Bytes.EMPTY))));
         written.put("session", bytes(out -> SmallRecordCodec.encode(SESSION, out)));
         written.put("origin", bytes(out -> SmallRecordCodec.encode(ORIGIN, out)));
         return written;

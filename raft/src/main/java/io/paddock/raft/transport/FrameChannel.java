@@ -10,16 +10,14 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** Sends and receives frames on a socket. Sending is thread-safe, receiving is not. */
 final class FrameChannel implements Closeable {
 
-    private static final int READ_BUFFER_BYTES = 64 * 1024;
-    private static final int KEPT_BYTES = 64 * 1024;
+    private static final int BUFFER_BYTES = 64 * 1024;
 
     private final Socket socket;
     private final int bodyBytesMax;
@@ -27,11 +25,12 @@ final class FrameChannel implements Closeable {
     private final DataInputStream in;
     private final Object sending = new Object();
 
+    /** Passes what exceeds its buffer to the socket without a copy. */
     @GuardedBy("sending")
-    private final OutputStream out;
+    private final CodedOutputStream out;
 
-    @GuardedBy("sending")
-    private byte[] outgoing = new byte[KEPT_BYTES];
+    /** The longest body that may be allocated before it has arrived. A stranger must send as much to raise it. */
+    private int provenBytes = BUFFER_BYTES;
 
     /**
      * Takes over the socket.
@@ -41,9 +40,9 @@ final class FrameChannel implements Closeable {
     FrameChannel(Socket socket, int bodyBytesMax) throws IOException {
         this.socket = socket;
         this.bodyBytesMax = bodyBytesMax;
-        this.buffered = new BufferedInputStream(socket.getInputStream(), READ_BUFFER_BYTES);
+        this.buffered = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
         this.in = new DataInputStream(buffered);
-        this.out = socket.getOutputStream();
+        this.out = CodedOutputStream.newInstance(socket.getOutputStream(), BUFFER_BYTES);
     }
 
     /** Sends a message. Blocks until the network accepts it. */
@@ -53,49 +52,30 @@ final class FrameChannel implements Closeable {
 
     /** Sends a request with the history of this server, unless that is negative. */
     void send(Frame.Kind kind, long callId, long history, MessageLite message) throws IOException {
-        int skipped = history < 0 ? 0 : HistoryField.BYTES;
-        int length = skipped + message.getSerializedSize();
+        byte[] field = history < 0 ? new byte[0] : HistoryField.of(history);
         synchronized (sending) {
-            byte[] bytes = begin(kind, callId, length);
-            int offset = Integer.BYTES + Frame.HEADER_BYTES;
-            if (history >= 0) {
-                HistoryField.write(history, bytes, offset);
-            }
-            CodedOutputStream body = CodedOutputStream.newInstance(bytes, offset + skipped, length - skipped);
-            message.writeTo(body);
-            body.checkNoSpaceLeft();
-            end(bytes, length);
+            begin(kind, callId, field.length + message.getSerializedSize());
+            out.writeRawBytes(field);
+            message.writeTo(out);
+            out.flush();
         }
     }
 
     /** Sends an encoded body. Blocks until the network accepts it. */
     void send(Frame.Kind kind, long callId, byte[] body) throws IOException {
         synchronized (sending) {
-            byte[] bytes = begin(kind, callId, body.length);
-            System.arraycopy(body, 0, bytes, Integer.BYTES + Frame.HEADER_BYTES, body.length);
-            end(bytes, body.length);
+            begin(kind, callId, body.length);
+            out.writeRawBytes(body);
+            out.flush();
         }
     }
 
     @GuardedBy("sending")
-    private byte[] begin(Frame.Kind kind, long callId, int length) {
-        int total = Integer.BYTES + Frame.HEADER_BYTES + length;
-        if (outgoing.length < total) {
-            outgoing = new byte[total];
-        }
-        ByteBuffer.wrap(outgoing)
-                .putInt(Frame.HEADER_BYTES + length)
-                .put(kind.code())
-                .putLong(callId);
-        return outgoing;
-    }
-
-    @GuardedBy("sending")
-    private void end(byte[] bytes, int length) throws IOException {
-        out.write(bytes, 0, Integer.BYTES + Frame.HEADER_BYTES + length);
-        if (outgoing.length > KEPT_BYTES) {
-            outgoing = new byte[KEPT_BYTES];
-        }
+    private void begin(Frame.Kind kind, long callId, int length) throws IOException {
+        // These methods write little-endian.
+        out.writeFixed32NoTag(Integer.reverseBytes(Frame.HEADER_BYTES + length));
+        out.writeRawByte(kind.code());
+        out.writeFixed64NoTag(Long.reverseBytes(callId));
     }
 
     /** Waits for the next byte without consuming it. Returns false after the socket's timeout. */
@@ -141,11 +121,16 @@ final class FrameChannel implements Closeable {
         }
         Frame.Kind kind = Frame.Kind.of(in.readByte());
         long callId = in.readLong();
-        // Reads in pieces, so that a wrong length does not allocate memory before the bytes arrive.
-        byte[] body = in.readNBytes(length);
-        if (body.length < length) {
+        byte[] body = new byte[Math.min(length, provenBytes)];
+        int read = in.readNBytes(body, 0, body.length);
+        while (read == body.length && read < length) {
+            body = Arrays.copyOf(body, (int) Math.min(length, 2L * read));
+            read += in.readNBytes(body, read, body.length - read);
+        }
+        if (read < length) {
             throw new EOFException("the connection ended in the middle of a frame");
         }
+        provenBytes = Math.max(provenBytes, length);
         return new Frame(kind, callId, body);
     }
 

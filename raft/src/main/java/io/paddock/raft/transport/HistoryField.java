@@ -17,12 +17,13 @@ final class HistoryField {
 
     private HistoryField() {}
 
-    static void write(long history, byte[] bytes, int offset) {
-        ByteBuffer.wrap(bytes, offset, BYTES)
+    static byte[] of(long history) {
+        return ByteBuffer.allocate(BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put(TAG_LOW)
                 .put(TAG_HIGH)
-                .putLong(history);
+                .putLong(history)
+                .array();
     }
 
     /** Returns the history in the body of a request, unless the sender has put none there. */

@@ -14,7 +14,7 @@ class HistoryFieldTest {
         byte[] plain =
                 AppendEntriesRequestProto.newBuilder().setLeaderTerm(5).build().toByteArray();
         byte[] body = new byte[HistoryField.BYTES + plain.length];
-        HistoryField.write(0x1234, body, 0);
+        System.arraycopy(HistoryField.of(0x1234), 0, body, 0, HistoryField.BYTES);
         System.arraycopy(plain, 0, body, HistoryField.BYTES, plain.length);
 
         assertThat(HexFormat.of().formatHex(body)).isEqualTo("c13e34120000000000001005");

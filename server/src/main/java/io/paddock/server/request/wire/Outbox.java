@@ -21,6 +21,8 @@ public final class Outbox {
     private static final int FIRST_BYTES = 512;
     /** The maximum size of a portion while there are long parts. */
     private static final int PORTION_BYTES = 32 << 10;
+    /** The same while the budget has plenty of room: fewer system calls. Such a portion is counted until it is sent. */
+    private static final int LARGE_PORTION_BYTES = 256 << 10;
     /** With less room than this, a portion is full. The shortest piece of a long part fits into more. */
     private static final int ROOM_BYTES_MIN = 64;
 
@@ -208,8 +210,10 @@ public final class Outbox {
 
     @GuardedBy("this")
     private ByteBuf takePortion() {
-        ByteBuf portion = allocator.directBuffer(PORTION_BYTES, PORTION_BYTES);
         long longBytes = longParts.bytes();
+        boolean isLarge = longBytes > PORTION_BYTES && budget.hasPlenty(LARGE_PORTION_BYTES);
+        int size = isLarge ? LARGE_PORTION_BYTES : PORTION_BYTES;
+        ByteBuf portion = allocator.directBuffer(size, size);
         while (portion.writableBytes() >= ROOM_BYTES_MIN && !longParts.isEmpty()) {
             int before = longParts.place() - waiting.readerIndex();
             if (before > 0) {
@@ -218,8 +222,16 @@ public final class Outbox {
                 longParts.writeTo(portion);
             }
         }
+        if (longParts.isEmpty() && waiting.readableBytes() <= portion.writableBytes()) {
+            // The end of the frame needs no packet of its own.
+            portion.writeBytes(waiting);
+            waiting.release();
+            waiting = Unpooled.EMPTY_BUFFER;
+        }
+        hasMore = waiting.isReadable() || !longParts.isEmpty();
+        sendingBytes = isLarge ? size : 0;
+        count();
         budget.release(longBytes - longParts.bytes());
-        hasMore = true;
         return portion;
     }
 

@@ -18,8 +18,8 @@ import java.util.concurrent.ExecutorService;
  */
 public final class SegmentedRaftLogOutputStream implements Closeable {
 
-    /** Writing this much takes as long as changing the length of the file, so longer entries need no preallocation. */
-    private static final int LONG_BYTES = 1 << 18;
+    /** Preallocation writes every byte twice. From this length, that costs more than changing the length of the file. */
+    private static final int LONG_BYTES = 1 << 15;
 
     private static final int FIRST_ROOM_BYTES = 1 << 16;
 
