@@ -3,7 +3,7 @@
 #   import-zookeeper.sh [CONFIG]
 # CONFIG is that server's zoo.cfg; without it, its data is under ./data. For an ensemble, import only the leader, or the server
 # that was stopped last. Start that one first, and then the others without data (docs/migrate.md).
-# PADDOCK_HEAP (1g) must hold the tree, as ZooKeeper's heap did.
+# All sessions end; migrate.sh keeps them.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
 . "$PADDOCK_ROOT/bin/paddock-build.sh"

@@ -117,11 +117,27 @@ read_options_file() {
   done <"$1"
 }
 
+# Moves the options that open ports from GIVEN_OPTIONS to POSTPONED_OPTIONS. Java would fail while ZooKeeper has these ports.
+postpone_ports() {
+  local option kept=()
+  for option in ${GIVEN_OPTIONS[@]+"${GIVEN_OPTIONS[@]}"}; do
+    case $option in
+      -Dcom.sun.management.jmxremote*.port=* | -javaagent:* | -agentlib:jdwp=*)
+        POSTPONED_OPTIONS+=${POSTPONED_OPTIONS:+ }${option%%=*}
+        ;;
+      *) kept+=("$option") ;;
+    esac
+  done
+  GIVEN_OPTIONS=(${kept[@]+"${kept[@]}"})
+}
+
 # Sets SERVER_COMMAND, an array: everything up to the main class, which callers append.
 #   server_command LOGGING [DATA_DIR LOG_DIR]
 server_command() {
   local given file=$PADDOCK_ROOT/conf/jvm.options archive=$PADDOCK_TARGET/server.jsa
   split_options "$(jmx_flags)" "${SERVER_JVMFLAGS:-}" "${JVMFLAGS:-}"
+  POSTPONED_OPTIONS=
+  if [ -n "${PADDOCK_NEXT_TO_ZOOKEEPER:-}" ] || { [ $# -gt 1 ] && [ -d "$2/takeover" ]; }; then postpone_ports; fi
   given=" ${GIVEN_OPTIONS[*]-} "
   if [ "$(processor_count "$given")" -lt 4 ]; then file=$PADDOCK_ROOT/conf/jvm-small.options; fi
   read_options_file "$file"
@@ -142,6 +158,8 @@ server_command() {
   # The server uses these in its messages.
   SERVER_COMMAND+=("-Dpaddock.launcher.shell=$(command_name shell shell.sh)")
   SERVER_COMMAND+=("-Dpaddock.launcher.import=$(command_name import import-zookeeper.sh)")
+  SERVER_COMMAND+=("-Dpaddock.launcher.migrate=$(command_name migrate migrate.sh)")
+  if [ -n "$POSTPONED_OPTIONS" ]; then SERVER_COMMAND+=("-Dpaddock.launcher.postponed=$POSTPONED_OPTIONS"); fi
   if [ -n "${PADDOCK_FILES_READ:-}" ]; then SERVER_COMMAND+=("-Dpaddock.launcher.files=${PADDOCK_FILES_READ//$'\n'/, }"); fi
   if [ -n "$IGNORED_OPTIONS" ]; then SERVER_COMMAND+=("-Dpaddock.launcher.ignored=$IGNORED_OPTIONS"); fi
   SERVER_COMMAND+=(-cp "$(server_class_path)")

@@ -112,6 +112,10 @@ case $status in
     [ -z "$console" ] || printf 'The web console is at %s\n' "$console"
     exit
     ;;
+  taking-over*)
+    printf "Paddock follows ZooKeeper's files (process %s, log %s).\n" "$pid" "$log_file"
+    exit
+    ;;
   waiting-for-peers)
     printf 'Paddock runs and waits for its peers (process %s, log %s).\n' "$pid" "$log_file"
     [ -z "$console" ] || printf 'The web console is at %s\n' "$console"

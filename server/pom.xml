@@ -36,6 +36,11 @@
       <artifactId>netty-codec-http</artifactId>
     </dependency>
     <dependency>
+      <!-- Reads ZooKeeper's snapshots that are compressed with snappy. -->
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-compression</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
     </dependency>

@@ -22,6 +22,7 @@ import io.paddock.raft.ratis.SnapshotOffers;
 import io.paddock.raft.ratis.SnapshotTrigger;
 import io.paddock.raft.ratis.SoleMember;
 import io.paddock.raft.ratis.StartupCheck;
+import io.paddock.raft.ratis.StoppedLog;
 import io.paddock.raft.transport.Following;
 import io.paddock.raft.transport.PeerHandlers;
 import io.paddock.raft.transport.SocketRpc;
@@ -148,6 +149,12 @@ public final class RaftNode implements AutoCloseable {
     /** Whether this server has taken part in its group before: its log or its members are on disk. */
     public static boolean hasHistory(RaftSettings settings) throws IOException {
         return StartupCheck.hasHistory(settings);
+    }
+
+    /** Applies the whole log of a server that does not run, see {@link StoppedLog#applyAll}. */
+    public static LogEnd applyWholeLog(RaftSettings settings, ReplicatedState state, SnapshotFiles snapshots)
+            throws IOException {
+        return StoppedLog.applyAll(settings, state, snapshots);
     }
 
     /**

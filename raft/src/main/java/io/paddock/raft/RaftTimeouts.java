@@ -44,6 +44,15 @@ public record RaftTimeouts(long electionMinMs, long electionMaxMs, long firstEle
         return new RaftTimeouts(min, max, Math.max(1, min / 4), min);
     }
 
+    /** Returns the timeouts for servers that start at the same moment while clients wait. */
+    public RaftTimeouts hurried() {
+        return new RaftTimeouts(
+                electionMinMs,
+                electionMaxMs,
+                Math.max(1, firstElectionMinMs / 5),
+                Math.max(2, firstElectionMaxMs * 2 / 5));
+    }
+
     /** Returns the timeouts for a standalone server, which waits for nobody. */
     public RaftTimeouts alone() {
         return new RaftTimeouts(electionMinMs, electionMaxMs, 1, 2);

@@ -1,32 +1,26 @@
 package io.paddock.server;
 
-import io.paddock.machine.StateBuilder;
-import io.paddock.raft.LogPosition;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.client.ClientPorts;
 import io.paddock.server.config.ClientPortSettings;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
-import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.process.Launcher;
 import io.paddock.server.process.PrintableLog;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
 import io.paddock.server.storage.PrivateFiles;
-import io.paddock.server.storage.backup.ZooKeeperData;
-import io.paddock.store.StateStore;
-import io.paddock.store.StoreSettings;
-import io.paddock.store.WriteBehindStore;
+import io.paddock.server.storage.zookeeper.Fence;
+import io.paddock.server.storage.zookeeper.ZooKeeperCopy;
+import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 /**
@@ -40,9 +34,6 @@ public final class ImportMain {
     /** Files that stay in that folder: the log is moved last, and each directory has its own copy of the others. */
     private static final Set<String> STAYS =
             Set.of(DataDirectory.RAFT, DataDirectory.LOG_PLACE, DirectoryLock.FILE, "myid");
-
-    /** The position of a purged first entry, so that servers that join receive a snapshot. */
-    private static final LogPosition POSITION = new LogPosition(1, 1);
 
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_WRONG_CONFIG = 2;
@@ -75,14 +66,11 @@ public final class ImportMain {
         refuseRunning();
         refuseExisting();
         List<DirectoryLock> locks = new DataDirectory(root, logRoot).lock();
-        ZooKeeperData data =
-                ZooKeeperData.read(root.resolve(DataDirectory.ZOOKEEPER), logRoot.resolve(DataDirectory.ZOOKEEPER));
-        System.out.println("Read ZooKeeper's data: " + data.znodes() + " znodes, up to transaction 0x"
-                + Long.toHexString(data.zxid()) + "; " + data.ephemerals() + " ephemerals are not imported.");
         DataDirectory work = new DataDirectory(root.resolve(WORK), logRoot.resolve(WORK));
         clear(work);
-        write(data, work);
-        startOnce(work);
+        write(work);
+        // That proves that the data is complete, and servers that join find a running ensemble.
+        TrialStart.run(config, work, (reason, cause) -> halt(cause));
         moveInPlace(work);
         clear(work);
         locks.forEach(DirectoryLock::close);
@@ -106,11 +94,14 @@ public final class ImportMain {
 
     private void refuseExisting() throws IOException {
         DataDirectory own = new DataDirectory(root, logRoot);
-        for (Path path : List.of(own.log(), own.checkpoints(), own.store(1), root.resolve("identity"))) {
-            if (Files.exists(path)) {
-                throw new IOException("Paddock data already exists: " + path
-                        + ". If an earlier import was interrupted, remove it and import again");
-            }
+        if (own.ownData().isPresent()) {
+            throw new IOException(
+                    "Paddock data already exists: " + own.ownData().orElseThrow()
+                            + ". If an earlier import was interrupted, remove it and import again");
+        }
+        if (Files.exists(own.takeover()) || new Fence(ZooKeeperFolders.of(own)).isUp()) {
+            throw new IOException("a migration has begun with these files, so they may be out of date: run '"
+                    + Launcher.migrateCommand() + " back' first");
         }
     }
 
@@ -119,54 +110,28 @@ public final class ImportMain {
         DataDirectory.delete(work.logRoot());
     }
 
-    private static void write(ZooKeeperData data, DataDirectory work) throws IOException {
+    private void write(DataDirectory work) throws IOException {
         PrivateFiles.claimFolder(work.root());
-        Path filled = work.root().resolve("filled");
         SnapshotFiles snapshots = SnapshotFiles.open(work.checkpoints());
         Path target = snapshots.unfinished();
-        try (StateStore store = WriteBehindStore.open(filled, StoreSettings.DEFAULT, ImportMain::halt)) {
-            data.writeTo(new StateBuilder(store, POSITION.term(), POSITION.index()));
-            store.checkpoint(target);
+        ZooKeeperFolders folders = ZooKeeperFolders.of(DataDirectory.of(config));
+        try (ZooKeeperCopy copy =
+                ZooKeeperCopy.load(folders, work.root().resolve("filled"), ImportMain::halt, (znodes, total) -> {})) {
+            copy.follow(Integer.MAX_VALUE);
+            copy.applyHeld();
+            // Closing the sessions takes a zxid too.
+            long zxid = copy.lastZxid() + 1;
+            int ephemerals = copy.closeSessions(zxid);
+            System.out.println("Read ZooKeeper's data: " + copy.complete().znodes() + " znodes, up to transaction "
+                    + ZooKeeperFolders.text(zxid) + "; " + ephemerals + " ephemerals are not imported.");
+            copy.save(zxid, copy.timeMs(), target);
         }
-        snapshots.finish(target, POSITION);
-        DataDirectory.delete(filled);
+        snapshots.finish(target, ZooKeeperCopy.POSITION);
     }
 
     private static void halt(Throwable cause) {
         System.err.println("The import failed: " + cause);
         Runtime.getRuntime().halt(EXIT_FAILED);
-    }
-
-    /** Starts a standalone server with the data. That proves that it is complete, and servers that join find a running ensemble. */
-    private void startOnce(DataDirectory work) throws IOException {
-        int id = config.ensemble().serverId();
-        Files.writeString(work.root().resolve("myid"), (id == EnsembleSettings.NO_ID ? 1 : id) + "\n");
-        Properties settings = new Properties();
-        settings.setProperty("zookeeper.dataDir", work.root().toString());
-        settings.setProperty("zookeeper.dataLogDir", work.logRoot().toString());
-        settings.setProperty("zookeeper.clientPort", "0");
-        settings.setProperty("paddock.clusterName", config.ensemble().clusterName());
-        CompletableFuture<HostPort> serving = new CompletableFuture<>();
-        StartListener listener = new StartListener() {
-            @Override
-            public void waitingForPeers() {}
-
-            @Override
-            public void serving(HostPort address) {
-                serving.complete(address);
-            }
-        };
-        try {
-            ServerConfig alone = ConfigLoader.load(new String[0], settings).config();
-            PaddockServer server = PaddockServer.start(alone, (reason, cause) -> halt(cause), listener);
-            try {
-                serving.get();
-            } finally {
-                server.close();
-            }
-        } catch (ConfigException | ExecutionException | InterruptedException wrong) {
-            throw new IOException("a trial start with the imported data failed: " + wrong, wrong);
-        }
     }
 
     /** Moves the log last: without it, the server refuses to start, so an interrupted import is noticed. */

@@ -6,6 +6,7 @@ import io.paddock.server.config.DefaultConsole;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Notice;
 import io.paddock.server.config.ParsedConfig;
+import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.peer.RestartException;
 import io.paddock.server.ensemble.replica.FormatCheck.UnknownFormatException;
 import io.paddock.server.process.Launcher;
@@ -16,6 +17,10 @@ import io.paddock.server.process.ProductVersion;
 import io.paddock.server.process.StartReport;
 import io.paddock.server.process.StartWarnings;
 import io.paddock.server.process.SystemErrors;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.takeover.Takeover;
+import io.paddock.server.takeover.TakeoverFiles;
+import io.paddock.server.takeover.TakeoverProgress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -95,14 +100,15 @@ public final class Main {
             ParsedConfig parsed =
                     ConfigLoader.load(arguments, DefaultConsole.addedTo(System.getProperties(), arguments));
             parsed.notices().forEach(this::logNotice);
+            ServerConfig config = afterTakeover(parsed.config(), arguments);
             while (true) {
-                started(PaddockServer.start(parsed.config(), this::halt, new Announcer()));
+                started(PaddockServer.start(config, this::halt, new Announcer()));
                 restarts.acquireUninterruptibly();
                 closeForRestart();
             }
         } catch (ConfigException wrong) {
             end(EXIT_WRONG_CONFIG, wrong.getMessage(), wrong.getMessage());
-        } catch (IOException | UnknownFormatException failed) {
+        } catch (IOException | InterruptedException | UnknownFormatException failed) {
             cannotStart(failed);
         } catch (RuntimeException | Error failed) {
             if (!SystemErrors.isRefusal(failed)) {
@@ -112,7 +118,22 @@ public final class Main {
         }
     }
 
+    /** Completes a takeover from ZooKeeper, if one is in progress. Returns the configuration at its end. */
+    private ServerConfig afterTakeover(ServerConfig config, String[] arguments)
+            throws IOException, InterruptedException {
+        if (!new TakeoverFiles(DataDirectory.of(config)).isInProgress()) {
+            return config;
+        }
+        TakeoverHost host = new TakeoverHost(List.of(arguments), this::halt);
+        new Takeover(config, host, new TakeoverProgress(report::takingOver), this::halt).run();
+        log.info("the servers have agreed on ZooKeeper's last state");
+        return host.currentConfig();
+    }
+
     private void logLaunch() {
+        Launcher.postponedOptions()
+                .ifPresent(options -> log.info(
+                        "until the next restart, leaving the ports of these options to ZooKeeper: {}", options));
         Launcher.environmentFiles().ifPresent(files -> log.info("the environment comes from {}", files));
         Launcher.ignoredOptions()
                 .ifPresent(options -> log.warn(

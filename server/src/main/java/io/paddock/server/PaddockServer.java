@@ -26,7 +26,6 @@ import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.EnsembleDuties;
 import io.paddock.server.ensemble.Membership;
-import io.paddock.server.ensemble.MembershipPlan;
 import io.paddock.server.ensemble.PeerRequestHandler;
 import io.paddock.server.ensemble.Quarantine;
 import io.paddock.server.ensemble.Replication;
@@ -54,6 +53,8 @@ import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
 import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.server.takeover.TakeoverFiles;
+import io.paddock.server.takeover.TakeoverMessages;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -77,6 +78,7 @@ public final class PaddockServer implements AutoCloseable {
     private final ServerConfig config;
     private final List<DirectoryLock> locks;
     private final StartListener startListener;
+    private final TakeoverFiles takeover;
     private final AtomicBoolean hasServed = new AtomicBoolean();
     private final KeyFiles keys = new KeyFiles();
     private final ServerStatistics statistics = new ServerStatistics();
@@ -107,6 +109,7 @@ public final class PaddockServer implements AutoCloseable {
         this.config = config;
         this.locks = locks;
         this.startListener = startListener;
+        takeover = new TakeoverFiles(data);
         data.prepare();
         budget = new MemoryBudget(config.limits().clientBytesMax());
         threads = ServerThreads.start(config.clientPort().eventLoopThreads(), fatal);
@@ -119,9 +122,9 @@ public final class PaddockServer implements AutoCloseable {
         operators.open(keys).ifPresent(startListener::consoleAt);
 
         StateOpener opener = new StateOpener(config.storage(), statistics, budget, fatal);
-        store.open(opener);
-        PeerRequestHandler peerRequests =
-                new PeerRequestHandler(MembershipPlan.forwardedBytesMax(config), startListener::waitingForPeers);
+        store.open(opener, takeover.isFounder());
+        PeerRequestHandler peerRequests = new PeerRequestHandler(
+                config, question -> TakeoverMessages.answerAfterSwitch(data, question), startListener::waitingForPeers);
         StartupPorts startupPorts = new StartupPorts(config, ports, threads.loops(), words);
         membership = Membership.join(config, data, store, keys, peerRequests, threads.loops(), fatal, startupPorts);
         published = store.state(opener, membership);
@@ -266,8 +269,7 @@ public final class PaddockServer implements AutoCloseable {
      */
     public static PaddockServer start(ServerConfig config, FatalHandler fatal, StartListener listener)
             throws IOException {
-        DataDirectory data =
-                new DataDirectory(config.storage().dataDir(), config.storage().dataLogDir());
+        DataDirectory data = DataDirectory.of(config);
         List<DirectoryLock> locks = data.lock();
         try {
             StoreCondition store = new StoreCondition(config, data);
@@ -290,10 +292,25 @@ public final class PaddockServer implements AutoCloseable {
         if (hasServed.compareAndSet(false, true)) {
             HostPort address = HostPort.of(clientAddress());
             audit.serverStarted();
+            endTakeover();
             // Another server may still prove that this one must not take part.
             CompletionStage<Void> unused =
                     membership.peers().introduced().thenRun(() -> startListener.serving(address));
         }
+    }
+
+    /** A server that has a leader has its log too, or gets it. */
+    private void endTakeover() {
+        if (!takeover.isInProgress()) {
+            return;
+        }
+        threads.loaders().execute(() -> {
+            try {
+                takeover.end();
+            } catch (IOException failed) {
+                LOG.info("cannot remove the files of the takeover; the next start tries again", failed);
+            }
+        });
     }
 
     /** Whether this server serves clients. Any thread. */

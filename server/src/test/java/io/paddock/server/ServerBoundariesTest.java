@@ -18,7 +18,17 @@ class ServerBoundariesTest {
 
     /** The top-level packages. Each may use only those after it. */
     private static final List<String> ORDER = List.of(
-            "http", "admin", "client", "ensemble", "request", "storage", "security", "config", "process", "metrics");
+            "takeover",
+            "http",
+            "admin",
+            "client",
+            "ensemble",
+            "request",
+            "storage",
+            "security",
+            "config",
+            "process",
+            "metrics");
 
     @ArchTest
     static void eachPackageUsesOnlyThoseBelowIt(JavaClasses classes) {
@@ -60,9 +70,9 @@ class ServerBoundariesTest {
             .haveFullyQualifiedName("org.apache.zookeeper.ZooKeeper");
 
     @ArchTest
-    static final ArchRule ONLY_WIRE_AND_BACKUP_SEE_THE_RECORDS_OF_ZOOKEEPER = noClasses()
+    static final ArchRule ONLY_WIRE_AND_FILE_READERS_SEE_THE_RECORDS_OF_ZOOKEEPER = noClasses()
             .that()
-            .resideOutsideOfPackages(SERVER + "request.wire", SERVER + "storage.backup")
+            .resideOutsideOfPackages(SERVER + "request.wire", SERVER + "storage.zookeeper")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.zookeeper..", "org.apache.jute..");

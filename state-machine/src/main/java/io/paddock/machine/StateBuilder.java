@@ -1,12 +1,19 @@
 package io.paddock.machine;
 
 import io.paddock.acl.Acl;
+import io.paddock.path.ZnodePath;
+import io.paddock.session.Session;
+import io.paddock.session.SessionTable;
 import io.paddock.store.Position;
 import io.paddock.store.StateStore;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.StateDigest;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Fills an empty store with a tree from elsewhere, as if a single entry had created it. For one thread. Nobody else may
@@ -20,6 +27,7 @@ public final class StateBuilder {
     private final StateStore store;
     private final long term;
     private final long index;
+    private LongConsumer progress = count -> {};
     private long digest;
     private long znodes;
     private long dataBytes;
@@ -63,11 +71,7 @@ public final class StateBuilder {
 
     /** Replaces the stat of a znode that was added, except for its owner and the length of its data. */
     public void replace(String path, ZnodeStat stat) {
-        Znode before = store.znode(path);
-        Znode znode = before.withStat(stat);
-        store.publish(path, znode);
-        digest += StateDigest.ofZnode(path, znode) - StateDigest.ofZnode(path, before);
-        published(path, znode, 0);
+        replace(path, stat, store.znode(path).acl());
     }
 
     /** Replaces the stat and the data of a znode that was added. */
@@ -78,6 +82,66 @@ public final class StateBuilder {
         digest += StateDigest.ofZnode(path, znode) - StateDigest.ofZnode(path, before);
         dataBytes += (long) stat.dataLength() - before.stat().dataLength();
         published(path, znode, data.length());
+    }
+
+    /** Replaces the stat and the ACL of a znode that was added, except for its owner and the length of its data. */
+    public void replace(String path, ZnodeStat stat, Acl acl) {
+        Znode before = store.znode(path);
+        Znode znode = new Znode(stat, acl, before.dataDigest());
+        store.publish(path, znode);
+        digest += StateDigest.ofZnode(path, znode) - StateDigest.ofZnode(path, before);
+        published(path, znode, 0);
+    }
+
+    /** Removes a znode without children. Its parent must still count it. */
+    public void remove(String path) {
+        Znode last = store.znode(path);
+        store.publishRemoval(path, last);
+        digest -= StateDigest.ofZnode(path, last);
+        znodes--;
+        dataBytes -= path.length() + (long) last.stat().dataLength();
+        published(path, last, 0);
+    }
+
+    /** Passes the paths of all descendants to {@code taker}, which must not change the state. Reads the disk. */
+    public void forEachDescendant(String path, Consumer<String> taker) {
+        store.forEachDescendant(path, taker);
+    }
+
+    /** Returns the paths of all descendants in a new list. Reads the disk. */
+    public List<String> descendants(String path) {
+        List<String> paths = new ArrayList<>();
+        store.forEachDescendant(path, paths::add);
+        return paths;
+    }
+
+    /** Adds a session, or replaces {@code before} unless that is {@link Session#ABSENT}. */
+    public void putSession(Session session, Session before) {
+        store.publishSession(session);
+        digest += SessionTable.digestOf(session) - (before.exists() ? SessionTable.digestOf(before) : 0);
+        published(ZnodePath.ROOT, Znode.ABSENT, 0);
+    }
+
+    /** Removes a session without ephemerals. */
+    public void removeSession(Session session) {
+        store.publishSessionEnd(session.id());
+        digest -= SessionTable.digestOf(session);
+        published(ZnodePath.ROOT, Znode.ABSENT, 0);
+    }
+
+    /** Returns the {@link StateDigest} so far. */
+    public long digest() {
+        return digest;
+    }
+
+    /** Returns the number of znodes so far. */
+    public long znodes() {
+        return znodes;
+    }
+
+    /** From now on, reports the number of znodes whenever the store gets a portion of changes. */
+    public void reportTo(LongConsumer listener) {
+        progress = listener;
     }
 
     /** Adds the last applied batch of a server. */
@@ -93,6 +157,7 @@ public final class StateBuilder {
         if (unfinishedZnodes == ZNODES_AT_ONCE || unfinishedBytes >= BYTES_AT_ONCE) {
             finish(0, 0);
             store.awaitRoom();
+            progress.accept(znodes);
         }
     }
 

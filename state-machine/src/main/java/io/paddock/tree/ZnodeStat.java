@@ -82,7 +82,8 @@ public record ZnodeStat(
         return withChildren(childCreates, children, zxid);
     }
 
-    private ZnodeStat withChildren(int creates, int children, long zxid) {
+    /** Like {@link #withChildren(int, long)}, with another number of children ever created. */
+    public ZnodeStat withChildren(int creates, int children, long zxid) {
         return new ZnodeStat(
                 czxid, mzxid, zxid, ctimeMs, mtimeMs, version, creates, aversion, owner, dataLength, children);
     }

@@ -27,6 +27,7 @@ final class SegmentReader implements Closeable {
     private long bytes;
     private long lastIndex;
     private long lastTerm = -1;
+    private LogEntryProto last = LogEntryProto.getDefaultInstance();
     private boolean isDamaged;
     private boolean hasEnded;
 
@@ -114,6 +115,7 @@ final class SegmentReader implements Closeable {
         bytes += prefixBytes + length + CHECKSUM_BYTES;
         lastIndex++;
         lastTerm = entry.getTerm();
+        last = entry;
         return true;
     }
 
@@ -127,6 +129,11 @@ final class SegmentReader implements Closeable {
             }
         }
         return true;
+    }
+
+    /** The entry of the last record read. */
+    LogEntryProto entry() {
+        return last;
     }
 
     /** Where the last whole record ends. */

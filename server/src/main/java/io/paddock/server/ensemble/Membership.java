@@ -46,6 +46,9 @@ public record Membership(
     public interface OwnData {
         /** If so, records the loss in {@code identity}. May ask the other servers. */
         boolean givesUpData(IdentityMarker identity, PeerChannel peers) throws IOException, InterruptedException;
+
+        /** See {@link AdmissionRules#isKnownToBeNew}. */
+        boolean isKnownToBeNew();
     }
 
     /** The ports that answer health probes while this server waits for its ensemble. */
@@ -141,10 +144,11 @@ public record Membership(
                     new AdmissionRules(
                             config.storage().allowsWipedServer(),
                             config.ensemble().foundsWithAll(),
+                            own.isKnownToBeNew(),
                             file::follow));
             StartMode mode = config.ensemble().startsAlone() ? StartMode.ALONE : admitted;
             return new Membership(
-                    MembershipPlan.withLines(raft, listed.listed()),
+                    MembershipPlan.withLines(raft, listed.listed(), own.isKnownToBeNew()),
                     listed,
                     file,
                     snapshots,

@@ -77,9 +77,10 @@ public final class MembershipPlan {
     /**
      * Returns the settings with the lines that this server has after its admission.
      *
+     * @param isHurried whether the first election comes soon
      * @throws IOException if its own line was deleted meanwhile
      */
-    static RaftSettings withLines(RaftSettings raft, List<EnsembleMember> lines) throws IOException {
+    static RaftSettings withLines(RaftSettings raft, List<EnsembleMember> lines, boolean isHurried) throws IOException {
         if (raft.self().raftPort() == RaftMember.NO_PORT) {
             return raft;
         }
@@ -93,7 +94,7 @@ public final class MembershipPlan {
                 raft.reconfigurable(),
                 raft.storageDirectory(),
                 raft.bindHost(),
-                raft.timeouts(),
+                isHurried ? raft.timeouts().hurried() : raft.timeouts(),
                 raft.limits(),
                 raft.tls(),
                 raft.proof(),

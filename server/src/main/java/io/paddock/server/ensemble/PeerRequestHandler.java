@@ -3,6 +3,7 @@ package io.paddock.server.ensemble;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
+import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.peer.IdentityMarker;
 import io.paddock.server.ensemble.peer.PeerHandler;
 import io.paddock.server.ensemble.peer.PeerReport;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -36,7 +38,10 @@ public final class PeerRequestHandler implements PeerHandler {
             Supplier<Map<String, Object>> figures,
             UnaryOperator<byte[]> inquiries) {}
 
+    /** The longest batch that fits into an entry together with one of this server. */
     private final int batchBytesMax;
+
+    private final Function<byte[], Optional<byte[]>> earlyAnswers;
     private final Runnable onWaiting;
     private final LeaderContact contact = new LeaderContact();
     private volatile Optional<Parts> parts = Optional.empty();
@@ -45,11 +50,13 @@ public final class PeerRequestHandler implements PeerHandler {
     private volatile IdentityMarker identity;
 
     /**
-     * @param batchBytesMax the longest batch that fits into an entry together with one of this server
+     * @param earlyAnswers answers the questions that need no started server, and no others
      * @param onWaiting runs when this server has had no leader for some seconds
      */
-    public PeerRequestHandler(int batchBytesMax, Runnable onWaiting) {
-        this.batchBytesMax = batchBytesMax;
+    public PeerRequestHandler(
+            ServerConfig config, Function<byte[], Optional<byte[]>> earlyAnswers, Runnable onWaiting) {
+        this.batchBytesMax = MembershipPlan.forwardedBytesMax(config);
+        this.earlyAnswers = earlyAnswers;
         this.onWaiting = onWaiting;
     }
 
@@ -165,6 +172,9 @@ public final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public byte[] answer(byte[] question) {
-        return parts.map(open -> open.inquiries().apply(question)).orElse(new byte[0]);
+        return earlyAnswers
+                .apply(question)
+                .or(() -> parts.map(open -> open.inquiries().apply(question)))
+                .orElse(new byte[0]);
     }
 }

@@ -19,6 +19,16 @@ public final class Launcher {
         return property("import").orElse("bin/import-zookeeper.sh");
     }
 
+    /** Returns how the operator calls the migration, such as {@code paddock migrate}. */
+    public static String migrateCommand() {
+        return property("migrate").orElse("bin/paddock migrate");
+    }
+
+    /** Returns the options for Java that the script has left out, because ZooKeeper has their ports. */
+    public static Optional<String> postponedOptions() {
+        return property("postponed");
+    }
+
     /** Returns the files such as {@code java.env} that the script has read. */
     public static Optional<String> environmentFiles() {
         return property("files");

@@ -71,6 +71,11 @@ public final class StartReport {
         become("waiting-for-peers");
     }
 
+    /** The process takes over from ZooKeeper, and has got this far. */
+    public void takingOver(String progress) {
+        become("taking-over " + line(progress));
+    }
+
     /** The server could not start or had to stop. */
     public void failed(String reason) {
         become("failed: " + line(reason));

@@ -1,6 +1,7 @@
 package io.paddock.server.storage;
 
 import io.paddock.raft.DurableFiles;
+import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +38,31 @@ public record DataDirectory(Path root, Path logRoot) {
 
     /** Where ZooKeeper 3.9.5 has its data. */
     public static final String ZOOKEEPER = "version-2";
+
+    /** The file among ZooKeeper's logs that keeps it from starting. */
+    public static final String ZOOKEEPER_FENCE = "log.7fffffffffffffff";
+
+    /** Returns the directories of a configuration. */
+    public static DataDirectory of(ServerConfig config) {
+        return new DataDirectory(config.storage().dataDir(), config.storage().dataLogDir());
+    }
+
+    /** Returns one of the files that show that a server has used these directories. */
+    public Optional<Path> ownData() {
+        return Stream.of(log(), checkpoints(), store(1), root.resolve("identity"))
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    /** Exists from {@code migrate prepare} until this server has served for the first time. */
+    public Path takeover() {
+        return root.resolve("takeover");
+    }
+
+    /** Exists while {@code migrate back} is not complete. */
+    public Path goingBack() {
+        return root.resolve("going-back");
+    }
 
     public Path checkpoints() {
         return root.resolve("checkpoints");
@@ -88,8 +115,9 @@ public record DataDirectory(Path root, Path logRoot) {
         if (Files.exists(root.resolve(DIVERGED))) {
             throw new IOException(Files.readString(root.resolve(DIVERGED)).strip() + ". " + REPLACE_DATA);
         }
+        refuseGoingBack();
         refuseLogElsewhere();
-        if (!Files.exists(log())) {
+        if (!Files.exists(log()) && !Files.exists(logRoot.resolve(ZOOKEEPER).resolve(ZOOKEEPER_FENCE))) {
             refuseZooKeepers(root);
             refuseZooKeepers(logRoot);
         }
@@ -107,6 +135,14 @@ public record DataDirectory(Path root, Path logRoot) {
             }
         }
         PrivateFiles.claimFolder(store(newest));
+    }
+
+    /** Fails if ZooKeeper may have got this server's data. */
+    public void refuseGoingBack() throws IOException {
+        if (Files.exists(goingBack())) {
+            throw new IOException("this server is going back to ZooKeeper; if that was interrupted, run '"
+                    + Launcher.migrateCommand() + " back' again");
+        }
     }
 
     /** Makes every later start refuse this data, for this reason. */
@@ -141,7 +177,8 @@ public record DataDirectory(Path root, Path logRoot) {
         }
         try (Stream<Path> files = Files.list(data)) {
             if (files.anyMatch(file -> file.getFileName().toString().matches("(snapshot|log)\\..*"))) {
-                throw new IOException(data + " holds the data of a ZooKeeper server: import it with "
+                throw new IOException(data + " holds the data of a ZooKeeper server: take over with '"
+                        + Launcher.migrateCommand() + " switch', or import it with "
                         + Launcher.importCommand() + " (docs/migrate.md). To start without it, set another dataDir");
             }
         }

@@ -80,7 +80,8 @@ final class Admission {
         } else if (!hasHistory && identity.hadHistory()) {
             identity.suspectLoss("its log is missing, although its identity file records that it had one");
         }
-        Map<Integer, Testimony> answers = hasHistory || identity.loss().isPresent() ? Map.of() : askWhetherNew();
+        boolean asks = !hasHistory && !rules.isKnownToBeNew() && identity.loss().isEmpty();
+        Map<Integer, Testimony> answers = asks ? askWhetherNew() : Map.of();
         if (identity.loss().isPresent()) {
             return awaitHealing(hasHistory);
         }

@@ -49,6 +49,7 @@ public final class StoreCondition implements Membership.OwnData {
     private final Set<Integer> voters;
     private Optional<PublishedState> opened = Optional.empty();
     private boolean isGivenUp;
+    private boolean isNew;
     private volatile Optional<String> damage = Optional.empty();
     private volatile boolean isRunning;
 
@@ -62,18 +63,19 @@ public final class StoreCondition implements Membership.OwnData {
     }
 
     /**
-     * Opens the store and checks it briefly.
+     * Opens the store and checks it briefly, unless a takeover from ZooKeeper has just written it.
      *
      * @throws IOException if it cannot be opened for another reason than damage, or is damaged and no other server has it
      */
-    public void open(StateOpener opener) throws IOException {
+    public void open(StateOpener opener, boolean isFounder) throws IOException {
+        isNew = isFounder;
         Optional<String> found = files.noted();
         try {
             opened = Optional.of(opener.open(data));
         } catch (IOException failed) {
             found = Optional.of(StoreCheck.damageIn(failed).orElseThrow(() -> failed));
         }
-        if (found.isEmpty()) {
+        if (found.isEmpty() && !isNew) {
             long begin = System.nanoTime();
             found = opened.orElseThrow()
                     .store()
@@ -87,6 +89,11 @@ public final class StoreCondition implements Membership.OwnData {
                 throw needsBackup();
             }
         }
+    }
+
+    @Override
+    public boolean isKnownToBeNew() {
+        return isNew;
     }
 
     private boolean isAlone() {

@@ -33,15 +33,23 @@ public final class TreeRecords {
 
     /** Adds a znode. */
     public void add(String path, Znode znode, Bytes data) {
-        List<SavedAclEntry> acl = znode.acl().entries().stream()
-                .map(entry -> new SavedAclEntry(entry.permissions(), entry.scheme(), entry.id()))
-                .toList();
         try {
-            BackupWriter.encode(
-                    new SavedZnode(path, data.isNull() ? null : data.array(), saved(znode.stat()), acl), out);
+            BackupWriter.encode(saved(path, znode, data), out);
         } catch (IOException impossible) {
             throw new UncheckedIOException("writing to memory cannot fail", impossible);
         }
+    }
+
+    /** Returns a znode as files contain it. */
+    public static SavedZnode saved(String path, Znode znode, Bytes data) {
+        return new SavedZnode(path, data.isNull() ? null : data.array(), saved(znode.stat()), saved(znode.acl()));
+    }
+
+    /** Returns an ACL as files contain it. */
+    public static List<SavedAclEntry> saved(Acl acl) {
+        return acl.entries().stream()
+                .map(entry -> new SavedAclEntry(entry.permissions(), entry.scheme(), entry.id()))
+                .toList();
     }
 
     private static SavedStat saved(ZnodeStat stat) {

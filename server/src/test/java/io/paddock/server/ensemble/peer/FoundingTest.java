@@ -82,7 +82,7 @@ class FoundingTest {
     }
 
     private StartMode admit(TestPeer peer, Runnable inLastRound) throws IOException, InterruptedException {
-        return peer.channel().admit(false, new AdmissionRules(false, true, () -> {
+        return peer.channel().admit(false, new AdmissionRules(false, true, false, () -> {
             if (rounds.incrementAndGet() == ROUNDS) {
                 inLastRound.run();
             }

@@ -109,7 +109,7 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     }
 
     StartMode admit(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
-        return channel.admit(hasHistory, new AdmissionRules(allowsWiped, false, () -> {}));
+        return channel.admit(hasHistory, new AdmissionRules(allowsWiped, false, false, () -> {}));
     }
 
     SnapshotFiles snapshots() {

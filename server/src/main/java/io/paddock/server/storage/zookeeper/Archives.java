@@ -1,4 +1,4 @@
-package io.paddock.server.storage.backup;
+package io.paddock.server.storage.zookeeper;
 
 import io.paddock.acl.Acl;
 import io.paddock.acl.AclEntry;
@@ -20,13 +20,15 @@ final class Archives {
     /** Allows everybody everything. */
     static final List<ACL> OPEN = List.of(new ACL(Permission.ALL, new Id(AclScheme.WORLD, AclScheme.ANYONE)));
 
-    private static final int BUFFER_BYTES_MAX = Integer.MAX_VALUE / 2;
+    /** Twice the highest {@code jute.maxbuffer} of Paddock. A longer record is damaged. */
+    private static final int BUFFER_BYTES_MAX = 256 << 20;
 
     private Archives() {}
 
-    /** Returns an archive without a limit for the length of records, because a ZooKeeper server wrote them. */
-    static InputArchive unbounded(DataInput in) {
-        return new BinaryInputArchive(in, BUFFER_BYTES_MAX, 0);
+    /** Returns an archive that takes every record that a server may have written and that fits into the heap. */
+    static InputArchive ofFile(DataInput in) {
+        return new BinaryInputArchive(
+                in, (int) Math.min(BUFFER_BYTES_MAX, Runtime.getRuntime().maxMemory() / 2), 0);
     }
 
     /**
@@ -41,7 +43,7 @@ final class Archives {
     }
 
     static InputArchive of(byte[] bytes) {
-        return unbounded(new DataInputStream(new ByteArrayInputStream(bytes)));
+        return ofFile(new DataInputStream(new ByteArrayInputStream(bytes)));
     }
 
     static <T extends Record> T fill(T record, InputArchive archive) throws IOException {

@@ -1,0 +1,77 @@
+package io.paddock.raft.ratis;
+
+import io.paddock.raft.DamagedLogException;
+import io.paddock.raft.LogEnd;
+import io.paddock.raft.LogPosition;
+import io.paddock.raft.RaftSettings;
+import io.paddock.raft.ReplicatedState;
+import io.paddock.raft.SnapshotFiles;
+import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
+import io.paddock.ratis.server.protocol.TermIndex;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+
+/** Reads the log of a server that does not run. */
+public final class StoppedLog {
+
+    private static final String TERM_FILE = "raft-meta";
+
+    private StoppedLog() {}
+
+    /** Applies every entry that the state lacks. Entries that are not committed make the state useless for Raft. */
+    public static LogEnd applyAll(RaftSettings settings, ReplicatedState state, SnapshotFiles snapshots)
+            throws IOException {
+        new StartupCheck(settings, state, snapshots).run();
+        LogPosition last = state.applied();
+        Path membersFile = settings.logDirectory().resolve(StartupCheck.MEMBERS_FILE);
+        LogEntryProto members =
+                LogEntryProto.parseFrom(Files.exists(membersFile) ? Files.readAllBytes(membersFile) : new byte[0]);
+        for (LogFiles.Segment segment : LogFiles.segments(settings.logDirectory())) {
+            if (segment.last().filter(last::includes).isPresent()) {
+                continue;
+            }
+            try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
+                while (reader.next()) {
+                    LogEntryProto entry = reader.entry();
+                    if (entry.hasConfigurationEntry() && entry.getIndex() >= members.getIndex()) {
+                        members = entry;
+                    }
+                    last = last.includes(entry.getIndex()) ? last : apply(entry, last, state);
+                }
+                if (segment.last().filter(end -> end > reader.lastIndex()).isPresent()) {
+                    throw new DamagedLogException(
+                            segment.file() + " is not readable after entry " + reader.lastIndex());
+                }
+            }
+        }
+        return new LogEnd(
+                last, Math.max(last.term(), termOf(settings)), RatisTypes.members(members.getConfigurationEntry()));
+    }
+
+    private static LogPosition apply(LogEntryProto entry, LogPosition previous, ReplicatedState state)
+            throws IOException {
+        boolean isNext = entry.getIndex() == previous.index() + 1;
+        if (!isNext) {
+            throw new DamagedLogException(
+                    "the log lacks the entries between " + previous.index() + " and " + entry.getIndex());
+        }
+        if (entry.hasStateMachineLogEntry()) {
+            state.apply(entry.getStateMachineLogEntry().getLogData().toByteArray(), entry.getTerm(), entry.getIndex());
+        }
+        return RatisTypes.position(TermIndex.valueOf(entry));
+    }
+
+    private static long termOf(RaftSettings settings) throws IOException {
+        Path file = settings.logDirectory().resolve(TERM_FILE);
+        Properties stored = new Properties();
+        stored.load(new StringReader(Files.exists(file) ? Files.readString(file) : ""));
+        try {
+            return Long.parseLong(stored.getProperty("term", "0").strip());
+        } catch (NumberFormatException damaged) {
+            throw new IOException(file + " is damaged", damaged);
+        }
+    }
+}

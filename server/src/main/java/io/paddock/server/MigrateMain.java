@@ -1,0 +1,118 @@
+package io.paddock.server;
+
+import io.paddock.raft.MovedAddresses;
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.config.ParsedConfig;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.TlsSettings;
+import io.paddock.server.ensemble.MembershipPlan;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.Printable;
+import io.paddock.server.process.PrintableLog;
+import io.paddock.server.process.SystemErrors;
+import io.paddock.server.security.auth.AccessPlan;
+import io.paddock.server.security.tls.KeyFiles;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.takeover.MigrationCheck;
+import io.paddock.server.takeover.TakeoverFiles;
+import io.paddock.server.takeover.WayBack;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The steps of {@code migrate.sh} that need no server: {@code MigrateMain check|begin|back|back-without-data zoo.cfg}. After
+ * {@code begin}, the next start of the server follows ZooKeeper.
+ *
+ * <p>Exit status: 0 when it is done, 1 when it could not be or something prevents the move, 2 when the configuration is
+ * wrong.
+ */
+public final class MigrateMain {
+
+    private static final int EXIT_FAILED = 1;
+
+    private MigrateMain() {}
+
+    /** Runs it. */
+    public static void main(String[] arguments) {
+        PrintableLog.install();
+        try {
+            ParsedConfig parsed =
+                    ConfigLoader.load(Arrays.copyOfRange(arguments, 1, arguments.length), System.getProperties());
+            System.exit(run(arguments[0], parsed) ? 0 : EXIT_FAILED);
+        } catch (ConfigException wrong) {
+            System.err.println(wrong.getMessage());
+            System.exit(ConfigException.EXIT_STATUS);
+        } catch (IOException | RuntimeException failed) {
+            halt("the step failed", failed);
+        }
+    }
+
+    private static boolean run(String step, ParsedConfig parsed) throws IOException {
+        switch (step) {
+            case "check" -> {
+                boolean isPossible = check(parsed, MigrationCheck.Level.OK);
+                System.out.println(
+                        isPossible ? "Nothing prevents the move on this machine." : "This machine cannot move yet.");
+                return isPossible;
+            }
+            case "begin" -> {
+                TakeoverFiles files = new TakeoverFiles(DataDirectory.of(parsed.config()));
+                boolean isPossible = files.isInProgress() || check(parsed, MigrationCheck.Level.CHANGES);
+                if (isPossible) {
+                    files.begin();
+                }
+                return isPossible;
+            }
+            case "back", "back-without-data" -> {
+                System.out.println(new WayBack(parsed.config(), MigrateMain::halt).run(!step.equals("back")));
+                return true;
+            }
+            default -> throw new IllegalArgumentException("expected check, begin or back but found " + step);
+        }
+    }
+
+    /** Prints the findings from this level on. Returns whether the move is possible. */
+    private static boolean check(ParsedConfig parsed, MigrationCheck.Level printed) throws IOException {
+        List<MigrationCheck.Finding> findings = findings(parsed);
+        findings.stream()
+                .filter(finding -> finding.level().compareTo(printed) >= 0)
+                .forEach(finding -> System.out.printf(
+                        Locale.ROOT, "%-9s %s%n", finding.level().name().toLowerCase(Locale.ROOT), finding.text()));
+        return findings.stream().noneMatch(finding -> finding.level() == MigrationCheck.Level.PREVENTS);
+    }
+
+    /** Reads keys and logins as the server will, because it does so only after ZooKeeper has stopped. */
+    private static List<MigrationCheck.Finding> findings(ParsedConfig parsed) throws IOException {
+        ServerConfig config = parsed.config();
+        Set<String> schemes;
+        try {
+            KeyFiles keys = new KeyFiles();
+            for (TlsSettings tls : List.of(
+                    config.clientPort().tls(),
+                    config.admin().server().tls(),
+                    config.admin().metrics().tls())) {
+                if (!tls.isNone()) {
+                    keys.load(tls);
+                }
+            }
+            MembershipPlan.raft(
+                    config, OptionalInt.empty(), DataDirectory.of(config).log(), keys, MovedAddresses.NONE);
+            schemes = AccessPlan.aclSchemes(config, AccessPlan.policy(config, new ServerStatistics()));
+        } catch (IOException unusable) {
+            return List.of(new MigrationCheck.Finding(MigrationCheck.Level.PREVENTS, SystemErrors.explain(unusable)));
+        }
+        return new MigrationCheck(config).run(parsed.notices(), schemes);
+    }
+
+    private static void halt(String reason, Throwable cause) {
+        LoggerFactory.getLogger(MigrateMain.class).debug(reason, cause);
+        System.err.println("The migration cannot continue: " + Printable.of(SystemErrors.explain(cause)));
+        Runtime.getRuntime().halt(EXIT_FAILED);
+    }
+}

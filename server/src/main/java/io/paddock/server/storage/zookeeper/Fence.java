@@ -1,0 +1,71 @@
+package io.paddock.server.storage.zookeeper;
+
+import io.paddock.raft.DurableFiles;
+import io.paddock.server.storage.DataDirectory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Keeps ZooKeeper from starting, without changing any of its files.
+ *
+ * <p>A log with the highest zxid and a wrong header fails every start while ZooKeeper loads its data. One file appears
+ * atomically, whereas a renamed folder would let ZooKeeper start empty. A server that was past that point cannot join a
+ * leader, because folders have the names of the files through which it stores an epoch.
+ */
+public record Fence(ZooKeeperFolders folders) {
+
+    private static final String TEXT =
+            "Paddock has taken over from this ZooKeeper, whose data is out of date. This file keeps"
+                    + " ZooKeeper from starting. Do not delete it: run 'paddock migrate back' instead.\n";
+
+    private Path file() {
+        return folders.logs().resolve(DataDirectory.ZOOKEEPER_FENCE);
+    }
+
+    private List<Path> epochBlockers() {
+        return Stream.of(ZooKeeperFolders.ACCEPTED_EPOCH, ZooKeeperFolders.CURRENT_EPOCH)
+                .map(name -> folders.snapshots().resolve(name + ".tmp"))
+                .toList();
+    }
+
+    public boolean isUp() {
+        return Files.exists(file());
+    }
+
+    /** Returns whether a file in ZooKeeper's folders belongs to the fence. */
+    boolean includes(Path path) {
+        return path.equals(file()) || epochBlockers().contains(path);
+    }
+
+    /** When this returns, the fence survives a power loss. */
+    public void raise() throws IOException {
+        Files.createDirectories(folders.logs());
+        Files.createDirectories(folders.snapshots());
+        DurableFiles.replace(file(), TEXT.getBytes(StandardCharsets.UTF_8));
+        for (Path blocker : epochBlockers()) {
+            if (!Files.isDirectory(blocker)) {
+                Files.deleteIfExists(blocker);
+            }
+            // ZooKeeper deletes an empty folder when it cleans up.
+            Files.createDirectories(blocker.resolve("paddock"));
+        }
+        DurableFiles.forceDirectory(folders.snapshots());
+    }
+
+    /** Lets ZooKeeper start again. */
+    public void lift() throws IOException {
+        if (!isUp()) {
+            return;
+        }
+        for (Path blocker : epochBlockers()) {
+            DurableFiles.deleteTree(blocker);
+        }
+        DurableFiles.forceDirectory(folders.snapshots());
+        Files.delete(file());
+        DurableFiles.forceDirectory(folders.logs());
+    }
+}

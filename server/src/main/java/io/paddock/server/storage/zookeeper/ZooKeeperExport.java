@@ -1,0 +1,99 @@
+package io.paddock.server.storage.zookeeper;
+
+import io.paddock.backupfile.ZooKeeperSnapshot;
+import io.paddock.path.ZnodePath;
+import io.paddock.raft.DurableFiles;
+import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.backup.TreeRecords;
+import io.paddock.session.SessionTable;
+import io.paddock.store.FrozenTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Replaces the files of a ZooKeeper server that is behind its {@link Fence}. Every step can be repeated. */
+public record ZooKeeperExport(ZooKeeperFolders folders) {
+
+    /** The folder next to {@code version-2} that keeps the replaced files. */
+    public static final String KEPT = "zookeeper-before-paddock";
+
+    /** Deletes the files that an earlier export has replaced. */
+    public void forgetKept() throws IOException {
+        DurableFiles.deleteTree(folders.snapshots().resolveSibling(KEPT));
+        DurableFiles.deleteTree(folders.logs().resolveSibling(KEPT));
+    }
+
+    /** Moves ZooKeeper's files away. A leader with its old log would send it to followers as if nothing lay in between. */
+    public void setOldFilesAside() throws IOException {
+        Fence fence = new Fence(folders);
+        for (Path folder : List.of(folders.snapshots(), folders.logs())) {
+            Path kept = folder.resolveSibling(KEPT);
+            PrivateFiles.createFolders(kept);
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path file : files.filter(file -> !fence.includes(file)).toList()) {
+                    Files.move(file, kept.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+            DurableFiles.forceDirectory(kept);
+            DurableFiles.forceDirectory(folder);
+        }
+    }
+
+    /** Writes the state as a snapshot at {@code zxid}, whose epoch becomes the current one. */
+    public void write(FrozenTree tree, SessionTable sessions, long zxid, long acceptedEpoch) throws IOException {
+        ZooKeeperSnapshot snapshot = new ZooKeeperSnapshot();
+        tree.readAcls("", (path, acl) -> {
+            snapshot.addAcl(TreeRecords.saved(acl));
+            return true;
+        });
+        Map<Long, Integer> timeoutsMs = new TreeMap<>();
+        sessions.forEach(session -> timeoutsMs.put(session.id(), session.isEnding() ? 1 : session.timeoutMs()));
+        Path file = folders.snapshots().resolve("snapshot." + Long.toHexString(zxid));
+        Files.deleteIfExists(file);
+        snapshot.write(Channels.newOutputStream(PrivateFiles.create(file)), timeoutsMs, taker -> pass(tree, taker));
+        DurableFiles.force(file);
+        giveToOwner(file);
+        writeNumber(ZooKeeperFolders.CURRENT_EPOCH, zxid >>> Integer.SIZE);
+        writeNumber(ZooKeeperFolders.ACCEPTED_EPOCH, acceptedEpoch);
+        DurableFiles.forceDirectory(folders.snapshots());
+    }
+
+    private static void pass(FrozenTree tree, ZooKeeperSnapshot.Taker taker) throws IOException {
+        try {
+            tree.read("", (path, znode, data) -> {
+                try {
+                    if (!ZnodePath.isWithin(path, ZnodePath.UPLOAD)) {
+                        taker.take(TreeRecords.saved(path, znode, data));
+                    }
+                    return true;
+                } catch (IOException failed) {
+                    throw new UncheckedIOException(failed);
+                }
+            });
+        } catch (UncheckedIOException failed) {
+            throw failed.getCause();
+        }
+    }
+
+    private void writeNumber(String name, long number) throws IOException {
+        Path file = folders.snapshots().resolve(name);
+        Files.writeString(file, Long.toString(number));
+        DurableFiles.force(file);
+        giveToOwner(file);
+    }
+
+    /** ZooKeeper must be able to read what root has written. */
+    private void giveToOwner(Path file) throws IOException {
+        if (ProcessHandle.current().info().user().equals(Optional.of("root"))) {
+            Files.setOwner(file, Files.getOwner(folders.snapshots()));
+        }
+    }
+}

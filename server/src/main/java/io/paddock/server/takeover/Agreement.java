@@ -1,0 +1,109 @@
+package io.paddock.server.takeover;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The rules by which the servers choose one state: Paxos for a single value, in which only the server with the newest history
+ * proposes. A server adopts a state by storing it, so a majority has the chosen one. A pure function of the stances, which
+ * may be out of date.
+ */
+final class Agreement {
+
+    /** An earlier adoption comes first. The rest is the order of ZooKeeper's elections. */
+    private static final Comparator<Stance> NEWEST = Comparator.comparing(Stance::adoptedIn)
+            .thenComparingLong(Stance::epoch)
+            .thenComparingLong(Stance::zxid)
+            .thenComparingInt(Stance::server);
+
+    private Agreement() {}
+
+    enum Action {
+        WAIT,
+        /** Store the stance of the step, which has a higher promise. */
+        PROMISE,
+        /** Adopt the state that this server has adopted before, or else that of its ZooKeeper. */
+        PROPOSE,
+        /** Adopt the state of the step's stance. */
+        ADOPT,
+        /** Begin with the state of the step's stance. */
+        DECIDE,
+        /** The step's stance shows that ZooKeeper has served since this server adopted a state. */
+        GIVE_UP
+    }
+
+    record Step(Action action, Stance stance) {}
+
+    /** Returns the next step of the server with the stance {@code own}. */
+    static Step next(Stance own, Collection<Stance> others) {
+        Optional<Stance> later =
+                others.stream().filter(other -> outdates(other, own)).findFirst();
+        if (later.isPresent()) {
+            return new Step(Action.GIVE_UP, later.get());
+        }
+        List<Stance> known = Stream.concat(Stream.of(own), others.stream()).toList();
+        List<Stance> valid = known.stream()
+                .filter(stance -> known.stream().noneMatch(other -> outdates(other, stance)))
+                .toList();
+        List<Stance> voters = valid.stream()
+                .filter(stance ->
+                        stance.voters().equals(own.voters()) && own.voters().contains(stance.server()))
+                .toList();
+        Optional<Stance> chosen = valid.stream()
+                .filter(Stance::isDecided)
+                .findFirst()
+                .or(() -> voters.stream()
+                        .filter(Stance::hasAdopted)
+                        .filter(one -> isMajority(
+                                own, voters, other -> other.adoptedIn().equals(one.adoptedIn())))
+                        .findFirst());
+        if (chosen.isPresent()) {
+            return new Step(Action.DECIDE, chosen.get());
+        }
+        return voters.contains(own) ? vote(own, voters) : new Step(Action.WAIT, own);
+    }
+
+    /** A transaction of a later epoch needs a majority of ZooKeepers, so one of those that were fenced has gone back. */
+    private static boolean outdates(Stance witness, Stance stance) {
+        return stance.seal()
+                .filter(seal -> witness.zxid() >>> Integer.SIZE > seal.epoch())
+                .isPresent();
+    }
+
+    private static Step vote(Stance own, List<Stance> voters) {
+        Ballot ballot = voters.stream()
+                .map(Stance::promised)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        if (!ballot.equals(own.promised())) {
+            return new Step(Action.PROMISE, own.promising(ballot));
+        }
+        if (!ballot.equals(Ballot.NONE) && own.adoptedIn().equals(ballot)) {
+            // If the others are gone, new ones follow this ballot or begin a later one.
+            return new Step(Action.WAIT, own);
+        }
+        Optional<Stance> source = voters.stream()
+                .filter(other -> other.hasAdopted() && other.adoptedIn().equals(ballot))
+                .findFirst();
+        if (source.isPresent()) {
+            return new Step(Action.ADOPT, source.get());
+        }
+        if (!isMajority(own, voters, any -> true)
+                || !voters.stream().max(NEWEST).orElseThrow().equals(own)) {
+            return new Step(Action.WAIT, own);
+        }
+        if (ballot.server() != own.server()) {
+            return new Step(Action.PROMISE, own.promising(new Ballot(ballot.number() + 1, own.server())));
+        }
+        boolean isPromised = isMajority(own, voters, other -> other.promised().equals(ballot));
+        return new Step(isPromised ? Action.PROPOSE : Action.WAIT, own);
+    }
+
+    private static boolean isMajority(Stance own, List<Stance> voters, Predicate<Stance> counts) {
+        return voters.stream().filter(counts).count() > own.voters().size() / 2;
+    }
+}

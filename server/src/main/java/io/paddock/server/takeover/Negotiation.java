@@ -1,0 +1,177 @@
+package io.paddock.server.takeover;
+
+import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.ensemble.peer.EarlyPeerChannel;
+import io.paddock.server.process.Launcher;
+import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the steps of the {@link Agreement} for this server. One thread runs it; others bring the stances of other servers. */
+final class Negotiation implements EarlyPeerChannel.Answers {
+    private static final Logger LOG = LoggerFactory.getLogger(Negotiation.class);
+
+    private static final long QUICK_MS = 50;
+    /** A ZooKeeper that still runs logs each question as an error. A server that joins asks first anyway. */
+    private static final long SLOW_MS = 1_000;
+
+    private static final long QUICK_FOR_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long LAST_NOTICE_MS = 200;
+
+    private final TakeoverFiles files;
+    private final SealedStates states;
+    private final EarlyPeerChannel peers;
+    private final Set<Integer> others;
+    private final TakeoverProgress progress;
+    private final Map<Integer, Stance> stances = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<?>> questions = new HashMap<>();
+    private final Semaphore changes = new Semaphore(0);
+    private volatile Stance own;
+    private volatile Optional<SnapshotFiles> adopted = Optional.empty();
+    private volatile long changedNanos = System.nanoTime();
+
+    /** @param own the stance on disk */
+    Negotiation(
+            TakeoverFiles files,
+            Stance own,
+            SealedStates states,
+            EarlyPeerChannel peers,
+            Set<Integer> others,
+            TakeoverProgress progress) {
+        this.files = files;
+        this.own = own;
+        this.states = states;
+        this.peers = peers;
+        this.others = others;
+        this.progress = progress;
+    }
+
+    /** Returns the chosen state, without a time limit. */
+    Seal run() throws IOException, InterruptedException {
+        offer(own);
+        peers.listen(this);
+        while (!own.isDecided()) {
+            changes.drainPermits();
+            Agreement.Step step = Agreement.next(own, List.copyOf(stances.values()));
+            if (!take(step)) {
+                askAll();
+                progress.report(TakeoverProgress.Phase.AGREEING, obstacle());
+                boolean isQuick =
+                        System.nanoTime() - changedNanos < QUICK_FOR_NANOS && (!stances.isEmpty() || own.hasAdopted());
+                boolean unused = changes.tryAcquire(isQuick ? QUICK_MS : SLOW_MS, TimeUnit.MILLISECONDS);
+            }
+        }
+        // Otherwise the others would learn it only when this server's port opens again.
+        CompletableFuture.allOf(stances.keySet().stream().map(questions::get).toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, LAST_NOTICE_MS, TimeUnit.MILLISECONDS)
+                .join();
+        return own.seal().orElseThrow();
+    }
+
+    /** Returns whether the step has changed this server's stance. */
+    private boolean take(Agreement.Step step) throws IOException {
+        Stance subject = step.stance();
+        Optional<Stance> next = switch (step.action()) {
+            case WAIT -> Optional.empty();
+            case PROMISE -> Optional.of(subject);
+            case PROPOSE ->
+                Optional.of(own.adopting(own.seal().isPresent() ? own.seal().get() : states.sealOwn(own)));
+            case ADOPT ->
+                states.rebuild(subject) || states.fetch(subject)
+                        ? subject.seal().map(own::adopting)
+                        : Optional.empty();
+            case DECIDE -> {
+                if (!states.rebuild(subject)) {
+                    LOG.info("this server gets the state from the leader");
+                }
+                yield subject.seal().map(own::deciding);
+            }
+            case GIVE_UP ->
+                throw new IOException("ZooKeeper has served since this server began to switch: that of server "
+                        + subject.server() + " has the transaction " + ZooKeeperFolders.text(subject.zxid())
+                        + ". Run '" + Launcher.migrateCommand() + " back' here, and then switch again");
+        };
+        if (next.isPresent()) {
+            files.store(next.get());
+            offer(next.get());
+            changedNanos = System.nanoTime();
+            others.forEach(this::ask);
+        }
+        return next.isPresent();
+    }
+
+    private void offer(Stance stance) throws IOException {
+        if (stance.hasAdopted()) {
+            adopted = Optional.of(SnapshotFiles.open(files.sealed(stance.seal().orElseThrow())));
+        }
+        own = stance;
+    }
+
+    private void askAll() {
+        others.stream()
+                .filter(other ->
+                        !questions.containsKey(other) || questions.get(other).isDone())
+                .forEach(this::ask);
+    }
+
+    private void ask(int other) {
+        questions.put(
+                other, peers.ask(other, TakeoverMessages.askForStance(own)).handle((answer, failure) -> {
+                    Optional<Stance> stance =
+                            failure == null ? TakeoverMessages.stanceInAnswer(answer) : Optional.empty();
+                    if (stance.isEmpty()) {
+                        LOG.debug("server {} has not switched", other, failure);
+                        stances.remove(other);
+                    }
+                    stance.ifPresent(this::learn);
+                    return stance;
+                }));
+    }
+
+    private void learn(Stance stance) {
+        if (others.contains(stance.server()) && !stance.equals(stances.put(stance.server(), stance))) {
+            changedNanos = System.nanoTime();
+            changes.release();
+        }
+    }
+
+    private String obstacle() {
+        for (Stance other : stances.values()) {
+            if (!other.voters().equals(own.voters())) {
+                return "Server " + other.server() + " lists the voters " + new TreeSet<>(other.voters())
+                        + ", but this server lists " + new TreeSet<>(own.voters()) + ".";
+            }
+        }
+        Set<Integer> missing = new TreeSet<>(own.voters());
+        missing.remove(own.server());
+        missing.removeAll(stances.keySet());
+        boolean hasMajority =
+                own.voters().size() - missing.size() > own.voters().size() / 2;
+        return "ZooKeeper has stopped at " + ZooKeeperFolders.text(own.zxid()) + ". "
+                + (hasMajority
+                        ? "Agreeing on the newest history."
+                        : "Waiting for a majority; servers " + missing + " have not switched.");
+    }
+
+    @Override
+    public byte[] answer(byte[] question) {
+        TakeoverMessages.stanceInQuestion(question).ifPresent(this::learn);
+        return TakeoverMessages.answer(own, ZooKeeperFolders.of(files.data()), question);
+    }
+
+    @Override
+    public Optional<SnapshotFiles> snapshots() {
+        return adopted;
+    }
+}

@@ -1,0 +1,51 @@
+package io.paddock.server.takeover;
+
+import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.config.HostPort;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.storage.zookeeper.LogWriters;
+import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Finds out whether the ZooKeeper with this configuration runs on this machine. */
+record RunningZooKeeper(ServerConfig config, ZooKeeperFolders folders) {
+
+    /** Returns the evidence that it runs, such as a port in use. */
+    Optional<String> evidence() throws IOException {
+        for (InetSocketAddress port : ports()) {
+            try (ServerSocket socket = new ServerSocket()) {
+                socket.setReuseAddress(true);
+                socket.bind(port);
+            } catch (BindException taken) {
+                return Optional.of("port " + port.getPort() + ": " + taken.getMessage());
+            }
+        }
+        OptionalLong writer = LogWriters.find(folders);
+        return writer.isPresent()
+                ? Optional.of("process " + writer.getAsLong() + " has its log open")
+                : Optional.empty();
+    }
+
+    private List<InetSocketAddress> ports() throws IOException {
+        List<InetSocketAddress> ports = new ArrayList<>();
+        for (HostPort port :
+                List.of(config.clientPort().listen(), config.clientPort().secureListen())) {
+            if (!port.isNone()) {
+                ports.add(port.resolve());
+            }
+        }
+        EnsembleSettings ensemble = config.ensemble();
+        if (!ensemble.isStandalone()) {
+            HostPort election = ensemble.self().orElseThrow().peerAddress();
+            ports.add(ensemble.quorumListenOnAllIps() ? new InetSocketAddress(election.port()) : election.resolve());
+        }
+        return ports;
+    }
+}

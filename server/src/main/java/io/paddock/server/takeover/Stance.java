@@ -1,0 +1,112 @@
+package io.paddock.server.takeover;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part of one server in the {@link Agreement}. A server has a stance only after it has fenced its ZooKeeper, and writes
+ * it to disk before another server learns it.
+ *
+ * @param voters the voters in its configuration
+ * @param epoch the current epoch of its ZooKeeper
+ * @param zxid the last transaction of its ZooKeeper
+ * @param promised it adopts nothing in an earlier ballot
+ * @param adoptedIn the ballot in which it has stored the state of {@code seal}, or {@link Ballot#NONE}
+ * @param isDecided whether Paddock begins with the state of {@code seal}
+ */
+record Stance(
+        int server,
+        Set<Integer> voters,
+        long epoch,
+        long zxid,
+        Ballot promised,
+        Ballot adoptedIn,
+        Optional<Seal> seal,
+        boolean isDecided) {
+
+    private static final String VERSION = "1";
+    private static final int FIELDS_WITHOUT_SEAL = 10;
+    private static final int FIELDS_WITH_SEAL = 14;
+
+    Stance {
+        voters = Set.copyOf(voters);
+    }
+
+    static Stance first(int server, Set<Integer> voters, long epoch, long zxid) {
+        return new Stance(server, voters, epoch, zxid, Ballot.NONE, Ballot.NONE, Optional.empty(), false);
+    }
+
+    Stance promising(Ballot ballot) {
+        return new Stance(server, voters, epoch, zxid, ballot, adoptedIn, seal, false);
+    }
+
+    Stance adopting(Seal adopted) {
+        return new Stance(server, voters, epoch, zxid, promised, promised, Optional.of(adopted), false);
+    }
+
+    Stance deciding(Seal chosen) {
+        Ballot ballot = seal.equals(Optional.of(chosen)) ? adoptedIn : Ballot.NONE;
+        return new Stance(server, voters, epoch, zxid, promised, ballot, Optional.of(chosen), true);
+    }
+
+    /** Returns whether this server has stored the state of its seal before that was chosen. */
+    boolean hasAdopted() {
+        return !adoptedIn.equals(Ballot.NONE);
+    }
+
+    /** Returns one line of numbers, see docs/formats.md. */
+    String text() {
+        String voterList = new TreeSet<>(voters).stream().map(String::valueOf).collect(Collectors.joining(","));
+        List<Object> fields = new ArrayList<>(List.of(
+                VERSION,
+                server,
+                voterList,
+                epoch,
+                zxid,
+                promised.number(),
+                promised.server(),
+                adoptedIn.number(),
+                adoptedIn.server(),
+                isDecided ? 1 : 0));
+        seal.ifPresent(state -> fields.addAll(List.of(state.epoch(), state.zxid(), state.timeMs(), state.digest())));
+        return fields.stream().map(String::valueOf).collect(Collectors.joining(" "));
+    }
+
+    /** Returns nothing unless the text is a result of {@link #text}. */
+    static Optional<Stance> parse(String text) {
+        String[] fields = text.strip().split(" ", FIELDS_WITH_SEAL + 1);
+        if (!fields[0].equals(VERSION) || (fields.length != FIELDS_WITHOUT_SEAL && fields.length != FIELDS_WITH_SEAL)) {
+            return Optional.empty();
+        }
+        try {
+            Stance stance = parse(List.of(fields).subList(1, fields.length).iterator());
+            return Optional.of(stance)
+                    .filter(parsed -> parsed.seal.isPresent() || !(parsed.isDecided || parsed.hasAdopted()));
+        } catch (NumberFormatException wrong) {
+            return Optional.empty();
+        }
+    }
+
+    private static Stance parse(Iterator<String> fields) {
+        LongSupplier number = () -> Long.parseLong(fields.next());
+        int server = Integer.parseInt(fields.next());
+        Set<Integer> voters =
+                Stream.of(fields.next().split(",")).map(Integer::valueOf).collect(Collectors.toSet());
+        long epoch = number.getAsLong();
+        long zxid = number.getAsLong();
+        Ballot promised = new Ballot(number.getAsLong(), Integer.parseInt(fields.next()));
+        Ballot adoptedIn = new Ballot(number.getAsLong(), Integer.parseInt(fields.next()));
+        boolean isDecided = number.getAsLong() == 1;
+        Optional<Seal> seal = fields.hasNext()
+                ? Optional.of(new Seal(number.getAsLong(), number.getAsLong(), number.getAsLong(), number.getAsLong()))
+                : Optional.empty();
+        return new Stance(server, voters, epoch, zxid, promised, adoptedIn, seal, isDecided);
+    }
+}

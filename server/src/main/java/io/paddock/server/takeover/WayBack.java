@@ -1,0 +1,222 @@
+package io.paddock.server.takeover;
+
+import io.paddock.budget.MemoryBudget;
+import io.paddock.raft.DamagedLogException;
+import io.paddock.raft.DurableFiles;
+import io.paddock.raft.FatalHandler;
+import io.paddock.raft.LogEnd;
+import io.paddock.raft.MovedAddresses;
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.RaftNode;
+import io.paddock.raft.RaftSettings;
+import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.MembershipPlan;
+import io.paddock.server.ensemble.peer.IdentityMarker;
+import io.paddock.server.ensemble.replica.OfflineReplica;
+import io.paddock.server.ensemble.replica.StateOpener;
+import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.security.tls.KeyFiles;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.DirectoryLock;
+import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.zookeeper.Fence;
+import io.paddock.server.storage.zookeeper.ZooKeeperExport;
+import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
+import io.paddock.store.FrozenTree;
+import io.paddock.store.Position;
+import io.paddock.store.StoreException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Gives the data of a stopped server to ZooKeeper, without asking any other server. It writes the state at the end of its
+ * log, and turns Raft's terms into epochs. So ZooKeeper's election prefers the same server as Raft's would, and any majority
+ * has every acknowledged write. Every step can be repeated.
+ */
+public final class WayBack {
+
+    /** The folder in {@code dataDir} and {@code dataLogDir} that keeps Paddock's files. */
+    private static final String KEPT = "paddock-before-going-back";
+
+    /** Only these concern the replicated state. Backups and log files stay. */
+    private static final Pattern OWN = Pattern.compile(
+            "checkpoints|changes|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
+                    + "|diverged|store-is-damaged|" + TakeoverFiles.DECISION);
+
+    private final ServerConfig config;
+    private final FatalHandler fatal;
+    private final DataDirectory data;
+    private final ZooKeeperFolders folders;
+    private final Fence fence;
+    private final TakeoverFiles takeover;
+    private final ZooKeeperExport export;
+
+    public WayBack(ServerConfig config, FatalHandler fatal) {
+        this.config = config;
+        this.fatal = fatal;
+        this.data = DataDirectory.of(config);
+        this.folders = ZooKeeperFolders.of(data);
+        this.fence = new Fence(folders);
+        this.takeover = new TakeoverFiles(data);
+        this.export = new ZooKeeperExport(folders);
+    }
+
+    /**
+     * Returns a description of the result.
+     *
+     * @param withoutData whether ZooKeeper gets no data, so that it copies that of the others
+     */
+    public String run(boolean withoutData) throws IOException {
+        List<DirectoryLock> locks = data.lock();
+        try {
+            if (!Files.exists(result())) {
+                boolean isUsed = fence.isUp()
+                        || takeover.isInProgress()
+                        || data.ownData().isPresent();
+                if (!isUsed && !Files.exists(data.goingBack())) {
+                    return "Paddock has no data here, and ZooKeeper's files are unchanged.";
+                }
+                String outcome = withoutData ? leaveEmpty() : convert();
+                DurableFiles.replace(result(), outcome.getBytes(StandardCharsets.UTF_8));
+            }
+            String outcome = Files.readString(result());
+            setOwnFilesAside();
+            fence.lift();
+            DurableFiles.deleteTree(data.goingBack());
+            return outcome;
+        } finally {
+            locks.forEach(DirectoryLock::close);
+        }
+    }
+
+    /** Exists once ZooKeeper's files are complete. */
+    private Path result() {
+        return data.goingBack().resolve("result");
+    }
+
+    /** From here on, Paddock does not start. */
+    private void begin() throws IOException {
+        if (!Files.exists(data.goingBack())) {
+            DurableFiles.deleteTree(data.root().resolve(KEPT));
+            DurableFiles.deleteTree(data.logRoot().resolve(KEPT));
+            PrivateFiles.claimFolder(data.goingBack());
+            DurableFiles.forceDirectory(data.root());
+        }
+    }
+
+    private void replaceZooKeepersFiles() throws IOException {
+        if (!fence.isUp() && new RunningZooKeeper(config, folders).evidence().isPresent()) {
+            throw new IOException("a ZooKeeper runs with this configuration, and has its own data: stop it first");
+        }
+        if (!Files.exists(data.goingBack())) {
+            export.forgetKept();
+        }
+        begin();
+        fence.raise();
+        export.setOldFilesAside();
+    }
+
+    private String leaveEmpty() throws IOException {
+        replaceZooKeepersFiles();
+        return "ZooKeeper has no data here. Start it only when the other servers have a leader without it.";
+    }
+
+    private String convert() throws IOException {
+        RaftSettings raft = MembershipPlan.raft(
+                config, IdentityMarker.serverAt(data.root()), data.log(), new KeyFiles(), MovedAddresses.NONE);
+        IdentityMarker identity = IdentityMarker.open(data.root(), raft.cluster(), raft.serverId(), 0);
+        boolean hasLog = RaftNode.hasHistory(raft);
+        if (!hasLog && takeover.isInProgress() && identity.loss().isEmpty()) {
+            begin();
+            return "Paddock has not served here. ZooKeeper continues with its own files.";
+        }
+        Optional<String> loss = identity.loss()
+                .or(() -> hasLog ? Optional.empty() : Optional.of("its log is missing"))
+                .or(() -> Stream.of("diverged", "store-is-damaged")
+                        .filter(name -> Files.exists(data.root().resolve(name)))
+                        .map(name -> "see " + data.root().resolve(name))
+                        .findFirst());
+        if (loss.isPresent()) {
+            throw unusable("it lacks a part of its data: " + loss.get());
+        }
+        Path work = data.trialStore();
+        DurableFiles.deleteTree(work);
+        PrivateFiles.claimFolder(work);
+        StateOpener opener = new StateOpener(config.storage(), new ServerStatistics(), new MemoryBudget(0), fatal);
+        try (OfflineReplica replica =
+                new OfflineReplica(data, work, opener::open, config.storage().skippedEntries())) {
+            LogEnd end = RaftNode.applyWholeLog(raft, replica, SnapshotFiles.open(data.checkpoints()));
+            requireSameVoters(end, raft);
+            return write(replica, end);
+        } catch (DamagedLogException | StoreException damaged) {
+            throw unusable(damaged.getMessage());
+        } finally {
+            DurableFiles.deleteTree(work);
+        }
+    }
+
+    private static IOException unusable(String reason) {
+        return new IOException("this server cannot give ZooKeeper its data, because " + reason
+                + ". Let the other servers go back first, and then use --without-data here");
+    }
+
+    private void requireSameVoters(LogEnd end, RaftSettings raft) throws IOException {
+        Set<Integer> voters = RaftMember.voters(end.members());
+        if (!voters.isEmpty() && !voters.equals(RaftMember.voters(raft.members()))) {
+            throw new IOException("the ensemble has the voters " + voters + ", but the configuration lists "
+                    + RaftMember.voters(raft.members())
+                    + ". ZooKeeper needs the same ones: correct the server.N lines");
+        }
+    }
+
+    private String write(OfflineReplica replica, LogEnd end) throws IOException {
+        Position position = replica.machine().position();
+        if (position.index() < 0) {
+            throw unusable("it has not received any yet");
+        }
+        replaceZooKeepersFiles();
+        long zxid = zxidFor(position.zxid(), end.last().term());
+        try (FrozenTree tree = replica.store().freeze()) {
+            long acceptedEpoch = (zxidFor(position.zxid(), end.currentTerm()) >>> Integer.SIZE) + 1;
+            export.write(tree, replica.machine().sessions(), zxid, acceptedEpoch);
+        }
+        return "Wrote " + position.znodes() + " znodes and "
+                + replica.machine().sessions().size() + " sessions for ZooKeeper, at transaction "
+                + ZooKeeperFolders.text(zxid) + ".";
+    }
+
+    /**
+     * Orders logs as Raft does: by their last term, and then by their length. A term counts twice, because the log with the
+     * earlier term may have a counter that has overflowed into the epoch.
+     */
+    static long zxidFor(long zxid, long term) {
+        return zxid + ((2 * term + 1) << Integer.SIZE);
+    }
+
+    private void setOwnFilesAside() throws IOException {
+        List<Path> own = new ArrayList<>();
+        try (Stream<Path> files = Files.list(data.root())) {
+            files.filter(file -> OWN.matcher(file.getFileName().toString()).matches())
+                    .forEach(own::add);
+        }
+        Stream.of(data.log()).filter(Files::exists).forEach(own::add);
+        for (Path path : own) {
+            Path kept = path.resolveSibling(KEPT);
+            PrivateFiles.createFolders(kept);
+            Files.move(path, kept.resolve(path.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+        }
+        takeover.end();
+        DurableFiles.forceDirectory(data.root());
+        DurableFiles.forceDirectory(data.logRoot());
+    }
+}
