@@ -182,6 +182,25 @@ class OutboxTest {
         assertThat(all.isReadable()).isFalse();
     }
 
+    @Test
+    void largePortionsNeedPlentyOfMemoryAndCountUntilTheyAreSent() {
+        MemoryBudget ample = new MemoryBudget(64 << 20);
+        Outbox roomy = new Outbox(allocator, ample);
+        roomy.append(out -> {
+            out.data(Bytes.of(new byte[100_000]));
+            out.number(2);
+        });
+
+        ByteBuf portion = roomy.take();
+
+        assertThat(portion.readableBytes()).isEqualTo(100_000 + 3 * Integer.BYTES);
+        assertThat(roomy.hasMore()).isFalse();
+        assertThat(ample.bytes()).isEqualTo(portion.capacity());
+        portion.release();
+        roomy.sent();
+        assertThat(ample.bytes()).isZero();
+    }
+
     /** A client may read thousands of znodes in one request, and each is short. */
     @Test
     void manyShortPartsOfALongFrameAreEncodedOnlyWhenTheyAreSent() {

@@ -1,0 +1,171 @@
+package io.paddock.server.takeover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.storage.zookeeper.LoggedTransaction;
+import io.paddock.tree.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Runs the rules with stances that arrive late, in any order or not at all, and with servers that switch at any time. */
+class AgreementTest {
+    private static final int SEEDS = 2_000;
+    private static final int RANDOM_STEPS = 300;
+    private static final Set<Integer> THREE = Set.of(1, 2, 3);
+
+    private static final class Run {
+        private final Random random;
+        private final Set<Integer> voters;
+        private final Map<Integer, List<Stance>> histories = new TreeMap<>();
+        private final Map<Integer, Map<Integer, Stance>> views = new TreeMap<>();
+
+        private Run(long seed) {
+            random = new Random(seed);
+            voters = seed % 2 == 0 ? THREE : Set.of(1, 2, 3, 4, 5);
+        }
+
+        /** Stands for a ZooKeeper that has stopped. Nobody has a transaction of the last epoch. */
+        private void fence(int server) {
+            Stance first = Stance.first(server, voters, 1 + random.nextInt(2), 1L << 32 | random.nextInt(4));
+            histories.putIfAbsent(server, new ArrayList<>(List.of(first)));
+            views.putIfAbsent(server, new TreeMap<>());
+        }
+
+        private Stance now(int server) {
+            return histories.get(server).get(histories.get(server).size() - 1);
+        }
+
+        private void disturb() {
+            int server = 1 + random.nextInt(voters.size());
+            int other = 1 + random.nextInt(voters.size());
+            fence(server);
+            List<Stance> sent = histories.getOrDefault(other, List.of());
+            if (random.nextInt(8) == 0) {
+                views.get(server).remove(other);
+            } else if (other != server && !sent.isEmpty()) {
+                views.get(server).put(other, sent.get(Math.max(0, sent.size() - 1 - random.nextInt(3))));
+            }
+            step(server);
+        }
+
+        private void step(int server) {
+            Stance own = now(server);
+            Agreement.Step step = Agreement.next(own, views.get(server).values());
+            Stance next = switch (step.action()) {
+                case WAIT -> own;
+                case PROMISE -> step.stance();
+                case PROPOSE -> own.adopting(own.seal().orElse(new Seal(own.epoch(), own.zxid(), 0, server)));
+                case ADOPT -> own.adopting(step.stance().seal().orElseThrow());
+                case DECIDE -> own.deciding(step.stance().seal().orElseThrow());
+                case GIVE_UP -> throw new AssertionError("no ZooKeeper has served again");
+            };
+            if (!own.isDecided() && !next.equals(own)) {
+                histories.get(server).add(next);
+            }
+        }
+
+        private void connect(List<Integer> servers) {
+            servers.forEach(this::fence);
+            for (int round = 0; round < 20; round++) {
+                for (int server : servers) {
+                    views.get(server).clear();
+                    servers.stream()
+                            .filter(other -> other != server)
+                            .forEach(other -> views.get(server).put(other, now(other)));
+                    step(server);
+                }
+            }
+        }
+    }
+
+    @Test
+    void anyConnectedMajorityChoosesOneHistoryThatIsTheNewestOfAMajority() {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            Run run = new Run(seed);
+            for (int left = run.random.nextInt(RANDOM_STEPS / (1 + (int) (seed % 7))); left > 0; left--) {
+                run.disturb();
+            }
+            List<Integer> all = new ArrayList<>(new TreeSet<>(run.voters));
+            Collections.shuffle(all, run.random);
+            List<Integer> majority = all.subList(0, all.size() / 2 + 1);
+
+            run.connect(majority);
+            assertThat(majority)
+                    .as("seed %d", seed)
+                    .allMatch(server -> run.now(server).isDecided());
+            run.connect(all);
+
+            Seal chosen = run.now(1).seal().orElseThrow();
+            List<Stance> last = all.stream().map(run::now).toList();
+            assertThat(last)
+                    .as("seed %d", seed)
+                    .allMatch(stance -> stance.isDecided() && stance.seal().equals(Optional.of(chosen)));
+            assertThat(last.stream().filter(Stance::hasAdopted))
+                    .as("seed %d", seed)
+                    .hasSizeGreaterThanOrEqualTo(majority.size());
+            assertThat(last.stream()
+                            .filter(stance -> stance.epoch() < chosen.epoch()
+                                    || (stance.epoch() == chosen.epoch() && stance.zxid() <= chosen.zxid())))
+                    .as("seed %d", seed)
+                    .hasSizeGreaterThanOrEqualTo(majority.size());
+        }
+    }
+
+    @Test
+    void aStateIsIgnoredOnceZooKeeperHasServedAgain() {
+        Stance old =
+                Stance.first(1, THREE, 4, 4L << 32).promising(new Ballot(1, 1)).adopting(new Seal(4, 4L << 32, 0, 7));
+        Stance later = Stance.first(2, THREE, 5, 5L << 32 | 1);
+
+        assertThat(Agreement.next(old, List.of(later)).action()).isEqualTo(Agreement.Action.GIVE_UP);
+        assertThat(Agreement.next(later, List.of(old.deciding(old.seal().orElseThrow())))
+                        .action())
+                .isEqualTo(Agreement.Action.WAIT);
+    }
+
+    @Test
+    void observersAndServersWithOtherVotersMakeNoMajority() {
+        Stance own = Stance.first(3, THREE, 1, 9);
+
+        assertThat(Agreement.next(own, List.of(Stance.first(4, THREE, 1, 1), Stance.first(2, Set.of(2, 3), 1, 1)))
+                        .action())
+                .isEqualTo(Agreement.Action.WAIT);
+    }
+
+    @Test
+    void messagesHaveTheirDocumentedForm() {
+        Stance first = Stance.first(2, THREE, 4, 17);
+        Stance decided = first.promising(new Ballot(5, 3))
+                .adopting(new Seal(4, 18, 1000, -7))
+                .deciding(new Seal(4, 18, 1000, -7));
+
+        assertThat(first.text()).isEqualTo("1 2 1,2,3 4 17 0 -1 0 -1 0");
+        assertThat(TakeoverMessages.askForStance(decided))
+                .asString(StandardCharsets.US_ASCII)
+                .isEqualTo("TAKEOVER 1 2 1,2,3 4 17 5 3 5 3 1 4 18 1000 -7");
+        assertThat(Stance.parse(decided.text())).contains(decided);
+        assertThat(TakeoverMessages.encodeTail(List.of(new LoggedTransaction(Bytes.of(new byte[] {8, 9})))))
+                .containsExactly(1, 3, 8, 9);
+        assertThat(List.of("", "2 2 1 4 17 0 -1 0 -1 0", "1 2 x 4 17 0 -1 0 -1 0", "1 2 1 4 17 0 -1 0 -1 1"))
+                .allMatch(text -> Stance.parse(text).isEmpty());
+    }
+
+    @Test
+    void goingBackPrefersALaterTermToALongerLog() {
+        long overflowed = 8L << 32 | 5;
+
+        assertThat(WayBack.zxidFor(overflowed - 100, 3)).isGreaterThan(WayBack.zxidFor(overflowed, 2));
+        assertThat(WayBack.zxidFor(overflowed, 2))
+                .isGreaterThan(WayBack.zxidFor(overflowed - 1, 2))
+                .isGreaterThan(overflowed);
+    }
+}
