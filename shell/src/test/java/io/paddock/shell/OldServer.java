@@ -9,6 +9,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zookeeper.ZooDefs.OpCode;
 
 /**
  * A port that passes requests on to a server, but only those that ZooKeeper 3.4 knows. Like that release, it answers the
@@ -24,12 +26,22 @@ final class OldServer implements AutoCloseable {
     private static final int LAST_IN_A_ROW = 14;
 
     private static final Set<Integer> OTHERS = Set.of(100, 101, 102, -11);
+    private static final Set<Integer> READS =
+            Set.of(OpCode.getData, OpCode.getACL, OpCode.getChildren, OpCode.getChildren2);
 
     private final ServerSocket listening;
     private final String host;
     private final int port;
+    private final Set<Integer> newerTypes;
+    private final AtomicInteger reads = new AtomicInteger();
 
     OldServer(String address) throws IOException {
+        this(address, Set.of());
+    }
+
+    /** Creates one that also passes on these types of requests. */
+    OldServer(String address, Set<Integer> newerTypes) throws IOException {
+        this.newerTypes = newerTypes;
         int colon = address.indexOf(':');
         this.host = address.substring(0, colon);
         this.port = Integer.parseInt(address.substring(colon + 1));
@@ -39,6 +51,11 @@ final class OldServer implements AutoCloseable {
 
     String address() {
         return "127.0.0.1:" + listening.getLocalPort();
+    }
+
+    /** Returns the number of requests for data, ACLs and children so far. */
+    int reads() {
+        return reads.get();
     }
 
     @Override
@@ -59,7 +76,7 @@ final class OldServer implements AutoCloseable {
         }
     }
 
-    private static void passRequests(Socket near, Socket far) {
+    private void passRequests(Socket near, Socket far) {
         try (near;
                 far) {
             DataInputStream in = new DataInputStream(near.getInputStream());
@@ -76,13 +93,19 @@ final class OldServer implements AutoCloseable {
                 ByteBuffer header = ByteBuffer.wrap(frame);
                 int xid = header.getInt();
                 int type = header.getInt();
-                if (!isHandshake && (type < 0 || type > LAST_IN_A_ROW) && !OTHERS.contains(type)) {
+                if (!isHandshake
+                        && (type < 0 || type > LAST_IN_A_ROW)
+                        && !OTHERS.contains(type)
+                        && !newerTypes.contains(type)) {
                     refuse(near, xid, UNIMPLEMENTED);
                     return;
                 }
                 if (!isHandshake && new String(frame, StandardCharsets.ISO_8859_1).contains(CONFIGURATION)) {
                     refuse(near, xid, NO_NODE);
                     continue;
+                }
+                if (!isHandshake && READS.contains(type)) {
+                    reads.incrementAndGet();
                 }
                 isHandshake = false;
                 out.writeInt(frame.length);

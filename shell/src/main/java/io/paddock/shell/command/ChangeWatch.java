@@ -33,14 +33,23 @@ final class ChangeWatch implements AutoCloseable {
     /** Starts watching. ZooKeeper before 3.6 has no such watch, so there every subtree counts as changed. */
     static ChangeWatch on(ZooKeeper zooKeeper, String path) throws KeeperException, InterruptedException {
         ChangeWatch watch = new ChangeWatch(zooKeeper, path);
-        try {
-            zooKeeper.addWatch(path, watch.watcher, AddWatchMode.PERSISTENT_RECURSIVE);
-            watch.isSet = true;
-        } catch (KeeperException.UnimplementedException old) {
+        watch.isSet = trySet(zooKeeper, path, watch.watcher);
+        if (!watch.isSet) {
             watch.hasChanged.set(true);
-            awaitNewConnection(zooKeeper);
         }
         return watch;
+    }
+
+    /** Sets a persistent recursive watch. Returns false if the server has no such watches. */
+    static boolean trySet(ZooKeeper zooKeeper, String path, Watcher watcher)
+            throws KeeperException, InterruptedException {
+        try {
+            zooKeeper.addWatch(path, watcher, AddWatchMode.PERSISTENT_RECURSIVE);
+            return true;
+        } catch (KeeperException.UnimplementedException old) {
+            awaitNewConnection(zooKeeper);
+            return false;
+        }
     }
 
     /** ZooKeeper 3.4 closes the connection after a request that it does not know. */

@@ -84,6 +84,14 @@ final class ProvisionOptions {
         return planner.plan(desired, actual, Markers.of(actual.values()).andAbove(zooKeeper, scope.root()));
     }
 
+    /** Returns the plan for a part of the source, given as paths below its root. */
+    static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired, List<String> part)
+            throws KeeperException, InterruptedException {
+        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
+        NavigableMap<String, FetchedZnode> actual = planner.read(zooKeeper, part, desired);
+        return planner.plan(desired, actual, Markers.of(actual.values()).andAbove(zooKeeper, scope.root()));
+    }
+
     static Plan differences(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
         Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));

@@ -25,7 +25,9 @@ final class SequenceNumbers {
     /** Each number needs two operations. A transaction with this many is far below the size limit of servers. */
     private static final int NUMBERS_MAX = 500;
 
-    private static final String PASSING = ".number";
+    /** The name of the znodes that use up numbers. */
+    static final String PASSING = ".number";
+
     private static final Pattern NUMBER = Pattern.compile("(?<!\\d)\\d{10}$");
 
     /** A server needs a few seconds for this many. A larger number is probably a time and not a sequence number. */

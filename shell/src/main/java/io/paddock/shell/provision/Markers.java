@@ -53,6 +53,11 @@ public final class Markers {
         return this;
     }
 
+    /** Returns the znodes whose data must not be printed. */
+    public List<String> secrets() {
+        return List.copyOf(secrets);
+    }
+
     /** Returns whether the data of this znode must not be printed. */
     boolean isSecret(String path) {
         return secrets.contains(path);

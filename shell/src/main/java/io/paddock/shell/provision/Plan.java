@@ -33,6 +33,11 @@ public record Plan(
         return changes.isEmpty();
     }
 
+    /** Returns a copy with another list of znodes that remain. */
+    public Plan withExtra(List<String> other) {
+        return new Plan(root, changes, other, actual, secrets, isMarkerStale);
+    }
+
     long count(PlanStep.Kind kind) {
         return changes.stream().filter(change -> change.kind() == kind).count();
     }

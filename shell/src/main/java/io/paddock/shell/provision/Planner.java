@@ -7,6 +7,7 @@ import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.SubtreeReader;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,36 @@ public final class Planner {
         } catch (KeeperException.NoNodeException rootNotThere) {
             return new TreeMap<>(ZnodePaths.ORDER);
         }
+    }
+
+    /**
+     * Returns the current znodes that a plan for a part of the source depends on: those at the given paths, their
+     * markers, and the subtrees that the plan may delete.
+     *
+     * @param part the paths below the root; with each path, all those above it
+     * @param desired what the source has at these paths
+     */
+    public NavigableMap<String, FetchedZnode> read(ZooKeeper zooKeeper, Collection<String> part, DesiredTree desired)
+            throws KeeperException, InterruptedException {
+        SubtreeReader reader =
+                new SubtreeReader(zooKeeper, SubtreeReader.Detail.ALL, path -> !scope.isProtected(path), count -> {});
+        NavigableMap<String, FetchedZnode> actual = reader.readEach(part.stream()
+                .map(path -> ZnodePaths.under(scope.root(), path))
+                .filter(path -> !scope.isProtected(path))
+                .toList());
+        List<String> markers = new ArrayList<>();
+        Set<String> doomed = new TreeSet<>();
+        for (String path : actual.keySet()) {
+            if (!scope.isPruning() || desired.znodes().containsKey(ZnodePaths.relative(scope.root(), path))) {
+                markers.add(ZnodePaths.child(path, Marker.NAME));
+            } else if (ZnodePaths.innermost(doomed, path).isEmpty()) {
+                doomed.add(path);
+            }
+        }
+        markers.removeIf(scope::isProtected);
+        actual.putAll(reader.readEach(markers));
+        actual.putAll(reader.readSubtrees(doomed));
+        return actual;
     }
 
     /** Returns the source that owns the subtree, according to its marker. */

@@ -269,6 +269,12 @@ public final class ShellSession {
         return client instanceof SizeCheckingClient checking && checking.isAllowed(bytes);
     }
 
+    /** Returns the zxid of the last write that the server of a client, which a session of this shell made, has applied. */
+    public static long zxid(ZooKeeper client, String readablePath) throws KeeperException, InterruptedException {
+        client.exists(readablePath, false);
+        return ((SizeCheckingClient) client).lastZxid();
+    }
+
     /** Returns the current znode. */
     public WorkingPath workingPath() {
         return workingPath;

@@ -105,6 +105,11 @@ final class SizeCheckingClient extends ZooKeeperAdmin {
                 "/");
     }
 
+    /** Returns the highest zxid in the replies so far. */
+    long lastZxid() {
+        return cnxn.getLastZxid();
+    }
+
     private long call(int type, Record request, Record response, String path)
             throws KeeperException, InterruptedException {
         RequestHeader header = new RequestHeader();

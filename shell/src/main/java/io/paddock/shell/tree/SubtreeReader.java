@@ -1,6 +1,7 @@
 package io.paddock.shell.tree;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zookeeper.AsyncCallback.Children2Callback;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -38,24 +40,61 @@ public final class SubtreeReader {
     private final Detail detail;
     private final Predicate<String> isWanted;
     private final IntConsumer progress;
+    private final Watcher watcherOrNull;
 
     /** Creates a reader that skips unwanted subtrees, and reports how many znodes it has read. */
     public SubtreeReader(ZooKeeper zooKeeper, Detail detail, Predicate<String> isWanted, IntConsumer progress) {
+        this(zooKeeper, detail, isWanted, progress, null);
+    }
+
+    private SubtreeReader(
+            ZooKeeper zooKeeper,
+            Detail detail,
+            Predicate<String> isWanted,
+            IntConsumer progress,
+            Watcher watcherOrNull) {
+        this.watcherOrNull = watcherOrNull;
         this.zooKeeper = zooKeeper;
         this.detail = detail;
         this.isWanted = isWanted;
         this.progress = progress;
     }
 
+    /** Returns a reader that leaves one-shot watches on the data and the lists of children that it reads. */
+    public SubtreeReader watching(Watcher watcher) {
+        return new SubtreeReader(zooKeeper, detail, isWanted, progress, watcher);
+    }
+
     /** The znodes of a subtree by path, in the order of {@link ZnodePaths#ORDER}. Fails with NoNode without its root. */
     public NavigableMap<String, FetchedZnode> read(String root) throws KeeperException, InterruptedException {
+        NavigableMap<String, FetchedZnode> found = readSubtrees(List.of(root));
+        if (found.isEmpty()) {
+            throw KeeperException.create(KeeperException.Code.NONODE, root);
+        }
+        return found;
+    }
+
+    /** Returns the znodes of those subtrees that exist. */
+    public NavigableMap<String, FetchedZnode> readSubtrees(Collection<String> roots)
+            throws KeeperException, InterruptedException {
+        return read(roots, true);
+    }
+
+    /** Returns those of the znodes that exist, without their children. */
+    public NavigableMap<String, FetchedZnode> readEach(Collection<String> paths)
+            throws KeeperException, InterruptedException {
+        return read(paths, false);
+    }
+
+    private NavigableMap<String, FetchedZnode> read(Collection<String> roots, boolean isListing)
+            throws KeeperException, InterruptedException {
         NavigableMap<String, FetchedZnode> found = new TreeMap<>(ZnodePaths.ORDER);
-        List<String> level = List.of(root);
+        List<String> level = List.copyOf(roots);
         while (!level.isEmpty()) {
             List<String> next = new ArrayList<>();
             for (int from = 0; from < level.size(); from += REQUESTS_MAX) {
                 List<String> part = level.subList(from, Math.min(level.size(), from + REQUESTS_MAX));
-                readPart(root, part, found, next);
+                readPart(part, isListing, found, next);
                 progress.accept(found.size());
             }
             level = next;
@@ -63,14 +102,15 @@ public final class SubtreeReader {
         return found;
     }
 
-    private void readPart(String root, List<String> paths, NavigableMap<String, FetchedZnode> found, List<String> next)
+    private void readPart(
+            List<String> paths, boolean isListing, NavigableMap<String, FetchedZnode> found, List<String> next)
             throws KeeperException, InterruptedException {
         List<Answers> asked = new ArrayList<>();
         for (String path : paths) {
-            asked.add(ask(path));
+            asked.add(ask(path, isListing));
         }
         for (Answers answers : asked) {
-            Optional<FetchedZnode> znode = answers.znode(root);
+            Optional<FetchedZnode> znode = answers.znode();
             if (znode.isPresent()) {
                 String path = znode.get().path();
                 found.put(path, znode.get());
@@ -84,14 +124,14 @@ public final class SubtreeReader {
         }
     }
 
-    private Answers ask(String path) {
+    private Answers ask(String path, boolean isListing) {
         CompletableFuture<FetchedZnode> data = new CompletableFuture<>();
         CompletableFuture<List<ACL>> acl = new CompletableFuture<>();
         CompletableFuture<List<String>> children = new CompletableFuture<>();
         if (detail != Detail.STAT) {
             zooKeeper.getData(
                     path,
-                    false,
+                    watcherOrNull,
                     (rc, p, ctx, bytes, stat) ->
                             settle(data, rc, p, () -> new FetchedZnode(p, Content.ofNullable(bytes), List.of(), stat)),
                     null);
@@ -108,7 +148,18 @@ public final class SubtreeReader {
             }
             settle(children, rc, p, () -> List.copyOf(names));
         };
-        zooKeeper.getChildren(path, false, listed, null);
+        if (isListing) {
+            zooKeeper.getChildren(path, watcherOrNull, listed, null);
+        } else {
+            children.complete(List.of());
+        }
+        if (!isListing && detail == Detail.STAT) {
+            zooKeeper.exists(
+                    path,
+                    watcherOrNull,
+                    (rc, p, ctx, stat) -> settle(data, rc, p, () -> new FetchedZnode(p, Content.NULL, List.of(), stat)),
+                    null);
+        }
         return new Answers(path, data, acl, children);
     }
 
@@ -127,7 +178,7 @@ public final class SubtreeReader {
             CompletableFuture<List<ACL>> acl,
             CompletableFuture<List<String>> children) {
         /** All of it, or nothing where the znode has gone. */
-        Optional<FetchedZnode> znode(String root) throws KeeperException, InterruptedException {
+        Optional<FetchedZnode> znode() throws KeeperException, InterruptedException {
             try {
                 FetchedZnode znode = data.get();
                 children.get();
@@ -136,7 +187,7 @@ public final class SubtreeReader {
                 if (!(e.getCause() instanceof KeeperException failure)) {
                     throw new IllegalStateException("expected an error of the client", e);
                 }
-                if (failure.code() == KeeperException.Code.NONODE && !path.equals(root)) {
+                if (failure.code() == KeeperException.Code.NONODE) {
                     return Optional.empty();
                 }
                 throw failure;
