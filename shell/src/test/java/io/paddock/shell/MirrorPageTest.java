@@ -14,7 +14,7 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands with which docs/migrate.md mirrors a running ZooKeeper. */
+/** Runs the commands with which docs/migrate.md mirrors a running ensemble. */
 @OnAServer
 class MirrorPageTest {
     private static final String PASSWORD = "s3cret";
@@ -38,9 +38,8 @@ class MirrorPageTest {
                 "2000",
                 "DigestAuthenticationProvider.superDigest",
                 DigestAuthenticationProvider.generateDigest("super:" + PASSWORD));
-        try (ServerSource source = new ZooKeeperProcess();
-                ServerSource target =
-                        ServiceLoader.load(ServerSource.class).findFirst().orElseGet(ZooKeeperProcess::new)) {
+        try (ServerSource source = server();
+                ServerSource target = server()) {
             oldServer = source.start(config);
             newServer = target.start(config);
             asAnn(oldServer, "create /app 1; create /app/key hunter2 auth::cdrwa; create -s /app/n- 1");
@@ -53,6 +52,11 @@ class MirrorPageTest {
             assertThat(copy).contains("changed", "Created /app/n-0000000002");
             assertThat(asAnn(newServer, "ls /")).contains("[app, zookeeper]");
         }
+    }
+
+    /** Returns a server of the kind that this module tests. The shared one has no super user, and its root is in use. */
+    private static ServerSource server() {
+        return ServiceLoader.load(ServerSource.class).findFirst().orElseGet(ZooKeeperProcess::new);
     }
 
     private void mirrorAndCompare(String mirrorCommand, String diffCommand) throws Exception {
