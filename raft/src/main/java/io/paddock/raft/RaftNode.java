@@ -151,6 +151,11 @@ public final class RaftNode implements AutoCloseable {
         return StartupCheck.hasHistory(settings);
     }
 
+    /** Returns the newest term that a server which does not run has seen, or 0. */
+    public static long storedTerm(RaftSettings settings) throws IOException {
+        return StoppedLog.termOf(settings);
+    }
+
     /** Applies the whole log of a server that does not run, see {@link StoppedLog#applyAll}. */
     public static LogEnd applyWholeLog(RaftSettings settings, ReplicatedState state, SnapshotFiles snapshots)
             throws IOException {

@@ -64,7 +64,8 @@ public final class StoppedLog {
         return RatisTypes.position(TermIndex.valueOf(entry));
     }
 
-    private static long termOf(RaftSettings settings) throws IOException {
+    /** Returns the newest term that the server has seen, or 0. */
+    public static long termOf(RaftSettings settings) throws IOException {
         Path file = settings.logDirectory().resolve(TERM_FILE);
         Properties stored = new Properties();
         stored.load(new StringReader(Files.exists(file) ? Files.readString(file) : ""));

@@ -138,6 +138,7 @@ public final class WayBack {
         boolean hasLog = RaftNode.hasHistory(raft);
         if (!hasLog && takeover.isInProgress() && identity.loss().isEmpty()) {
             begin();
+            keepVote(RaftNode.storedTerm(raft));
             return "Paddock has not served here. ZooKeeper continues with its own files.";
         }
         Optional<String> loss = identity.loss()
@@ -165,6 +166,19 @@ public final class WayBack {
         }
     }
 
+    /** The leader that this server has elected may go back later. It must not win against ZooKeeper's new writes then. */
+    private void keepVote(long term) throws IOException {
+        Optional<Seal> chosen = takeover.decision().flatMap(Stance::seal);
+        if (term > 0 && chosen.isPresent()) {
+            export.raiseAcceptedEpoch(acceptedEpochFor(chosen.get().firstZxid(), term));
+        }
+    }
+
+    private static long acceptedEpochFor(long zxid, long currentTerm) {
+        // A leader begins its transactions with its term, if that is higher.
+        return (zxidFor(Math.max(zxid, currentTerm << Integer.SIZE), currentTerm) >>> Integer.SIZE) + 1;
+    }
+
     private static IOException unusable(String reason) {
         return new IOException("this server cannot give ZooKeeper its data, because " + reason
                 + ". Let the other servers go back first, and then use --without-data here");
@@ -187,8 +201,8 @@ public final class WayBack {
         replaceZooKeepersFiles();
         long zxid = zxidFor(position.zxid(), end.last().term());
         try (FrozenTree tree = replica.store().freeze()) {
-            long acceptedEpoch = (zxidFor(position.zxid(), end.currentTerm()) >>> Integer.SIZE) + 1;
-            export.write(tree, replica.machine().sessions(), zxid, acceptedEpoch);
+            export.write(
+                    tree, replica.machine().sessions(), zxid, acceptedEpochFor(position.zxid(), end.currentTerm()));
         }
         return "Wrote " + position.znodes() + " znodes and "
                 + replica.machine().sessions().size() + " sessions for ZooKeeper, at transaction "

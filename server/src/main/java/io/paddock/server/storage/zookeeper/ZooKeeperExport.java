@@ -63,7 +63,11 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
         giveToOwner(file);
         writeNumber(ZooKeeperFolders.CURRENT_EPOCH, zxid >>> Integer.SIZE);
         writeNumber(ZooKeeperFolders.ACCEPTED_EPOCH, acceptedEpoch);
-        DurableFiles.forceDirectory(folders.snapshots());
+    }
+
+    /** Makes every later leader that this server helps to elect begin a higher epoch. */
+    public void raiseAcceptedEpoch(long epoch) throws IOException {
+        writeNumber(ZooKeeperFolders.ACCEPTED_EPOCH, Math.max(epoch, folders.epochIn(ZooKeeperFolders.ACCEPTED_EPOCH)));
     }
 
     private static void pass(FrozenTree tree, ZooKeeperSnapshot.Taker taker) throws IOException {
@@ -85,9 +89,13 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
 
     private void writeNumber(String name, long number) throws IOException {
         Path file = folders.snapshots().resolve(name);
-        Files.writeString(file, Long.toString(number));
-        DurableFiles.force(file);
-        giveToOwner(file);
+        // The usual temporary name is a part of the fence.
+        Path draft = file.resolveSibling(name + ".draft");
+        Files.writeString(draft, Long.toString(number));
+        DurableFiles.force(draft);
+        giveToOwner(draft);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.forceDirectory(folders.snapshots());
     }
 
     /** ZooKeeper must be able to read what root has written. */

@@ -66,7 +66,11 @@ public record ZooKeeperFolders(Path snapshots, Path logs) {
 
     /** Returns the epoch of the last leader that this server has synchronised with, or 0 for a standalone server. */
     public long currentEpoch() throws IOException {
-        Path file = snapshots.resolve(CURRENT_EPOCH);
+        return epochIn(CURRENT_EPOCH);
+    }
+
+    long epochIn(String name) throws IOException {
+        Path file = snapshots.resolve(name);
         try {
             return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
         } catch (NumberFormatException damaged) {

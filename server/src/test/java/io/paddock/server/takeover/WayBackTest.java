@@ -1,0 +1,93 @@
+package io.paddock.server.takeover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.raft.MovedAddresses;
+import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.MembershipPlan;
+import io.paddock.server.security.tls.KeyFiles;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.zookeeper.Fence;
+import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalInt;
+import java.util.Properties;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WayBackTest {
+
+    @TempDir
+    private Path folder;
+
+    /** A server that has chosen the state of epoch 4 with the others, and has no entry of Raft yet. */
+    private ServerConfig decided() throws Exception {
+        Properties settings = new Properties();
+        settings.setProperty("zookeeper.dataDir", folder.toString());
+        ServerConfig config = ConfigLoader.load(new String[0], settings).config();
+        TakeoverFiles files = new TakeoverFiles(DataDirectory.of(config));
+        files.begin();
+        files.store(Stance.first(1, Set.of(1), 4, 4L << 32).deciding(new Seal(4, 4L << 32, 0, 7)));
+        new Fence(ZooKeeperFolders.of(files.data())).raise();
+        Files.writeString(acceptedEpoch(), "4");
+        return config;
+    }
+
+    private Path acceptedEpoch() {
+        return folder.resolve("version-2/acceptedEpoch");
+    }
+
+    private static String goBack(ServerConfig config) throws IOException {
+        FatalHandler fatal = (reason, cause) -> {
+            throw new AssertionError(reason, cause);
+        };
+        return new WayBack(config, fatal).run(false);
+    }
+
+    @Test
+    void zooKeeperContinuesUnchangedBeforeTheFirstElection() throws Exception {
+        ServerConfig config = decided();
+
+        assertThat(goBack(config)).contains("continues with its own files");
+
+        assertThat(folder.resolve("version-2").toFile().list()).containsExactly("acceptedEpoch");
+        assertThat(acceptedEpoch()).hasContent("4");
+        assertThat(goBack(config)).contains("no data here");
+    }
+
+    /** Otherwise that leader could go back later, win ZooKeeper's next election, and drop the writes since. */
+    @Test
+    void aVoteRaisesTheEpochAboveThatOfTheElectedLeader() throws Exception {
+        ServerConfig config = decided();
+        Path log = MembershipPlan.raft(
+                        config,
+                        OptionalInt.empty(),
+                        DataDirectory.of(config).log(),
+                        new KeyFiles(),
+                        MovedAddresses.NONE)
+                .logDirectory();
+        Files.writeString(Files.createDirectories(log).resolve("raft-meta"), "term=2\nvotedFor=2\n");
+
+        goBack(config);
+
+        assertThat(Long.parseLong(Files.readString(acceptedEpoch())))
+                .isGreaterThan(WayBack.zxidFor(5L << 32, 2) >>> 32);
+    }
+
+    @Test
+    void aServerWhoseDataIsGoneKeepsZooKeeperFenced() throws Exception {
+        ServerConfig config = decided();
+        new TakeoverFiles(DataDirectory.of(config)).end();
+
+        assertThatThrownBy(() -> goBack(config)).hasMessageContaining("--without-data");
+
+        assertThat(new Fence(ZooKeeperFolders.of(DataDirectory.of(config))).isUp())
+                .isTrue();
+    }
+}
