@@ -1,7 +1,5 @@
 package io.paddock.store;
 
-import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 import io.paddock.session.Session;
 import io.paddock.store.PendingZnode.Prior;
 import io.paddock.tree.Bytes;
@@ -11,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 
 /**
  * Encodes a generation as a RocksDB write batch, so that a single native call can write it. Long data is added by a call

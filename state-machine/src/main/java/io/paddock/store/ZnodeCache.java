@@ -71,7 +71,8 @@ final class ZnodeCache {
         longData = PathCache.ofSpareHeap(
                 longBytesMin, (path, data) -> LONG_DATA_ENTRY_BYTES + path.length() + data.length());
         dataBytesMax = bytesMax / DATA_SHARE;
-        shortDataBytesMax = Math.min(Generation.SHORT_DATA_BYTES_MAX, Math.max(0, records.recordBytesMax() - ZNODE_BYTES));
+        shortDataBytesMax =
+                Math.min(Generation.SHORT_DATA_BYTES_MAX, Math.max(0, records.recordBytesMax() - ZNODE_BYTES));
     }
 
     /** Returns the znode, {@link Znode#ABSENT} if it does not exist, or {@link CachedZnode#NO_ZNODE} if unknown. */

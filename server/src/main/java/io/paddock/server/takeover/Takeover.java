@@ -7,6 +7,7 @@ import io.paddock.server.ensemble.MembershipPlan;
 import io.paddock.server.ensemble.peer.EarlyPeerChannel;
 import io.paddock.server.ensemble.peer.PeerSettings;
 import io.paddock.server.process.EventLoops;
+import io.paddock.server.process.Launcher;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
@@ -90,6 +91,11 @@ public final class Takeover {
         PeerSettings settings = peerSettings(config);
         try (EventLoops loops = EventLoops.start(1)) {
             Optional<Stance> stored = files.stance();
+            if (stored.isPresent() && !fence.isUp()) {
+                throw new IOException(DataDirectory.ZOOKEEPER_FENCE
+                        + " was deleted during the switch, so ZooKeeper may have newer data: run '"
+                        + Launcher.migrateCommand() + " back', and begin again");
+            }
             if (stored.isEmpty()) {
                 follow();
                 ServerConfig current = process.currentConfig();

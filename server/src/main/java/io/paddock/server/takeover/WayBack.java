@@ -83,7 +83,8 @@ public final class WayBack {
                 boolean isUsed = fence.isUp()
                         || takeover.isInProgress()
                         || data.ownData().isPresent();
-                if (!isUsed && !Files.exists(data.goingBack())) {
+                if (!isUsed) {
+                    DurableFiles.deleteTree(data.goingBack());
                     return "Paddock has no data here, and ZooKeeper's files are unchanged.";
                 }
                 String outcome = withoutData ? leaveEmpty() : convert();

@@ -15,7 +15,7 @@ interface TreeSink {
     /** Also deletes the remaining ephemerals of the session. */
     void closeSession(long id, long zxid);
 
-    /** @param parentCreates the number of children ever created in the parent, or -1 if the file lacks it */
+    /** Creates a znode. {@code parentCreates} is the number of children ever created in the parent, or -1 if the file lacks it */
     void create(String path, byte[] data, Acl acl, long owner, int parentCreates, TxnHeader header);
 
     void delete(String path, long zxid);
