@@ -19,6 +19,8 @@ final class FileFollower implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(FileFollower.class);
 
     private static final int AT_ONCE = 10_000;
+    /** By then ZooKeeper has usually committed or dropped a transaction. Applying it shortens the switch. */
+    private static final long HELD_MS_MAX = 15_000;
     /** A follower may begin a snapshot before it has logged the last transaction in it. */
     private static final long SNAPSHOT_AHEAD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -38,7 +40,11 @@ final class FileFollower implements Closeable {
 
     /** Reads on. Returns the copy if it has reached the end of the log. After an exception, the next call begins anew. */
     Optional<ZooKeeperCopy> advance() throws IOException {
-        return advance(SNAPSHOT_AHEAD_NANOS);
+        Optional<ZooKeeperCopy> current = advance(SNAPSHOT_AHEAD_NANOS);
+        if (current.isPresent()) {
+            current.get().applyHeldBefore(System.currentTimeMillis() - HELD_MS_MAX);
+        }
+        return current;
     }
 
     /** Returns the copy with everything that a stopped ZooKeeper has written. */

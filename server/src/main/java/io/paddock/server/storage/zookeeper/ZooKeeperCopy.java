@@ -108,11 +108,22 @@ public final class ZooKeeperCopy implements Closeable {
             heldBytes += next.get().bytes().length();
             timeMs = next.get().timeMs();
             while (held.size() > HELD_MAX || heldBytes > HELD_BYTES_MAX) {
-                heldBytes -= held.element().bytes().length();
-                apply(held.remove());
+                applyOldestHeld();
             }
         }
         return false;
+    }
+
+    /** Applies the held transactions from before this time, in ms since 1970. */
+    public void applyHeldBefore(long limitMs) throws IOException {
+        while (!held.isEmpty() && held.element().timeMs() < limitMs) {
+            applyOldestHeld();
+        }
+    }
+
+    private void applyOldestHeld() throws IOException {
+        heldBytes -= held.element().bytes().length();
+        apply(held.remove());
     }
 
     /** Usually ZooKeeper truncates only transactions that are held back. */
