@@ -128,6 +128,7 @@ public final class BenchMain {
             sides.add((OwnServers) side);
         }
         SpecialPlan.Amounts amounts = new SpecialPlan.Amounts(
+                options.ensembleGiven(),
                 options.sessionsGiven(),
                 options.znodesGiven(),
                 options.keyspace().valueBytes());

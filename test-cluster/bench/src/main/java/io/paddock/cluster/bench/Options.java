@@ -80,7 +80,7 @@ final class Options {
     @Option(names = "--watchers", paramLabel = "N", description = "sessions that watch, in the row watch" + DEFAULT)
     private int watchers = 10_000;
 
-    @Option(names = "--znodes", paramLabel = "N", description = "for load and snapshot; 1m is a million" + DEFAULT)
+    @Option(names = "--znodes", paramLabel = "N", description = "for load, snapshot and takeover" + DEFAULT)
     private int znodes = 1_000_000;
 
     @Option(names = "--heap", paramLabel = "SIZE", description = "the -Xmx of each started server" + DEFAULT)
@@ -168,6 +168,9 @@ final class Options {
         if (is("--special")) {
             refuseIf(is("--series"), "--special and --series do not go together");
             refuseIf(is("--svg") || is("--rows"), "--rows and --svg are not for --special");
+            refuseIf(
+                    special == Special.TAKEOVER && against.equals("zookeeper"),
+                    "--special takeover migrates from ZooKeeper, so it does not take --against zookeeper");
         }
         refuseIf(delay > 0 && ensemble == 1 && !is("--series"), "--delay needs --ensemble with 2 or more servers");
         refuseIf(delay > 0 && is("--special"), "--delay is not for --special");
@@ -261,6 +264,11 @@ final class Options {
 
     int sessions() {
         return sessions;
+    }
+
+    /** Returns the number of servers, if the user has set it. */
+    Optional<Integer> ensembleGiven() {
+        return is("--ensemble") ? Optional.of(ensemble) : Optional.empty();
     }
 
     /** Returns the number of sessions, if the user has set it. */

@@ -20,6 +20,7 @@ final class Usage {
           bin/bench --series size=16,128,1k,16k,128k,512k --rows w16,r16
           bin/bench --special load --znodes 10m --heap 512m --rounds 1
           bin/bench --special failover --rounds 10 --against zookeeper
+          bin/bench --special takeover --znodes 1m --rounds 1
 
         exit status: 0 all was measured; 1 servers or rows failed; 2 a wrong command line
         """;

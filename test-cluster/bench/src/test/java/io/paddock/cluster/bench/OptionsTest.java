@@ -124,6 +124,7 @@ final class OptionsTest {
         --special nothing                  | there is no special run 'nothing'; there are load
         --special load --series size=1     | do not go together
         --special load --servers a:1       | does not take --servers
+        --special takeover --against zookeeper | does not take --against zookeeper
         --special load --rows w1           | not for --special
         --series servers=1,3 --servers a:1 | does not take --servers
         --servers a:1 --ensemble 3         | --ensemble is for servers that are started

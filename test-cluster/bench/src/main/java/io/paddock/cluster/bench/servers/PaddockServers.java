@@ -51,6 +51,11 @@ public final class PaddockServers implements OwnServers {
         return name;
     }
 
+    /** Returns Paddock's installation folder. */
+    public Path home() {
+        return home;
+    }
+
     @Override
     public ServerSetup setup() {
         return setup;

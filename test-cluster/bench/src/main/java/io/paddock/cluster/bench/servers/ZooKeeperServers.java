@@ -137,6 +137,11 @@ public final class ZooKeeperServers implements OwnServers {
         return started().servers().get(server).dataFolder();
     }
 
+    /** Returns the zoo.cfg of a server. */
+    Path config(int server) {
+        return started().servers().get(server).config();
+    }
+
     @Override
     public void close() {
         if (ensemble != null) {

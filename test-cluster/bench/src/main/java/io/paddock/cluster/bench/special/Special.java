@@ -21,7 +21,9 @@ public enum Special {
     /** Compares writes with and without snapshots. */
     SNAPSHOT("writes to one server that holds many znodes, without snapshots, with them as they come, and with many"),
     /** Reads changes. */
-    FEED("writes to three servers with and without 10,000 readers of changes, which must not miss any");
+    FEED("writes to three servers with and without 10,000 readers of changes, which must not miss any"),
+    /** Migrates from ZooKeeper. */
+    TAKEOVER("three ZooKeepers with many znodes migrate to Paddock: the time until their sessions write again");
 
     private final String meaning;
 
@@ -63,6 +65,7 @@ public enum Special {
             case START -> new StartUp(plan).run();
             case SNAPSHOT -> new SnapshotStall(plan).run();
             case FEED -> new ChangeFeedBenchmark(plan).run();
+            case TAKEOVER -> new Takeover(plan).run();
         };
     }
 }

@@ -27,9 +27,11 @@ public record SpecialPlan(
     /**
      * The amounts that a user can set.
      *
+     * @param servers the number of servers; empty for the default of the run
      * @param sessions the number of sessions; empty for the default of the run
      * @param znodes the number of znodes; empty for the default of the run
      * @param valueBytes the length of the data
      */
-    public record Amounts(Optional<Integer> sessions, Optional<Integer> znodes, int valueBytes) {}
+    public record Amounts(
+            Optional<Integer> servers, Optional<Integer> sessions, Optional<Integer> znodes, int valueBytes) {}
 }
