@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Takes over from a running ZooKeeper with all its sessions, or goes back. Run each step on every machine, as ZooKeeper's user.
 #   migrate.sh check CONFIG
-#   migrate.sh prepare CONFIG
+#   migrate.sh prepare [--foreground] CONFIG
 #   migrate.sh switch [--stop COMMAND | --foreground] CONFIG
 #   migrate.sh back [--without-data] CONFIG
 # CONFIG is ZooKeeper's zoo.cfg. docs/migrate.md has the whole procedure.
@@ -36,7 +36,7 @@ while [ $# -gt 0 ]; do
     :*) refuse "Unknown step '$1'." ;;
     switch:--stop=?*) stop_command=${1#*=} ;;
     switch:--stop) [ -n "${2:-}" ] || refuse '--stop needs a command.'; stop_command=$2; shift ;;
-    switch:--foreground) is_foreground=yes ;;
+    prepare:--foreground | switch:--foreground) is_foreground=yes ;;
     back:--without-data) back='back-without-data' ;;
     *:-*) refuse "Unknown option $1 for $step." ;;
     *) [ -z "$config" ] || refuse 'Expected one configuration file.'; config=$1 ;;
@@ -111,6 +111,11 @@ data_dir=$(with_environment data_directory "$config") || exit $?
 shown=
 case $step in
   prepare)
+    if [ -n "$is_foreground" ]; then
+      begin
+      withdraw
+      exec "$PADDOCK_ROOT/bin/start-server.sh" "$config"
+    fi
     if has_switched; then fail "Paddock has already taken over in $data_dir."; fi
     begin
     start

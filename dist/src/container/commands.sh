@@ -62,6 +62,7 @@ paddock() {
     server) exec "$SCRIPTS/entrypoint.sh" start ;;
     'server --daemon') exec "$SCRIPTS/entrypoint.sh" start-daemon ;;
     import) exec "$SCRIPTS/entrypoint.sh" import ;;
+    'migrate check' | 'migrate prepare' | 'migrate switch' | 'migrate back' | 'migrate back --without-data') exec "$SCRIPTS/entrypoint.sh" "$@" ;;
     stop) set -- stop "$CONFIG" ;;
   esac
   prepare_shell

@@ -3,10 +3,15 @@
 #   entrypoint.sh [start]        runs the server
 #   entrypoint.sh start-daemon   runs it in the background, for zkServer.sh start
 #   entrypoint.sh import         imports the data that ZooKeeper has left in the volume
+#   entrypoint.sh migrate STEP   runs a step of the migration from ZooKeeper: check, prepare, switch or back
 # Any other command runs in place of the server. docs/containers.md describes the variables.
 set -euo pipefail
 action=${1:-start}
-[[ $action =~ ^(start|start-daemon|import)$ ]] || exec "$@"
+[[ $action =~ ^(start|start-daemon|import|migrate)$ ]] || exec "$@"
+if [[ $action == migrate && ! ${*:2} =~ ^(check|prepare|switch|back|back\ --without-data)$ ]]; then
+  printf 'Usage: migrate check|prepare|switch|back [--without-data]\n' >&2
+  exit 2
+fi
 
 # Process 1 ignores signals for which it has no handler.
 trap 'exit 143' TERM
@@ -17,6 +22,7 @@ SCRIPTS=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 . "$SCRIPTS/settings.sh"
 . "$SCRIPTS/logins.sh"
 . "$SCRIPTS/java.sh"
+. "$SCRIPTS/migration.sh"
 
 # As in the official image.
 run_hooks() {
@@ -36,31 +42,13 @@ run_hooks() {
   done
 }
 
-has_only_zookeepers_data() {
-  ! compgen -G "$DATA_DIR/store-*" >/dev/null &&
-    { compgen -G "$DATA_DIR/version-2/snapshot.*" || compgen -G "$DATA_LOG_DIR/version-2/log.*"; } >/dev/null
-}
-
-# In an ensemble, only the operator knows which server has the newest data.
-import_if_alone() {
-  if [ "$(grep -c -i -E '^\s*server\.' "$CONFIG")" -gt 1 ] || [ -n "$(value_in_config dynamicConfigFile)" ]; then
-    refuse "$DATA_DIR holds the data of a ZooKeeper ensemble. Run the last leader's container once with the command 'import'," \
-      'and move version-2 out of the volumes of the other servers (docs/containers.md#data-of-zookeeper).'
-  fi
-  # A snapshot alone can be arbitrarily old.
-  compgen -G "$DATA_LOG_DIR/version-2/log.*" >/dev/null ||
-    refuse "$DATA_DIR holds snapshots of ZooKeeper, but $DATA_LOG_DIR lacks its transaction log, which has the newest writes." \
-      "Mount that volume too, or run the container once with the command 'import' to use the snapshots alone."
-  printf 'Importing the data of ZooKeeper in %s. Its files stay unchanged.\n' "$DATA_DIR"
-  "$PADDOCK_HOME/bin/import-zookeeper.sh" "$CONFIG"
-}
-
 if [ -d /data ] && [ "$PWD" -ef "$SCRIPTS" ]; then cd /data; fi
 read_environment
 read_secret_files
 refuse_unknown_variables
 find_folders
-leave_root "$SCRIPTS/entrypoint.sh" "$action"
+if [ "$action" = migrate ]; then choose_zookeepers_user; fi
+leave_root "$SCRIPTS/entrypoint.sh" "$action" "${@:2}"
 if [ -d /docker-entrypoint.d ]; then
   run_hooks
   read_secret_files
@@ -89,6 +77,12 @@ export ZOOCFGDIR=$CONF_DIR
 if is_in_image; then export PADDOCK_COMMAND=paddock; fi
 
 if [ "$action" = import ]; then exec "$PADDOCK_HOME/bin/import-zookeeper.sh" "$CONFIG"; fi
+if [ "$action" = migrate ]; then run_migration_step "${@:2}"; fi
+if is_yes PADDOCK_MIGRATE && { is_migrating || has_only_zookeepers_data; }; then
+  if [ "$action" = start ]; then run_migration_step switch; fi
+  is_migrating || require_zookeepers_log
+  exec "$PADDOCK_HOME/bin/migrate.sh" switch "$CONFIG"
+fi
 if has_only_zookeepers_data; then import_if_alone; fi
 if [ "$action" = start-daemon ]; then exec "$PADDOCK_HOME/bin/zkServer.sh" start "$CONFIG"; fi
 exec "$PADDOCK_HOME/bin/start-server.sh" "$CONFIG"
