@@ -2,6 +2,7 @@ package io.paddock.cluster.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.tls.Certificates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -249,6 +250,32 @@ final class ImageTest {
 
         assertThat(server.exitStatus()).isEqualTo(2);
         assertThat(server.log()).contains("/data holds the data of a ZooKeeper ensemble", "'import'");
+    }
+
+    @Test
+    void aPreparedContainerSwitchesAsZooKeepersUserAndLeavesGoingBackToAnotherOne() throws Exception {
+        Path data = volume();
+        saveZooKeepersData(data);
+        assertThat(ChildCommand.run(List.of("chown", "-R", "4711:4711", data.toString()))
+                        .status())
+                .isZero();
+
+        Container server = container()
+                .with("ZOO_DATA_LOG_DIR=/data")
+                .mounting(data, "/data")
+                .start("migrate", "prepare")
+                .awaitLog("Caught up");
+
+        assertThat(server.output("paddock migrate switch")).contains(SERVING);
+        assertThat(server.output(USER)).isEqualTo("4711:4711\n");
+        assertThat(server.output("paddock-shell get /old")).isEqualTo("kept\n");
+        assertThat(server.exec("paddock migrate back").output()).contains("Stop the container");
+        assertThat(server.stop()).isZero();
+        Container back = container()
+                .with("ZOO_DATA_LOG_DIR=/data")
+                .mounting(data, "/data")
+                .start("migrate", "back");
+        assertThat(back.exitStatus()).as(back.log()).isZero();
     }
 
     @Test
