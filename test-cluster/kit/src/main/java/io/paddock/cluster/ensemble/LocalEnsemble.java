@@ -27,6 +27,7 @@ public final class LocalEnsemble implements AutoCloseable {
     private final EnsembleSettings settings;
     private final Path folder;
     private final List<ServerProcess> servers;
+    private final List<ServerProcess> twins = new CopyOnWriteArrayList<>();
     private final List<Ports> ports;
     private final Host.Source hosts;
     private final Thread atExit;
@@ -102,6 +103,16 @@ public final class LocalEnsemble implements AutoCloseable {
         ServerProcess server = layOut(id, Files.createTempDirectory(folder, "server-" + id + "-"));
         servers.set(id - 1, server);
         return server;
+    }
+
+    /**
+     * Prepares a server of another product on the zoo.cfg, data folder and ports of this one, without starting it. It is
+     * not one of {@link #servers}, but closing the ensemble kills it too.
+     */
+    public ServerProcess prepareTwin(int id, ServerKind kind) {
+        ServerProcess twin = server(id).twin(kind);
+        twins.add(twin);
+        return twin;
     }
 
     /** Returns the {@code server.N=...} line of a server with its client address, as a reconfig expects it. */
@@ -287,7 +298,9 @@ public final class LocalEnsemble implements AutoCloseable {
 
     private void clearAway() {
         servers.forEach(ServerProcess::discard);
+        twins.forEach(ServerProcess::discard);
         servers.forEach(ServerProcess::joinExit);
+        twins.forEach(ServerProcess::joinExit);
         if (isKept) {
             System.getLogger(LocalEnsemble.class.getName())
                     .log(System.Logger.Level.WARNING, "logs and data of {0} kept in {1}", settings.kind(), folder);

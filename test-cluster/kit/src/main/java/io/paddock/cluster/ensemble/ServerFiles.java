@@ -15,10 +15,21 @@ final class ServerFiles {
 
     private final Path folder;
     private final Host host;
+    private final String logName;
 
     ServerFiles(Path folder, Host host) {
+        this(folder, host, "server.log");
+    }
+
+    private ServerFiles(Path folder, Host host, String logName) {
         this.folder = folder;
         this.host = host;
+        this.logName = logName;
+    }
+
+    /** Returns the same configuration and data with another log. */
+    ServerFiles withLog(String name) {
+        return new ServerFiles(folder, host, name);
     }
 
     Host host() {
@@ -39,7 +50,7 @@ final class ServerFiles {
     }
 
     Path log() {
-        return folder.resolve("server.log");
+        return folder.resolve(logName);
     }
 
     /** Writes the configuration and the server's id, and creates the data folder if necessary. */

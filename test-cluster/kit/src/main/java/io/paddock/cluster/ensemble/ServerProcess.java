@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +45,19 @@ public final class ServerProcess {
         this.settings = settings;
         this.clientPort = clientPort;
         this.files = files;
+    }
+
+    /** Returns a server of another product with the same zoo.cfg, data folder and ports, and a log of its own. */
+    ServerProcess twin(ServerKind kind) {
+        EnsembleSettings other = new EnsembleSettings(
+                kind,
+                settings.size(),
+                settings.observers(),
+                settings.tickTimeMs(),
+                settings.config(),
+                settings.jvmArguments());
+        return new ServerProcess(
+                id, other, clientPort, files.withLog(kind.name().toLowerCase(Locale.ROOT) + ".log"));
     }
 
     /** Returns the server's id in the ensemble, from 1. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** An interactive program that reads one command per line and prints its answers later. Owned by one thread. */
-final class ChildDialogue implements AutoCloseable {
+public final class ChildDialogue implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Path output;
@@ -24,7 +24,7 @@ final class ChildDialogue implements AutoCloseable {
     }
 
     /** Starts the program. */
-    static ChildDialogue with(List<String> command) throws IOException {
+    public static ChildDialogue with(List<String> command) throws IOException {
         Path output = Files.createTempFile("paddock-dialogue-", ".out");
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -34,21 +34,21 @@ final class ChildDialogue implements AutoCloseable {
     }
 
     /** Sends a line and skips everything printed before. */
-    void send(String line) throws IOException {
+    public void send(String line) throws IOException {
         heard = text().length();
         process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().flush();
     }
 
     /** Waits until the program has printed all of these texts since the last line was sent, in any order. */
-    void hear(String... answers) throws InterruptedException {
+    public void hear(String... answers) throws InterruptedException {
         for (String answer : answers) {
             Deadline.in(TIMEOUT).await("'" + answer + "' in the answer of\n" + text(), () -> unread().contains(answer));
         }
     }
 
     /** Returns everything printed since the last line was sent. */
-    String unread() {
+    public String unread() {
         return text().substring(heard);
     }
 

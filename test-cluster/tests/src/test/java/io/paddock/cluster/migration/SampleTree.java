@@ -74,6 +74,13 @@ final class SampleTree {
         return tree;
     }
 
+    /** Returns a znode and its descendants. */
+    static SortedMap<String, Seen> read(ZooKeeper client, String root) throws Exception {
+        SortedMap<String, Seen> tree = new TreeMap<>();
+        add(client, root, tree);
+        return tree;
+    }
+
     private static void add(ZooKeeper client, String path, SortedMap<String, Seen> tree) throws Exception {
         Stat stat = new Stat();
         byte[] data = client.getData(path, false, stat);

@@ -1,0 +1,99 @@
+package io.paddock.cluster.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.client.ChildCommand;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.time.Deadline;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** One machine of a migration: its ZooKeeper and its Paddock, which share zoo.cfg, folders and ports. Owned by one thread. */
+record Machine(ServerProcess zooKeeper, ServerProcess paddock) {
+    /** The limit of each wait in a migration test. */
+    static final Duration TIMEOUT = Duration.ofSeconds(100);
+
+    /** Starts Paddock next to ZooKeeper, without waiting for it. */
+    void prepare() throws IOException, InterruptedException {
+        migrate("begin");
+        startPaddock();
+    }
+
+    /** Starts Paddock on its existing files. */
+    void startPaddock() throws IOException {
+        Files.deleteIfExists(statusFile());
+        paddock.startWith(List.of("-Dpaddock.statusFile=" + statusFile()));
+    }
+
+    void awaitCaughtUp() throws InterruptedException {
+        awaitStatus("taking-over caught-up");
+    }
+
+    /** Lets Paddock take over as soon as this machine's ZooKeeper has stopped. */
+    void requestSwitch() throws IOException {
+        Files.createFile(paddock.dataFolder().resolve("takeover").resolve("switch"));
+    }
+
+    /** Waits until Paddock's status begins with one of these texts. Fails as soon as Paddock exits. */
+    void awaitStatus(String... beginnings) throws InterruptedException {
+        Deadline deadline = Deadline.in(TIMEOUT);
+        while (Stream.of(beginnings).noneMatch(status()::startsWith)) {
+            assertThat(paddock.isAlive() && !deadline.hasPassed())
+                    .as("expected %s but the status is '%s', see %s", List.of(beginnings), status(), paddock.log())
+                    .isTrue();
+            Deadline.pause();
+        }
+    }
+
+    /** Returns the line in Paddock's status file, which is empty until Paddock has written it. */
+    String status() {
+        try {
+            return Files.readString(statusFile()).strip();
+        } catch (NoSuchFileException notYet) {
+            return "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Starts ZooKeeper, as systemd would, and expects it to fail. */
+    void assertThatZooKeeperCannotStart() throws IOException, InterruptedException {
+        zooKeeper.start();
+        assertThat(zooKeeper.awaitExit(Deadline.in(TIMEOUT)))
+                .as("the exit status of %s", zooKeeper)
+                .isNotZero();
+    }
+
+    /** Stops Paddock and writes ZooKeeper's files, without starting ZooKeeper. */
+    void goBack() throws IOException, InterruptedException {
+        paddock.stop();
+        migrate("back");
+    }
+
+    /** Runs a step of the migration, which must succeed. */
+    void migrate(String step) throws IOException, InterruptedException {
+        ChildCommand.Result result = ChildCommand.run(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Djava.io.tmpdir=" + paddock.config().getParent(),
+                "-cp",
+                ServerKind.PADDOCK.classPath(),
+                "io.paddock.server.MigrateMain",
+                step,
+                paddock.config().toString()));
+        Files.writeString(paddock.config().resolveSibling(step + ".log"), result.output());
+        assertThat(result.status()).as(result.output()).isZero();
+    }
+
+    private Path statusFile() {
+        return paddock.config().resolveSibling("status");
+    }
+}

@@ -1,0 +1,125 @@
+package io.paddock.cluster.migration;
+
+import static io.paddock.cluster.migration.Machine.TIMEOUT;
+
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.time.Deadline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The machines of one ZooKeeper ensemble, and an operator's steps on several of them. Owned by one thread. */
+final class Site {
+    /** Longer than any pause of the service on a busy machine. */
+    static final int SESSION_TIMEOUT_MS = 120_000;
+
+    private final LocalEnsemble ensemble;
+    private final List<Machine> machines = new ArrayList<>();
+
+    private Site(LocalEnsemble ensemble) {
+        this.ensemble = ensemble;
+        for (ServerProcess server : ensemble.servers()) {
+            machines.add(new Machine(server, ensemble.prepareTwin(server.id(), ServerKind.PADDOCK)));
+        }
+    }
+
+    /** Returns settings with which ZooKeeper begins new files every few seconds, and purges old ones at each start. */
+    static EnsembleSettings settings(int voters) {
+        return EnsembleSettings.of(ServerKind.ZOOKEEPER, voters)
+                .withConfig("initLimit", "30")
+                .withConfig("syncLimit", "15")
+                .withConfig("maxSessionTimeout", Integer.toString(SESSION_TIMEOUT_MS))
+                .withConfig("autopurge.purgeInterval", "1")
+                .withJvmArgument("-Dzookeeper.snapCount=300")
+                .withJvmArgument("-Dzookeeper.preAllocSize=64")
+                .withJvmArgument("-Dzookeeper.extendedTypesEnabled=true")
+                .withJvmArgument("-Dzookeeper.enforceQuota=true")
+                .withJvmArgument("-Dznode.container.checkIntervalMs=500");
+    }
+
+    /** Runs a scenario on machines on which nothing runs yet. Keeps their files if it fails. */
+    static void run(EnsembleSettings settings, Scenario scenario) throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
+            try {
+                scenario.run(new Site(ensemble));
+            } catch (Exception | AssertionError failure) {
+                ensemble.keepFiles();
+                throw failure;
+            }
+        }
+    }
+
+    List<Machine> machines() {
+        return List.copyOf(machines);
+    }
+
+    List<Machine> allExcept(Machine machine) {
+        return machines.stream().filter(other -> !other.equals(machine)).toList();
+    }
+
+    String connectString() {
+        return ensemble.connectString();
+    }
+
+    /** Gives each ZooKeeper a {@code dataLogDir}. */
+    void separateTransactionLogs() throws IOException {
+        for (ServerProcess server : ensemble.servers()) {
+            Path folder = Files.createDirectory(server.config().resolveSibling("datalog"));
+            Files.writeString(server.config(), "dataLogDir=" + folder + "\n", StandardOpenOption.APPEND);
+        }
+    }
+
+    /** Returns the machine of the leader. No Paddock may serve. */
+    Machine leader() throws InterruptedException {
+        return machines.get(ensemble.awaitLeader(TIMEOUT).id() - 1);
+    }
+
+    /** Starts these ZooKeepers and waits until they serve. */
+    void startZooKeepers(List<Machine> some) throws IOException, InterruptedException {
+        for (Machine machine : some) {
+            machine.zooKeeper().start();
+        }
+        for (Machine machine : some) {
+            machine.zooKeeper().awaitServing(Deadline.in(TIMEOUT));
+        }
+    }
+
+    /** Prepares all machines and waits until they have caught up. */
+    void prepare() throws IOException, InterruptedException {
+        for (Machine machine : machines) {
+            machine.prepare();
+        }
+        for (Machine machine : machines) {
+            machine.awaitCaughtUp();
+        }
+    }
+
+    /** Requests the switch on these machines, stops their ZooKeepers in this order, and waits until Paddock serves. */
+    void switchOver(List<Machine> some) throws IOException, InterruptedException {
+        for (Machine machine : some) {
+            machine.requestSwitch();
+        }
+        for (Machine machine : some) {
+            machine.zooKeeper().stop();
+        }
+        awaitPaddock(some);
+    }
+
+    void awaitPaddock(List<Machine> some) throws InterruptedException {
+        for (Machine machine : some) {
+            machine.awaitStatus("serving");
+        }
+    }
+
+    /** The steps of one test. */
+    @FunctionalInterface
+    interface Scenario {
+        void run(Site site) throws Exception;
+    }
+}
