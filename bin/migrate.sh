@@ -142,6 +142,6 @@ case $step in
   back)
     if server_process "$data_dir" >/dev/null; then "$PADDOCK_ROOT/bin/stop-server.sh" "$config"; fi
     with_environment run_step "$back"
-    printf 'ZooKeeper can start on this machine.\n'
+    printf 'Nothing of Paddock keeps ZooKeeper from running on this machine.\n'
     ;;
 esac
