@@ -58,7 +58,9 @@ public final class MigrateMain {
             case "check" -> {
                 boolean isPossible = check(parsed, MigrationCheck.Level.OK);
                 System.out.println(
-                        isPossible ? "Nothing prevents the move on this machine." : "The move is not possible on this machine.");
+                        isPossible
+                                ? "Nothing prevents the move on this machine."
+                                : "The move is not possible on this machine.");
                 return isPossible;
             }
             case "begin" -> {
