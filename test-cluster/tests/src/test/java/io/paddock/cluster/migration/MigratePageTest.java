@@ -1,0 +1,101 @@
+package io.paddock.cluster.migration;
+
+import static io.paddock.cluster.migration.Machine.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.client.ChildCommand;
+import io.paddock.cluster.packages.Installation;
+import io.paddock.cluster.time.Deadline;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of docs/migrate.md with the scripts of the release archive, on three machines under load. */
+final class MigratePageTest {
+    private static final Path PAGE = Path.of("..", "..", "docs", "migrate.md");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^ {4,}(bin/paddock migrate (\\w+) .*)$");
+    private static final String CONFIG = "/etc/zookeeper/zoo.cfg";
+    private static final String STOP = "systemctl stop zookeeper";
+
+    @TempDir
+    private Path folder;
+
+    private Installation installation;
+
+    @Test
+    void theCommandsOfThePageMoveAnEnsembleToPaddockAndBack() throws Exception {
+        List<MatchResult> commands =
+                COMMAND.matcher(Files.readString(PAGE)).results().toList();
+        assertThat(commands)
+                .extracting(command -> command.group(2))
+                .containsSubsequence("check", "prepare", "switch", "back");
+        assertThat(commands)
+                .extracting(command -> command.group(1))
+                .allMatch(line -> line.contains(CONFIG))
+                .anyMatch(line -> line.contains(STOP));
+        installation = Installation.unpackInto(folder);
+
+        Site.run(Site.settings(3), site -> {
+            site.startZooKeepers(site.machines());
+            try (Applications applications = new Applications(site)) {
+                for (MatchResult command : commands) {
+                    runEverywhere(site, command.group(1));
+                    followUp(site, command.group(2));
+                    applications.check(command.group(1));
+                }
+            } finally {
+                for (Machine machine : site.machines()) {
+                    installation.run(
+                            "bin/stop-server.sh", machine.paddock().config().toString());
+                }
+            }
+        });
+    }
+
+    private static void followUp(Site site, String step) throws Exception {
+        if (step.equals("switch")) {
+            for (Machine machine : site.machines()) {
+                assertThat(machine.paddock().words().role())
+                        .as("the role of %s", machine.paddock())
+                        .isPresent();
+                machine.zooKeeper().awaitExit(Deadline.in(TIMEOUT));
+                machine.assertThatZooKeeperCannotStart();
+            }
+        } else if (step.equals("back")) {
+            site.startZooKeepers(site.machines());
+        }
+    }
+
+    private void runEverywhere(Site site, String line) throws Exception {
+        List<Callable<ChildCommand.Result>> runs = new ArrayList<>();
+        for (Machine machine : site.machines()) {
+            String command = line.replace(CONFIG, machine.paddock().config().toString())
+                    .replace(STOP, "kill " + machine.zooKeeper().pid());
+            runs.add(() -> ChildCommand.run(List.of(
+                    "env",
+                    "--chdir=" + installation.home(),
+                    "JAVA_HOME=" + System.getProperty("java.home"),
+                    "PADDOCK_HEAP=128m",
+                    "bash",
+                    "-c",
+                    command)));
+        }
+        ExecutorService terminals = Executors.newFixedThreadPool(runs.size());
+        try {
+            for (Future<ChildCommand.Result> run : terminals.invokeAll(runs)) {
+                assertThat(run.get().status()).as(run.get().output()).isZero();
+            }
+        } finally {
+            terminals.shutdownNow();
+        }
+    }
+}
