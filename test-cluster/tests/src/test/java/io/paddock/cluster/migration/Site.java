@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The machines of one ZooKeeper ensemble, and an operator's steps on several of them. Owned by one thread. */
@@ -63,8 +64,12 @@ final class Site {
         return machines.stream().filter(other -> !other.equals(machine)).toList();
     }
 
+    /**
+     * Lists a standalone server several times, because a client waits for an answer for its session time-out divided by
+     * the number of addresses. A standalone ZooKeeper 3.7.2 that is starting may neither answer nor close a connection.
+     */
     String connectString() {
-        return ensemble.connectString();
+        return String.join(",", Collections.nCopies(machines.size() == 1 ? 8 : 1, ensemble.connectString()));
     }
 
     /** Gives each ZooKeeper a {@code dataLogDir}. */

@@ -1,0 +1,97 @@
+package io.paddock.cluster.migration;
+
+import static io.paddock.cluster.migration.Machine.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.client.Clients;
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.ReleasedBuild;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.time.Deadline;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Migrations from earlier releases of ZooKeeper and back, whose jars zookeeper-releases.sh provides. */
+final class EarlierZooKeepersTest {
+    private static final Path RELEASES = Path.of("target", "zookeeper-releases").toAbsolutePath();
+    /** More than snapCount, so that the sessions and their ephemerals are in a snapshot. */
+    private static final int TRANSFERS = 320;
+
+    @ParameterizedTest
+    @CsvSource({"3.7.2, snappy", "3.4.14, ''", "3.5.10, ''", "3.6.4, gz"})
+    void clientsOfAStandaloneServerKeepTheirSessionsInBothDirections(String version, String compression)
+            throws Exception {
+        migrate(version, 1, 0, compression);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.4.14, 0, ''", "3.8.4, 1, snappy"})
+    void clientsOfAnEnsembleKeepTheirSessionsInBothDirections(String version, int observers, String compression)
+            throws Exception {
+        migrate(version, 3, observers, compression);
+    }
+
+    private static void migrate(String version, int voters, int observers, String compression) throws Exception {
+        ReleasedBuild release = release(version);
+        EnsembleSettings settings = Site.settings(voters).withObservers(observers);
+        if (!compression.isEmpty()) {
+            settings = settings.withJvmArgument("-Dzookeeper.snapshot.compression.method=" + compression);
+        }
+        Site.run(settings, site -> {
+            site.machines().forEach(machine -> machine.zooKeeper().install(Optional.of(release)));
+            site.startZooKeepers(site.machines());
+            try (Applications applications = new Applications(site)) {
+                if (!version.startsWith("3.4.")) {
+                    applications.add(new SpecialZnodes(site.connectString(), version.compareTo("3.7") > 0));
+                }
+                ServerProcess first = site.machines().get(0).zooKeeper();
+                assertThat(first.words().answer("srvr")).contains("version: " + version);
+                applications.bank().transferAt(first, TRANSFERS);
+                awaitSnapshot(first, compression);
+                switchAndGoBack(site, applications);
+            }
+        });
+    }
+
+    private static void switchAndGoBack(Site site, Applications applications) throws Exception {
+        site.prepare();
+        site.switchOver(site.machines());
+        applications.check("switched");
+        site.machines().get(site.machines().size() - 1).assertThatZooKeeperCannotStart();
+
+        for (Machine machine : site.machines()) {
+            machine.goBack();
+        }
+        site.startZooKeepers(site.machines());
+        applications.check("back");
+    }
+
+    private static void awaitSnapshot(ServerProcess server, String compression) throws InterruptedException {
+        String name =
+                "snapshot\\.(?!(0|100000000)\\b)\\p{XDigit}+" + (compression.isEmpty() ? "" : "\\." + compression);
+        File folder = server.dataFolder().resolve("version-2").toFile();
+        Deadline.in(TIMEOUT)
+                .await(name + " is in " + folder, () -> Stream.of(folder.list()).anyMatch(file -> file.matches(name)));
+    }
+
+    /** Returns the release's own jars with the libraries of the current ZooKeeper. */
+    private static ReleasedBuild release(String version) throws InterruptedException {
+        Path folder = RELEASES.resolve(version);
+        Clients.require(
+                "ZooKeeper " + version + " (test-cluster/programs/zookeeper-releases.sh)",
+                List.of("test", "-d", folder.toString()));
+        Stream<String> libraries = Stream.of(ServerKind.ZOOKEEPER.classPath().split(File.pathSeparator, -1))
+                .filter(jar -> !Path.of(jar).getFileName().toString().startsWith("zookeeper-"));
+        return new ReleasedBuild(
+                version,
+                Stream.concat(Stream.of(folder + "/*"), libraries).collect(Collectors.joining(File.pathSeparator)),
+                List.of("-Dzookeeper.jmx.log4j.disable=true"));
+    }
+}
