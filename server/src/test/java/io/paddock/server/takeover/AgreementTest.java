@@ -33,7 +33,7 @@ class AgreementTest {
             voters = seed % 2 == 0 ? THREE : Set.of(1, 2, 3, 4, 5);
         }
 
-        /** Stands for a ZooKeeper that has stopped. Nobody has a transaction of the last epoch. */
+        /** Stands for a ZooKeeper that has stopped. No server has a transaction of epoch 2. */
         private void fence(int server) {
             Stance first = Stance.first(server, voters, 1 + random.nextInt(2), 1L << 32 | random.nextInt(4));
             histories.putIfAbsent(server, new ArrayList<>(List.of(first)));
