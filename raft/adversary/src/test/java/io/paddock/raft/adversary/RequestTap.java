@@ -3,19 +3,37 @@ package io.paddock.raft.adversary;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import io.paddock.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
-/** Reads the servers' requests to find out which server leads each term, and when a server requests votes. */
-record RequestTap(Ledger ledger, Faults faults) {
+/** Reads the requests of one connection to find out which server leads each term, and when a server requests votes. */
+final class RequestTap {
 
     private static final int APPEND = 1;
     private static final int VOTE = 2;
     private static final int HEADER_BYTES = Integer.BYTES + 1 + Long.BYTES;
 
-    void sent(byte[] frame) {
-        if (frame.length < HEADER_BYTES) {
-            return;
+    private final Ledger ledger;
+    private final Faults faults;
+    private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
+
+    RequestTap(Ledger ledger, Faults faults) {
+        this.ledger = ledger;
+        this.faults = faults;
+    }
+
+    /** A long frame is written in pieces. No piece contains parts of two frames. */
+    void sent(byte[] piece) {
+        pending.writeBytes(piece);
+        byte[] frame = pending.toByteArray();
+        if (frame.length >= HEADER_BYTES
+                && frame.length >= Integer.BYTES + ByteBuffer.wrap(frame).getInt()) {
+            pending.reset();
+            read(frame);
         }
+    }
+
+    private void read(byte[] frame) {
         ByteBuffer body = ByteBuffer.wrap(frame, HEADER_BYTES, frame.length - HEADER_BYTES);
         try {
             switch (frame[Integer.BYTES]) {

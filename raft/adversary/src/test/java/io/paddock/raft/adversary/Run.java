@@ -62,7 +62,7 @@ final class Run {
         world.simulation().onUncaught((thread, thrown) -> {
             ledger.violated(thread + " ends with " + thrown);
         });
-        world.network().tap(new RequestTap(ledger, faults)::sent);
+        world.network().tap(() -> new RequestTap(ledger, faults)::sent);
     }
 
     Timeline timeline() {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The hosts of a run and the links between them. */
 public final class Network {
@@ -23,7 +24,7 @@ public final class Network {
 
     final Simulation simulation;
     private final Map<String, Host> hosts = new LinkedHashMap<>();
-    private Consumer<byte[]> tap = message -> {};
+    private Supplier<Consumer<byte[]>> taps = () -> bytes -> {};
     private final Map<String, Link> links = new LinkedHashMap<>();
 
     /** Creates the network to which all new sockets belong. */
@@ -37,13 +38,13 @@ public final class Network {
         return inUse;
     }
 
-    /** Passes {@code reader} each message that is written by the side that opened the connection. */
-    public void tap(Consumer<byte[]> reader) {
-        tap = reader;
+    /** Gives each connection a reader of the bytes that are written by the side that opened it. */
+    public void tap(Supplier<Consumer<byte[]>> readers) {
+        taps = readers;
     }
 
-    void sent(byte[] message) {
-        tap.accept(message);
+    Consumer<byte[]> newTap() {
+        return taps.get();
     }
 
     /** Adds a host. */

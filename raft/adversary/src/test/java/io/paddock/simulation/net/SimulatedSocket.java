@@ -10,6 +10,7 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketImpl;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /** A socket of the {@link Network} in use, as far as Raft's transport needs one. */
 public final class SimulatedSocket extends Socket {
@@ -22,7 +23,7 @@ public final class SimulatedSocket extends Socket {
     private Pipe incoming;
     private Pipe outgoing;
     private int timeoutMs;
-    private boolean isInitiator;
+    private Consumer<byte[]> tap = bytes -> {};
     private boolean isClosed;
 
     /** Creates an unconnected socket. */
@@ -52,7 +53,7 @@ public final class SimulatedSocket extends Socket {
 
     @Override
     public void connect(SocketAddress endpoint, int timeout) throws IOException {
-        isInitiator = true;
+        tap = Network.inUse().newTap();
         Network.inUse().connect(this, (InetSocketAddress) endpoint, timeout);
     }
 
@@ -91,9 +92,7 @@ public final class SimulatedSocket extends Socket {
                     throw new SocketException("Socket closed");
                 }
                 byte[] message = Arrays.copyOfRange(source, offset, offset + length);
-                if (isInitiator) {
-                    Network.inUse().sent(message);
-                }
+                tap.accept(message);
                 outgoing.write(message);
             }
         };
