@@ -119,7 +119,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- After the others, because it must end within two minutes. -->
+            <!-- After the others, because their scripts must end within two minutes. -->
             <id>alone</id>
             <phase>test</phase>
             <goals>

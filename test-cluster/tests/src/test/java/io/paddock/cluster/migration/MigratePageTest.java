@@ -16,10 +16,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/migrate.md with the scripts of the release archive, on three machines under load. */
+@Tag("alone")
 final class MigratePageTest {
     private static final Path PAGE = Path.of("..", "..", "docs", "migrate.md");
     private static final Pattern COMMAND = Pattern.compile("(?m)^ {4,}(bin/paddock migrate (\\w+) .*)$");
@@ -64,9 +66,10 @@ final class MigratePageTest {
     private static void followUp(Site site, String step) throws Exception {
         if (step.equals("switch")) {
             for (Machine machine : site.machines()) {
-                assertThat(machine.paddock().words().role())
-                        .as("the role of %s", machine.paddock())
-                        .isPresent();
+                Deadline.in(TIMEOUT)
+                        .await(
+                                machine.paddock() + " has a role",
+                                () -> machine.paddock().words().role().isPresent());
                 machine.zooKeeper().awaitExit(Deadline.in(TIMEOUT));
                 machine.assertThatZooKeeperCannotStart();
             }
@@ -85,6 +88,7 @@ final class MigratePageTest {
                     "--chdir=" + installation.home(),
                     "JAVA_HOME=" + System.getProperty("java.home"),
                     "PADDOCK_HEAP=128m",
+                    "SERVER_JVMFLAGS=-XX:TieredStopAtLevel=1",
                     "bash",
                     "-c",
                     command)));
