@@ -41,7 +41,7 @@ final class BackgroundWriter {
     private Generation seen = Generation.NONE;
     private long seenNanos;
     private Generation awaited = Generation.NONE;
-    private Generation written = Generation.NONE;
+    private boolean isAwaitedWritten;
     private Position put;
     private Position flushing;
     private boolean isFlushing;
@@ -159,9 +159,10 @@ final class BackgroundWriter {
         if (awaited == Generation.NONE) {
             awaited = live.current();
         }
-        boolean isWritten = awaited == written || (live.writing() == Generation.NONE && awaited.isEmpty());
+        boolean isWritten = isAwaitedWritten || (live.writing() == Generation.NONE && awaited.isEmpty());
         if (isWritten) {
             awaited = Generation.NONE;
+            isAwaitedWritten = false;
             run(tasks.remove());
             return 0;
         }
@@ -211,7 +212,9 @@ final class BackgroundWriter {
         chain.retire(generation);
         memory.cache().putAll(generation);
         chain.drop(generation);
-        written = generation;
+        isAwaitedWritten |= generation == awaited;
+        // No limit counts its memory any longer.
+        seen = seen == generation ? Generation.NONE : seen;
         put = generation.position();
         if (!hasUnflushed) {
             hasUnflushed = true;

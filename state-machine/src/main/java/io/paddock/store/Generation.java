@@ -207,6 +207,7 @@ final class Generation {
             if (changes == null) {
                 changes = new ChildChanges();
                 childChanges.put(parent, changes);
+                bytes += parent.length();
             }
             changes.children.add(child);
         }

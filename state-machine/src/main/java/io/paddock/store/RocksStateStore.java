@@ -318,7 +318,8 @@ final class RocksStateStore implements Disk {
         resolvePriors(generation);
         resolveData(generation);
         use("write", () -> {
-            try (WriteBatch batch = GenerationEncoder.encode(generation)) {
+            try (GenerationEncoder encoder = new GenerationEncoder(generation.size())) {
+                WriteBatch batch = encoder.encode(generation);
                 database.write(options.writeOptions(), batch);
                 paceMerging(Math.toIntExact(batch.getDataSize()));
             }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The ephemerals of a session that ended are gone from the disk, and nobody else's. */
 final class EndedSessionTest {
@@ -23,15 +23,16 @@ final class EndedSessionTest {
     @TempDir
     Path directory;
 
-    /** From some number on they are deleted in another way. */
+    /** From some number on they are deleted in another way, and long paths are written in another way. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 3_000})
-    void theEndOfASessionKeepsTheEphemeralsOfOtherSessions(int each) {
+    @CsvSource({"1, 0", "3000, 0", "3000, 300", "1, 1000000"})
+    void theEndOfASessionKeepsTheEphemeralsOfOtherSessions(int each, int paddingChars) {
+        String start = "/" + "n".repeat(paddingChars);
         Map<String, Long> expected = new TreeMap<>();
         try (WriteBehindStore store = open()) {
             for (long session = ENDED - 1; session <= ENDED + 1; session++) {
                 for (int i = 0; i < each; i++) {
-                    String path = "/" + session + '-' + i;
+                    String path = start + session + '-' + i;
                     store.publish(path, owned(1, Bytes.NULL, 0, session), Bytes.NULL);
                     expected.put(path, session);
                 }
@@ -40,15 +41,15 @@ final class EndedSessionTest {
             store.writeAll();
 
             for (int i = 0; i < each; i++) {
-                String path = "/" + ENDED + '-' + i;
+                String path = start + ENDED + '-' + i;
                 store.publishRemoval(path, store.znode(path));
                 expected.remove(path);
             }
             store.publishSessionEnd(ENDED);
             // Another session's next, before anything is written.
             Znode next = owned(2, Bytes.NULL, 0, ENDED + 1);
-            store.publish("/" + ENDED + "-0", next, Bytes.NULL);
-            expected.put("/" + ENDED + "-0", ENDED + 1);
+            store.publish(start + ENDED + "-0", next, Bytes.NULL);
+            expected.put(start + ENDED + "-0", ENDED + 1);
             store.publishPosition(position(1));
         }
 
