@@ -5,7 +5,7 @@ import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.DefaultConsole;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.process.QuietLog;
 import io.paddock.server.takeover.Takeover;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,8 +33,13 @@ record TakeoverHost(List<String> arguments, FatalHandler fatal) implements Takeo
     }
 
     @Override
-    public void tryStart(Path folder) throws IOException {
-        LOG.info("starting and stopping an empty server, so that the switch is quick");
-        TrialStart.run(currentConfig(), new DataDirectory(folder, folder), fatal);
+    public void trySwitch(Path folder) throws IOException {
+        LOG.info("trying the switch with empty servers, so that the real one is quick");
+        int servers = currentConfig().ensemble().isStandalone() ? 1 : 2;
+        // Their elections would look like those of the real ensemble.
+        QuietLog quiet = new QuietLog();
+        try (quiet) {
+            TrialTakeover.run(folder, servers, fatal);
+        }
     }
 }

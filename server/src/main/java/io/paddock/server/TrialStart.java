@@ -11,8 +11,7 @@ import io.paddock.server.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 
 /** Starts a standalone server in this process, on a free port of the loopback address, and stops it again. */
 final class TrialStart {
@@ -29,26 +28,27 @@ final class TrialStart {
         settings.setProperty("zookeeper.clientPort", "0");
         settings.setProperty("zookeeper.clientPortAddress", "127.0.0.1");
         settings.setProperty("paddock.clusterName", of.ensemble().clusterName());
-        CompletableFuture<HostPort> serving = new CompletableFuture<>();
+        try {
+            serving(ConfigLoader.load(new String[0], settings).config(), fatal).close();
+        } catch (ConfigException | InterruptedException wrong) {
+            throw new IOException("a trial start failed: " + wrong, wrong);
+        }
+    }
+
+    /** Starts a server and waits until it serves. */
+    static PaddockServer serving(ServerConfig config, FatalHandler fatal) throws IOException, InterruptedException {
+        CountDownLatch serves = new CountDownLatch(1);
         StartListener listener = new StartListener() {
             @Override
             public void waitingForPeers() {}
 
             @Override
             public void serving(HostPort address) {
-                serving.complete(address);
+                serves.countDown();
             }
         };
-        try {
-            ServerConfig alone = ConfigLoader.load(new String[0], settings).config();
-            PaddockServer server = PaddockServer.start(alone, fatal, listener);
-            try {
-                serving.get();
-            } finally {
-                server.close();
-            }
-        } catch (ConfigException | ExecutionException | InterruptedException wrong) {
-            throw new IOException("a trial start failed: " + wrong, wrong);
-        }
+        PaddockServer server = PaddockServer.start(config, fatal, listener);
+        serves.await();
+        return server;
     }
 }

@@ -171,7 +171,7 @@ public final class MigrationCheck {
         boolean isShort = shortest <= PAUSE_MS + RECONNECT_MS;
         add(
                 isShort ? Level.CHANGES : Level.OK,
-                "the shortest time-out of " + timeoutsMs.size() + " sessions is " + shortest
+                "the shortest session time-out is " + shortest
                         + " ms, and the expected pause is up to " + PAUSE_MS + " ms"
                         + (isShort ? ": such a client may give up its session before it has reconnected" : ""));
     }

@@ -53,8 +53,8 @@ public final class Takeover {
         /** Reads the configuration again, because ZooKeeper rewrites it when its members change. */
         ServerConfig currentConfig() throws IOException;
 
-        /** Starts and stops a server in this empty folder, so that the real start finds its code loaded. */
-        void tryStart(Path folder) throws IOException;
+        /** Runs a switch of empty servers in this new folder, so that the real one finds its code loaded. */
+        void trySwitch(Path folder) throws IOException;
     }
 
     public Takeover(ServerConfig config, Host process, TakeoverProgress progress, FatalHandler fatal) {
@@ -161,7 +161,7 @@ public final class Takeover {
         if (!hasTried) {
             hasTried = true;
             DataDirectory.delete(files.trial());
-            process.tryStart(files.trial());
+            process.trySwitch(files.trial());
             DataDirectory.delete(files.trial());
         }
         boolean isDue = flushedZxid < 0 || (isRequested && System.nanoTime() - flushedNanos >= FLUSH_NANOS);

@@ -3,6 +3,7 @@ package io.paddock.server.takeover;
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +28,14 @@ public record TakeoverFiles(DataDirectory data) {
         DurableFiles.forceDirectory(data.root());
     }
 
+    /** Begins the takeover from a ZooKeeper that has stopped before its first transaction, and requests the switch. */
+    public void beginTrial() throws IOException {
+        begin();
+        Files.createFile(
+                Files.createDirectories(ZooKeeperFolders.of(data).logs()).resolve("log.1"));
+        Files.createFile(switchRequest());
+    }
+
     /** Removes the folder. The rename ends the takeover at once. */
     public void end() throws IOException {
         Path ended = data.root().resolve("takeover.ended");
@@ -47,7 +56,7 @@ public record TakeoverFiles(DataDirectory data) {
         return data.takeover().resolve("copy");
     }
 
-    /** Returns a folder for a trial start. */
+    /** Returns a folder for a trial of the switch. */
     public Path trial() {
         return data.takeover().resolve("trial");
     }

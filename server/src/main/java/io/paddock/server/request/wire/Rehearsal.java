@@ -26,8 +26,8 @@ import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.SetDataRequest;
 
 /**
- * Sends each kind of request once to the server whose classes are archived after a build. Classes that are not loaded
- * then would delay the first client after every start.
+ * Sends each kind of request once to the server whose classes are archived after a build, or to that of a trial.
+ * Classes that are not loaded then would delay the first client.
  */
 public final class Rehearsal {
 
@@ -51,7 +51,11 @@ public final class Rehearsal {
      * @throws IOException if the server does not answer or refuses a request
      */
     public static void main(String[] arguments) throws IOException {
-        int port = Integer.parseInt(arguments[0]);
+        run(Integer.parseInt(arguments[0]));
+    }
+
+    /** Sends the requests to a local port. */
+    public static void run(int port) throws IOException {
         try (Client watching = new Client(port, NO_SESSION);
                 Client moving = new Client(port, NO_SESSION);
                 Client writing = new Client(port, moving.session)) {
