@@ -56,7 +56,8 @@ public record ZooKeeperFolders(Path snapshots, Path logs) {
         try (Stream<Path> list = Files.list(folder)) {
             for (Path file : list.toList()) {
                 Matcher name = names.matcher(file.getFileName().toString());
-                if (name.matches() && !name.group().equals(DataDirectory.ZOOKEEPER_FENCE)) {
+                // A link without a target would look like a file that ZooKeeper purges again and again.
+                if (name.matches() && !name.group().equals(DataDirectory.ZOOKEEPER_FENCE) && !Files.notExists(file)) {
                     files.put(Long.parseUnsignedLong(name.group(1), HEX), file);
                 }
             }

@@ -125,6 +125,16 @@ class ZooKeeperCopyTest {
     }
 
     @Test
+    void aLinkWithoutATargetIsNoSnapshot() throws IOException {
+        writeSnapshot(5, "/a");
+        Files.createSymbolicLink(folder.resolve("snapshot.9"), folder.resolve("gone"));
+
+        try (ZooKeeperCopy copy = load()) {
+            assertThat(completed(copy).descendants("/")).contains("/a");
+        }
+    }
+
+    @Test
     void logsWhoseBeginningIsGoneNeedASnapshot() throws IOException {
         writeCreates(0x5_0000_0007L, 1);
 
