@@ -26,8 +26,8 @@ import java.util.Set;
 /** Finds out what would prevent or change a takeover on this machine. Changes nothing. Not thread-safe. */
 public final class MigrationCheck {
 
-    /** The longest time without service in docs/benchmarks.md. */
-    private static final int PAUSE_MS = 7_000;
+    /** More than the longest time without service in docs/benchmarks.md. */
+    private static final int PAUSE_MS = 3_000;
     /** The Java client pauses for up to 2 s between its attempts. */
     private static final int RECONNECT_MS = 2_000;
 
