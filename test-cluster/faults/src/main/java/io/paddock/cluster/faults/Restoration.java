@@ -75,7 +75,7 @@ final class Restoration {
         Recovery.await(servers, options);
         servers.problems().forEach(problem -> problems.add(problem.text()));
         for (ServerProcess server : servers.all()) {
-            problems.addAll(differences(server, saved));
+            problems.addAll(Undisturbed.run(options.nextStep(), () -> differences(server, saved)));
         }
         ReplicaChecker.awaitEqual(
                 servers.all().stream().map(ServerProcess::words).toList(), options.nextStep());
@@ -86,13 +86,18 @@ final class Restoration {
     private Set<FinalNode> saveAndChange() throws IOException, InterruptedException, KeeperException {
         try (OfficialClient client = OfficialClient.connect(servers.connectString(), TIMEOUT_MS)) {
             ZooKeeper zookeeper = client.zookeeper();
-            Set<FinalNode> saved = read(zookeeper);
-            zookeeper.create("/ephemeral", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            Set<FinalNode> saved = Undisturbed.run(options.nextStep(), () -> read(zookeeper));
+            create(zookeeper, "/ephemeral-", CreateMode.EPHEMERAL_SEQUENTIAL);
             shell("save");
-            zookeeper.create("/later", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            zookeeper.setData("/registers", new byte[1], -1);
+            create(zookeeper, "/later-", CreateMode.PERSISTENT_SEQUENTIAL);
+            Undisturbed.run(options.nextStep(), () -> zookeeper.setData("/registers", new byte[1], -1));
             return saved;
         }
+    }
+
+    private void create(ZooKeeper zookeeper, String prefix, CreateMode mode)
+            throws IOException, InterruptedException, KeeperException {
+        Undisturbed.run(options.nextStep(), () -> zookeeper.create(prefix, new byte[0], Ids.OPEN_ACL_UNSAFE, mode));
     }
 
     private static Set<FinalNode> read(ZooKeeper zookeeper) throws KeeperException, InterruptedException {

@@ -73,9 +73,11 @@ final class Round {
     }
 
     private RoundResult run() throws IOException, InterruptedException, KeeperException {
-        try (Workload workload = prepare();
-                WatchingClient watches =
-                        WatchingClient.start(servers.network().clientConnectString(), options.sessionTimeoutMs());
+        try (Workload workload = Undisturbed.run(options.nextStep(), this::prepare);
+                WatchingClient watches = Undisturbed.run(
+                        options.nextStep(),
+                        () -> WatchingClient.start(
+                                servers.network().clientConnectString(), options.sessionTimeoutMs()));
                 FeedClient feed = FeedClient.start(servers.httpAddresses());
                 clients) {
             run(workload, watches, feed);
@@ -91,26 +93,16 @@ final class Round {
         return result();
     }
 
-    /**
-     * Deletes the znodes of the previous round, creates new ones and starts the workload. Begins again if an election
-     * interrupts it, which happens on a busy machine.
-     */
+    /** Deletes the znodes of the previous round, creates new ones and starts the workload. */
     private Workload prepare() throws IOException, InterruptedException, KeeperException {
-        Deadline deadline = options.nextStep();
-        while (true) {
-            try (OfficialClient control = OfficialClient.connect(servers.connectString(), options.sessionTimeoutMs())) {
-                for (String root : control.zookeeper().getChildren("/", false)) {
-                    if (!root.equals("zookeeper")) {
-                        ZKUtil.deleteRecursive(control.zookeeper(), "/" + root, DELETES_AT_ONCE);
-                    }
-                }
-                first = SharedClients.create(control.zookeeper());
-                return Workload.start(servers.connectString(), WRITING_CLIENTS, options.sessionTimeoutMs());
-            } catch (KeeperException.ConnectionLossException lost) {
-                if (deadline.hasPassed()) {
-                    throw lost;
+        try (OfficialClient control = OfficialClient.connect(servers.connectString(), options.sessionTimeoutMs())) {
+            for (String root : control.zookeeper().getChildren("/", false)) {
+                if (!root.equals("zookeeper")) {
+                    ZKUtil.deleteRecursive(control.zookeeper(), "/" + root, DELETES_AT_ONCE);
                 }
             }
+            first = SharedClients.create(control.zookeeper());
+            return Workload.start(servers.connectString(), WRITING_CLIENTS, options.sessionTimeoutMs());
         }
     }
 

@@ -57,7 +57,12 @@ public final class WatchingClient implements AutoCloseable {
             throws IOException, InterruptedException, KeeperException {
         WatchingClient client = new WatchingClient(
                 OfficialClient.connect(connectString, timeoutMs), OfficialClient.connect(connectString, timeoutMs));
-        client.persistent.zookeeper().addWatch(Registers.ROOT, client::receive, AddWatchMode.PERSISTENT_RECURSIVE);
+        try {
+            client.persistent.zookeeper().addWatch(Registers.ROOT, client::receive, AddWatchMode.PERSISTENT_RECURSIVE);
+        } catch (KeeperException failed) {
+            client.close();
+            throw failed;
+        }
         Registers.all().forEach(path -> client.follow(path, false));
         return client;
     }
