@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +66,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private State state = State.FRESH;
     private ChannelHandlerContext context;
+    private ConnectionTasks tasks;
     private RequestPipeline pipeline;
     private ClientProof proof;
     private Dialect dialect;
@@ -129,6 +129,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
+        tasks = new ConnectionTasks(ctx);
+        ctx.channel().config().setRecvByteBufAllocator(new ReceiveBuffers(gate.budget()));
     }
 
     @Override
@@ -141,7 +143,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         dialect = new Dialect(gate.keeper(), outbox, gate.statistics()::count, refusals::logTooManyParts);
         pipeline = gate.path().open(this, outbox, gate.nextOwner(), origin.identities());
         sender = new AnswerSender(ctx, outbox, pipeline, gate, reason -> refusals.refuse(Refusal.SLOW_READER, reason));
-        memory = RequestMemory.of(gate, ctx.executor(), this::readLong);
+        memory = RequestMemory.of(gate, tasks, this::readLong);
         proof = new ClientProof(gate.access(), pipeline, address);
         Optional<Refusal> refusal = gate.admit(this);
         if (refusal.isPresent()) {
@@ -149,12 +151,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             refusals.refuse(refusal.get(), gate.limits().connectionsMax(refusal.get()));
             return;
         }
-        later(gate.limits().handshakeMs(), this::giveUpFresh);
-    }
-
-    @SuppressWarnings("FutureReturnValueIgnored") // a failure there closes the connection
-    private void later(long delayMs, Runnable task) {
-        context.executor().schedule(task, delayMs, TimeUnit.MILLISECONDS);
+        tasks.later(gate.limits().handshakeMs(), this::giveUpFresh);
     }
 
     private void giveUpFresh() {
@@ -205,7 +202,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             takeFrames();
             dispatch();
         }
-        frames.trim();
+        frames.trim(context.alloc(), gate.budget().isCrowded() && !memory.isHeld());
         isWorking = false;
         send();
     }
@@ -255,7 +252,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private void pause(int retryMs) {
         isPaused = true;
-        later(retryMs, this::resume);
+        tasks.later(retryMs, this::resume);
     }
 
     private void resume() {
@@ -267,7 +264,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return;
         }
         if (isServerFull()) {
-            later(RETRY_MS, this::resume);
+            tasks.later(RETRY_MS, this::resume);
             return;
         }
         isPaused = false;
@@ -304,7 +301,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** Netty 4.2 would repeat an executed task for up to a second before it looks at other connections. */
     @Override
     public void inNextTurn(Runnable task) {
-        later(0, task);
+        tasks.later(0, task);
     }
 
     private void nextTurn() {
@@ -319,14 +316,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Starts or stops reading, and reports how much memory the connection holds. */
     private void adjust() {
-        boolean isHeldBack = isPaused || memory.isAwaited();
+        boolean isHeldBack = isPaused || memory.isAwaited() || (gate.budget().isCrowded() && frames.hasFrame());
         boolean mayRead = !isHeldBack && (memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
         pipeline.setReadingPaused(isHeldBack);
         if (mayRead != isReading) {
             isReading = mayRead;
             context.channel().config().setAutoRead(mayRead);
         }
-        share.set(frames.bytes() + pipeline.unreservedBytes());
+        share.set(frames.capacity() + pipeline.unreservedBytes());
     }
 
     @Override
@@ -429,7 +426,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         SessionHandshake trying = handshake.get();
         switch (trying.proceed(this::tryHandshake)) {
-            case NOT_YET -> later(RETRY_MS, this::tryHandshake);
+            case NOT_YET -> tasks.later(RETRY_MS, this::tryHandshake);
             case REFUSED -> refusals.endFor(trying.cause(), trying.refusal());
             case ASKED -> {
                 handshake = Optional.empty();
@@ -511,7 +508,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public Executor loop() {
-        return context.executor();
+        return tasks;
     }
 
     @Override

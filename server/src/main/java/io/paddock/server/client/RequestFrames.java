@@ -35,6 +35,16 @@ final class RequestFrames {
         return unread.readableBytes();
     }
 
+    /** Returns the memory that they take. */
+    int capacity() {
+        return unread.capacity();
+    }
+
+    /** Returns whether the next frame has arrived. */
+    boolean hasFrame() {
+        return hasLength() && length() <= unread.readableBytes() - Integer.BYTES;
+    }
+
     /** Returns whether the length of the next frame has arrived. */
     boolean hasLength() {
         return unread.readableBytes() >= Integer.BYTES;
@@ -59,9 +69,7 @@ final class RequestFrames {
     void expect(ByteBufAllocator allocator, int length) {
         int whole = Integer.BYTES + length;
         if (unread.readableBytes() < whole) {
-            ByteBuf begun = unread;
-            unread = allocator.directBuffer(whole).writeBytes(begun);
-            begun.release();
+            moveTo(allocator.directBuffer(whole));
         }
     }
 
@@ -72,11 +80,23 @@ final class RequestFrames {
         return unread.skipBytes(Integer.BYTES).readSlice(length);
     }
 
-    /** Releases memory that is not needed. */
-    void trim() {
+    /**
+     * Releases memory that is not needed.
+     *
+     * @param isScarce whether it is worth a copy to release the greater part of the buffer
+     */
+    void trim(ByteBufAllocator allocator, boolean isScarce) {
         if (!unread.isReadable()) {
             close();
+        } else if (isScarce && unread.capacity() / 2 > unread.readableBytes()) {
+            moveTo(allocator.directBuffer(unread.readableBytes()));
         }
+    }
+
+    private void moveTo(ByteBuf empty) {
+        ByteBuf before = unread;
+        unread = empty.writeBytes(before);
+        before.release();
     }
 
     /** Releases everything. */

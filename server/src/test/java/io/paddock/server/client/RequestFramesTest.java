@@ -33,13 +33,27 @@ class RequestFramesTest {
                 assertThat(frames.next().readableBytes()).isEqualTo(FRAME_BYTES);
                 taken++;
             }
-            frames.trim();
+            frames.trim(allocator, false);
             directBytesMax = Math.max(directBytesMax, allocator.metric().usedDirectMemory());
         }
         frames.close();
 
         assertThat(directBytesMax).isLessThan(6L * FRAME_BYTES);
         assertThat(allocator.metric().usedDirectMemory()).isZero();
+    }
+
+    @Test
+    void whileMemoryIsScarceAShortRestDoesNotKeepALongBuffer() {
+        frames.add(allocator, bytes(0, Integer.BYTES + FRAME_BYTES + 100));
+        frames.next();
+        frames.trim(allocator, false);
+        assertThat(frames.capacity()).isGreaterThan(FRAME_BYTES);
+
+        frames.trim(allocator, true);
+
+        assertThat(allocator.metric().usedDirectMemory()).isEqualTo(100);
+        assertThat(frames.length()).isEqualTo(FRAME_BYTES);
+        frames.close();
     }
 
     /** The next bytes of an endless row of frames. */
