@@ -32,6 +32,31 @@ final class TakeoverTest {
         });
     }
 
+    @Test
+    void aMachineGoesBackWithoutItsDataAndASecondTakeoverFollows() throws Exception {
+        Site.run(Site.settings(3), site -> {
+            List<Machine> machines = site.machines();
+            site.startZooKeepers(machines);
+            try (Applications applications = new Applications(site)) {
+                site.prepare();
+                site.switchOver(machines);
+                applications.check("switched");
+
+                machines.get(0).paddock().stop();
+                machines.get(0).migrate("back-without-data");
+                machines.get(1).goBack();
+                machines.get(2).goBack();
+                site.startZooKeepers(machines.subList(1, 3));
+                site.startZooKeepers(machines.subList(0, 1));
+                applications.check("back");
+
+                site.prepare();
+                site.switchOver(machines);
+                applications.check("switched-again");
+            }
+        });
+    }
+
     private static void switchToPaddock(Site site, Applications applications) throws Exception {
         Machine first = site.machines().get(0);
         first.migrate("check");
