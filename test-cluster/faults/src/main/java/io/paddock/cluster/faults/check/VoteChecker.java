@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -35,18 +37,22 @@ public final class VoteChecker {
 
     /** Describes a vote since the last call that the disk lacks. The server must be down. */
     public Optional<String> check() throws IOException {
-        Properties stored = storedVote();
-        long storedTerm = Long.parseLong(stored.getProperty("term", "0"));
+        List<Properties> stored = storedVotes();
         Matcher vote = VOTE.matcher(newMessages());
         while (vote.find()) {
             String candidate = vote.group(1) == null ? Integer.toString(server) : vote.group(1);
             long term = Long.parseLong(vote.group(2));
-            if (storedTerm < term || (storedTerm == term && !candidate.equals(stored.getProperty("votedFor")))) {
+            if (stored.stream().noneMatch(file -> covers(file, term, candidate))) {
                 return Optional.of("server " + server + " voted for server " + candidate + " in term " + term
                         + ", but its disk has " + stored);
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean covers(Properties stored, long term, String candidate) {
+        long storedTerm = Long.parseLong(stored.getProperty("term", "0"));
+        return storedTerm > term || (storedTerm == term && candidate.equals(stored.getProperty("votedFor")));
     }
 
     /** Ignores all votes so far, because the server's disk was replaced. */
@@ -63,12 +69,15 @@ public final class VoteChecker {
         }
     }
 
-    private Properties storedVote() throws IOException {
-        Properties stored = new Properties();
+    /** A server that has repaired itself also keeps the file with its vote from before. */
+    private List<Properties> storedVotes() throws IOException {
+        List<Properties> stored = new ArrayList<>();
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(each -> each.endsWith("raft-meta")).toList()) {
                 try (InputStream in = Files.newInputStream(file)) {
-                    stored.load(in);
+                    Properties vote = new Properties();
+                    vote.load(in);
+                    stored.add(vote);
                 }
             }
         }

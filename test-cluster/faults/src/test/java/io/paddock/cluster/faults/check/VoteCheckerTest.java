@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,9 @@ final class VoteCheckerTest {
             throws IOException {
         Path log = Files.writeString(folder.resolve("log"), message + "\n");
         Files.writeString(folder.resolve("raft-meta"), "term=" + term + "\nvotedFor=" + votedFor + "\n");
+        for (String kept : List.of("a-damaged", "z-damaged")) {
+            Files.writeString(Files.createDirectory(folder.resolve(kept)).resolve("raft-meta"), "term=3\nvotedFor=2\n");
+        }
 
         assertThat(new VoteChecker(1, log, folder).check().isPresent()).isEqualTo(isForgotten);
     }
