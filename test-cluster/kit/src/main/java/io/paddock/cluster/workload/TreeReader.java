@@ -2,7 +2,9 @@ package io.paddock.cluster.workload;
 
 import io.paddock.cluster.checker.FinalNode;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -10,30 +12,28 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Reads a znode and everything below it, with the requests for data all in flight at once. */
+/** Reads a znode and everything below it, with the requests for all siblings in flight at once. */
 public final class TreeReader {
     private TreeReader() {}
 
     /** Returns the znode {@code root}, which is not {@code /}, and all znodes below it. */
     public static List<FinalNode> read(ZooKeeper zookeeper, String root) throws KeeperException, InterruptedException {
-        List<String> paths = new ArrayList<>(List.of(root));
-        for (int next = 0; next < paths.size(); next++) {
-            String parent = paths.get(next);
-            if (next == 0 || zookeeper.exists(parent, false).getNumChildren() > 0) {
-                zookeeper.getChildren(parent, false).forEach(name -> paths.add(parent + "/" + name));
-            }
-        }
-        List<CompletableFuture<FinalNode>> nodes = paths.stream()
-                .map(path -> read(zookeeper, path, new CompletableFuture<>()))
-                .toList();
         List<FinalNode> found = new ArrayList<>();
-        for (CompletableFuture<FinalNode> node : nodes) {
-            found.add(answerOf(node));
+        Deque<CompletableFuture<Answer>> awaited = new ArrayDeque<>(List.of(ask(zookeeper, root)));
+        while (!awaited.isEmpty()) {
+            Answer answer = answerOf(awaited.remove());
+            found.add(answer.node());
+            if (answer.hasChildren()) {
+                String parent = answer.node().path();
+                zookeeper.getChildren(parent, false).forEach(name -> awaited.add(ask(zookeeper, parent + "/" + name)));
+            }
         }
         return found;
     }
 
-    private static FinalNode answerOf(CompletableFuture<FinalNode> node) throws KeeperException, InterruptedException {
+    private record Answer(FinalNode node, boolean hasChildren) {}
+
+    private static Answer answerOf(CompletableFuture<Answer> node) throws KeeperException, InterruptedException {
         try {
             return node.get();
         } catch (ExecutionException failed) {
@@ -41,20 +41,21 @@ public final class TreeReader {
         }
     }
 
-    private static CompletableFuture<FinalNode> read(
-            ZooKeeper zookeeper, String path, CompletableFuture<FinalNode> answer) {
+    private static CompletableFuture<Answer> ask(ZooKeeper zookeeper, String path) {
+        CompletableFuture<Answer> answer = new CompletableFuture<>();
         zookeeper.getData(
                 path,
                 false,
                 (rc, asked, ctx, data, stat) -> {
                     if (rc == Code.OK.intValue()) {
-                        answer.complete(new FinalNode(
+                        FinalNode node = new FinalNode(
                                 path,
                                 new String(data, StandardCharsets.UTF_8),
                                 stat.getVersion(),
                                 stat.getCzxid(),
                                 stat.getMzxid(),
-                                stat.getEphemeralOwner()));
+                                stat.getEphemeralOwner());
+                        answer.complete(new Answer(node, stat.getNumChildren() > 0));
                     } else {
                         answer.completeExceptionally(KeeperException.create(Code.get(rc), path));
                     }
