@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Faults in which an operator mistreats the folder of one voter or the list of servers, and sets nothing. No other fault may run meanwhile. */
 final class CarelessOperator {
@@ -74,12 +75,18 @@ final class CarelessOperator {
 
     /** A copy that no running server can distinguish from the original is beyond what Paddock promises. */
     private void awaitWitnesses(List<Integer> witnesses) throws InterruptedException {
-        String incarnation =
-                read(victim.dataFolder().resolve("identity")).replaceAll("(?s).*incarnation=(\\d+).*", "$1");
+        long incarnation = Long.parseLong(
+                read(victim.dataFolder().resolve("identity")).replaceAll("(?s).*incarnation=(\\d+).*", "$1"));
+        // A running server raises its number, and the others record that as a mark.
+        Pattern line = Pattern.compile("(?m)^(?:server|mark) " + id + " (\\d+)");
         for (int witness : witnesses) {
             Path seen = server(witness).dataFolder().resolve("seen-servers");
             Deadline.in(TIMEOUT)
-                    .await(seen + " has this start", () -> read(seen).contains("server " + id + " " + incarnation));
+                    .await(
+                            seen + " has this start",
+                            () -> line.matcher(read(seen))
+                                    .results()
+                                    .anyMatch(found -> Long.parseLong(found.group(1)) >= incarnation));
         }
     }
 
