@@ -3,6 +3,8 @@ package io.paddock.server;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ParsedConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.TlsSettings;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
@@ -105,11 +108,29 @@ public final class MigrateMain {
             }
             MembershipPlan.raft(
                     config, OptionalInt.empty(), DataDirectory.of(config).log(), keys, MovedAddresses.NONE);
+            checkOwnName(config, keys);
             schemes = AccessPlan.aclSchemes(config, AccessPlan.policy(config, new ServerStatistics()));
         } catch (IOException unusable) {
             return List.of(new MigrationCheck.Finding(MigrationCheck.Level.PREVENTS, SystemErrors.explain(unusable)));
         }
         return new MigrationCheck(config).run(parsed.notices(), schemes);
+    }
+
+    /** ZooKeeper also accepts a certificate for the name that a reverse lookup returns. */
+    private static void checkOwnName(ServerConfig config, KeyFiles keys) throws IOException {
+        Optional<HostPort> own = config.ensemble().self().map(EnsembleMember::peerAddress);
+        if (config.ensemble().isStandalone()
+                || config.peerTls().isNone()
+                || own.orElseThrow().isAnyHost()) {
+            return;
+        }
+        String host = own.orElseThrow().host();
+        Optional<String> mismatch = keys.load(config.peerTls()).get().mismatchWith(host);
+        if (mismatch.isPresent()) {
+            throw new IOException("the other servers would refuse this server's certificate for " + host + " ("
+                    + mismatch.get() + "), because Paddock makes no reverse lookup: use a name of the certificate"
+                    + " in the server.N lines, or issue one for " + host);
+        }
     }
 
     private static void halt(String reason, Throwable cause) {

@@ -111,6 +111,10 @@ public final class MigrationCheck {
                     Level.CHANGES,
                     "Paddock's files would not belong to " + owner + ", as ZooKeeper's do: run this as that user");
         }
+        if (new Fence(folders).isUp()) {
+            add(Level.OK, "ZooKeeper has stopped here and cannot start, because the switch has begun");
+            return true;
+        }
         Optional<String> runs = new RunningZooKeeper(config, folders).evidence();
         add(
                 runs.isPresent() ? Level.OK : Level.CHANGES,

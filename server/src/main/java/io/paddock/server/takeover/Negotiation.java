@@ -8,13 +8,18 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +41,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     private final TakeoverProgress progress;
     private final Map<Integer, Stance> stances = new ConcurrentHashMap<>();
     private final Map<Integer, CompletableFuture<?>> questions = new HashMap<>();
+    private final Map<Integer, String> tlsFailures = new ConcurrentSkipListMap<>();
     private final Semaphore changes = new Semaphore(0);
     private volatile Stance own;
     private volatile Optional<SnapshotFiles> adopted = Optional.empty();
@@ -134,9 +140,19 @@ final class Negotiation implements EarlyPeerChannel.Answers {
                         LOG.debug("server {} has not switched", other, failure);
                         stances.remove(other);
                     }
+                    tlsFailures.compute(
+                            other, (id, before) -> tlsFailureIn(failure).orElse(null));
                     stance.ifPresent(this::learn);
                     return stance;
                 }));
+    }
+
+    /** Other failures are normal while a ZooKeeper has the port. */
+    private static Optional<String> tlsFailureIn(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(SSLHandshakeException.class::isInstance)
+                .findFirst()
+                .map(Throwable::getMessage);
     }
 
     private void learn(Stance stance) {
@@ -161,7 +177,10 @@ final class Negotiation implements EarlyPeerChannel.Answers {
         return "ZooKeeper has stopped at " + ZooKeeperFolders.text(own.zxid()) + ". "
                 + (hasMajority
                         ? "Agreeing on the newest history."
-                        : "Waiting for a majority; servers " + missing + " have not switched.");
+                        : "Waiting for a majority; servers " + missing + " have not switched.")
+                + tlsFailures.entrySet().stream()
+                        .map(failure -> " TLS with server " + failure.getKey() + " fails: " + failure.getValue() + ".")
+                        .collect(Collectors.joining());
     }
 
     @Override

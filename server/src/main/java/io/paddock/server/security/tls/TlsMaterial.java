@@ -22,6 +22,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManagerFactory;
@@ -75,6 +76,16 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
                 throw new IOException("expected a TLS " + what + " that this JVM supports, one of " + supported
                         + ", but found " + name);
             }
+        }
+    }
+
+    /** Returns the reason if a server with these settings would refuse this server's certificate for {@code host}. */
+    public Optional<String> mismatchWith(String host) throws IOException {
+        try {
+            return settings.verifiesHostnames() ? TrialHandshake.mismatch(key, settings, host) : Optional.empty();
+        } catch (GeneralSecurityException e) {
+            throw new IOException(
+                    "cannot check the certificate in " + settings.keyStore().file(), e);
         }
     }
 

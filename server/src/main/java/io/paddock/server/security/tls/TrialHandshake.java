@@ -1,16 +1,22 @@
 package io.paddock.server.security.tls;
 
 import io.paddock.server.config.TlsSettings;
+import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
 
@@ -66,6 +72,39 @@ final class TrialHandshake {
      * @throws SSLException with Java's reason if no client can connect
      */
     static void run(X509KeyManager key, TlsSettings settings) throws SSLException, GeneralSecurityException {
+        shake(key, settings, contextThatTrusts(new AnyCertificate()).createSSLEngine());
+    }
+
+    /** Returns Java's reason if a client that trusts this server's certificate would refuse it for this host. */
+    static Optional<String> mismatch(X509KeyManager key, TlsSettings settings, String host)
+            throws IOException, GeneralSecurityException {
+        SSLEngine trusting = contextThatTrusts(new AnyCertificate()).createSSLEngine();
+        shake(key, settings, trusting);
+        KeyStore own = KeyStore.getInstance(KeyStore.getDefaultType());
+        own.load(null, null);
+        own.setCertificateEntry("own", trusting.getSession().getPeerCertificates()[0]);
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(own);
+        SSLEngine checking = contextThatTrusts(factory.getTrustManagers()).createSSLEngine(host, -1);
+        SSLParameters parameters = checking.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        checking.setSSLParameters(parameters);
+        try {
+            shake(key, settings, checking);
+            return Optional.empty();
+        } catch (SSLHandshakeException refused) {
+            return Optional.of(refused.getMessage());
+        }
+    }
+
+    private static SSLContext contextThatTrusts(TrustManager... trust) throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust, null);
+        return context;
+    }
+
+    private static void shake(X509KeyManager key, TlsSettings settings, SSLEngine client)
+            throws SSLException, GeneralSecurityException {
         SSLContext ofServer = SSLContext.getInstance("TLS");
         ofServer.init(new KeyManager[] {key}, null, null);
         SSLEngine server = ofServer.createSSLEngine();
@@ -74,9 +113,6 @@ final class TrialHandshake {
         if (!settings.ciphers().isEmpty()) {
             server.setEnabledCipherSuites(settings.ciphers().toArray(new String[0]));
         }
-        SSLContext ofClient = SSLContext.getInstance("TLS");
-        ofClient.init(null, new TrustManager[] {new AnyCertificate()}, null);
-        SSLEngine client = ofClient.createSSLEngine();
         client.setUseClientMode(true);
         client.setEnabledProtocols(client.getSupportedProtocols());
         client.setEnabledCipherSuites(client.getSupportedCipherSuites());

@@ -55,6 +55,15 @@ class TrialHandshakeTest {
         assertThat(TlsMaterial.load(settings).settings()).isEqualTo(settings);
     }
 
+    @Test
+    void aCertificateMatchesOnlyTheHostsThatItNames() throws IOException {
+        TlsMaterial material = TlsMaterial.load(settings(List.of("TLSv1.3"), List.of()));
+
+        assertThat(material.mismatchWith("zk1.example.org")).isEmpty();
+        assertThat(material.mismatchWith("zk2.example.org").orElseThrow()).contains("zk2.example.org");
+        assertThat(material.mismatchWith("127.0.0.1").orElseThrow()).contains("127.0.0.1");
+    }
+
     private static TlsSettings settings(List<String> protocols, List<String> ciphers) {
         KeyStoreSettings store = new KeyStoreSettings(
                 Path.of("src/test/resources/io/paddock/server/security/tls/identity.pem"),
