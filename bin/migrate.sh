@@ -93,9 +93,15 @@ await() {
       printf '%s\n' "${state#*: }"
     fi
     shown=$state
+    # Another run of this script may have withdrawn the request.
+    if [[ $step$state == 'switchtaking-over caught-up'* ]]; then request; fi
     if [[ $state =~ ^(serving|$1) ]]; then return; fi
     sleep 0.1
   done
+}
+
+request() {
+  has_switched || : >"$data_dir/takeover/switch"
 }
 
 # Once ZooKeeper has stopped, the switch continues without the request.
@@ -120,21 +126,23 @@ case $step in
     begin
     start
     await 'taking-over (caught-up|ready|agreeing)'
+    [[ $state != 'taking-over agreeing'* ]] || exit 0
     printf "Paddock keeps following. When all machines are prepared, run '%s switch' on each.\n" "$(command_name migrate migrate.sh)"
     ;;
   switch)
     begin
     if [ -n "$is_foreground" ]; then
-      has_switched || : >"$data_dir/takeover/switch"
+      request
       exec "$PADDOCK_ROOT/bin/start-server.sh" "$config"
     fi
     trap withdraw EXIT
-    trap 'fail "Interrupted. If ZooKeeper has stopped here, the switch continues in the background."' INT TERM HUP
-    has_switched || : >"$data_dir/takeover/switch"
+    again='If ZooKeeper stops here or has stopped, run this command again.'
+    trap 'fail "Interrupted. $again"' INT TERM HUP
+    request
     start
     await 'taking-over (ready|agreeing)|waiting-for-peers'
     if [ -n "$stop_command" ] && [[ $state == 'taking-over ready'* ]]; then
-      bash -c "$stop_command" || fail "The command to stop ZooKeeper has failed with status $?."
+      bash -c "$stop_command" || fail "The command to stop ZooKeeper has failed with status $?. $again"
     fi
     await serving
     printf 'Paddock serves on %s (process %s).\n' "${state#serving }" "$pid"

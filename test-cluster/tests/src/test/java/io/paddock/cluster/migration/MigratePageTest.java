@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.packages.Installation;
 import io.paddock.cluster.time.Deadline;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,6 +64,45 @@ final class MigratePageTest {
         });
     }
 
+    @Test
+    void aSwitchThatFailsDoesNotCancelAnotherOneThatWaits() throws Exception {
+        installation = Installation.unpackInto(folder);
+        Site.run(Site.settings(1), site -> {
+            Machine machine = site.machines().get(0);
+            site.startZooKeepers(site.machines());
+            String config = machine.paddock().config().toString();
+            try {
+                ChildCommand.Result result = run("""
+                        { bin/paddock migrate switch CONFIG; echo "first: $?"; } | while read -r line; do
+                          echo "$line"
+                          if [[ $line == 'Waiting for ZooKeeper'* && -z ${done:-} ]]; then
+                            done=yes
+                            bin/paddock migrate switch --stop false CONFIG </dev/null
+                            kill ZOOKEEPER
+                          fi
+                        done
+                        """.replace("CONFIG", config)
+                        .replace("ZOOKEEPER", Long.toString(machine.zooKeeper().pid())));
+
+                assertThat(result.output()).contains("with status 1. If ZooKeeper stops here", "first: 0");
+            } finally {
+                installation.run("bin/stop-server.sh", config);
+            }
+        });
+    }
+
+    private ChildCommand.Result run(String command) throws IOException, InterruptedException {
+        return ChildCommand.run(List.of(
+                "env",
+                "--chdir=" + installation.home(),
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "PADDOCK_HEAP=128m",
+                "SERVER_JVMFLAGS=-XX:TieredStopAtLevel=1",
+                "bash",
+                "-c",
+                command));
+    }
+
     private static void followUp(Site site, String step) throws Exception {
         if (step.equals("switch")) {
             for (Machine machine : site.machines()) {
@@ -83,15 +123,7 @@ final class MigratePageTest {
         for (Machine machine : site.machines()) {
             String command = line.replace(CONFIG, machine.paddock().config().toString())
                     .replace(STOP, "kill " + machine.zooKeeper().pid());
-            runs.add(() -> ChildCommand.run(List.of(
-                    "env",
-                    "--chdir=" + installation.home(),
-                    "JAVA_HOME=" + System.getProperty("java.home"),
-                    "PADDOCK_HEAP=128m",
-                    "SERVER_JVMFLAGS=-XX:TieredStopAtLevel=1",
-                    "bash",
-                    "-c",
-                    command)));
+            runs.add(() -> run(command));
         }
         ExecutorService terminals = Executors.newFixedThreadPool(runs.size());
         try {
