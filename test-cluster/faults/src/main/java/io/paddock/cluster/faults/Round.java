@@ -40,7 +40,6 @@ import org.apache.zookeeper.ZKUtil;
 final class Round {
     private static final int WRITING_CLIENTS = 3;
     private static final int DELETES_AT_ONCE = 100;
-    private static final int TERM_SHIFT = 32;
 
     private final Servers servers;
     private final SoakOptions options;
@@ -73,6 +72,7 @@ final class Round {
     }
 
     private RoundResult run() throws IOException, InterruptedException, KeeperException {
+        int electionsBefore = servers.wonElections();
         try (Workload workload = Undisturbed.run(options.nextStep(), this::prepare);
                 WatchingClient watches = Undisturbed.run(
                         options.nextStep(),
@@ -90,7 +90,7 @@ final class Round {
                 violations.add(new Violation("restore", failure.getMessage()));
             }
         }
-        return result();
+        return result(servers.wonElections() - electionsBefore);
     }
 
     /** Deletes the znodes of the previous round, creates new ones and starts the workload. */
@@ -232,13 +232,8 @@ final class Round {
         }
     }
 
-    private RoundResult result() {
+    private RoundResult result(int leaderChanges) {
         List<RegisterOperation> operations = operations();
-        Set<Long> terms = new HashSet<>();
-        operations.stream()
-                .flatMap(operation -> operation.seen().stream())
-                .filter(seen -> seen.zxid() > 0)
-                .forEach(seen -> terms.add(seen.zxid() >>> TERM_SHIFT));
         long[] writes = LongStream.concat(
                         operations.stream()
                                 .filter(each -> each.kind() == RegisterOperation.Kind.WRITE)
@@ -255,7 +250,7 @@ final class Round {
         return new RoundResult(
                 operations.size() + attempts.size() + clients.otherAnswers(),
                 waves.stream().flatMap(wave -> wave.faults().stream()).toList(),
-                terms,
+                leaderChanges,
                 outages,
                 recoveries,
                 violations);

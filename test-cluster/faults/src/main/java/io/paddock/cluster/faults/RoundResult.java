@@ -2,14 +2,13 @@ package io.paddock.cluster.faults;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The result of one round.
  *
  * @param operations the number of requests that clients sent
  * @param faults the faults
- * @param terms the terms of all leaders that acknowledged a write
+ * @param leaderChanges the number of elections that a server has won
  * @param outages the longest time without writes for each fault that happened alone
  * @param recoveries how long it took after each wave until every server had accepted a write
  * @param violations the broken promises
@@ -17,14 +16,13 @@ import java.util.Set;
 record RoundResult(
         int operations,
         List<Fault> faults,
-        Set<Long> terms,
+        int leaderChanges,
         List<Outage> outages,
         List<Duration> recoveries,
         List<Violation> violations) {
     /** Copies the collections. */
     RoundResult {
         faults = List.copyOf(faults);
-        terms = Set.copyOf(terms);
         outages = List.copyOf(outages);
         recoveries = List.copyOf(recoveries);
         violations = List.copyOf(violations);

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * The servers under test, connected by a {@link Network}. Several faults may use them at once. A fault reserves the servers
@@ -324,6 +326,18 @@ final class Servers implements AutoCloseable {
     /** Records a problem if a server that is down does not have its last vote on disk. */
     void checkVote(int id) throws IOException {
         votes.get(id).check().ifPresent(text -> add("votes", text));
+    }
+
+    /** Counts the messages of new leaders so far. After a restore, zxids do not show the terms. */
+    int wonElections() throws IOException {
+        long count = 0;
+        for (ServerProcess server : all()) {
+            try (Stream<String> lines = Files.lines(server.log(), StandardCharsets.ISO_8859_1)) {
+                count += lines.filter(line -> line.contains("CANDIDATE to LEADER at term"))
+                        .count();
+            }
+        }
+        return Math.toIntExact(count);
     }
 
     /** Records a problem if the server has ended without a fault. */

@@ -22,7 +22,7 @@ final class SoakSummary {
     void add(RoundResult round) {
         rounds++;
         operations += round.operations();
-        leaderChanges += Math.max(0, round.terms().size() - 1);
+        leaderChanges += round.leaderChanges();
         round.faults().forEach(fault -> faults.merge(fault.kind(), 1, Integer::sum));
         outages.addAll(round.outages());
         recoveries.addAll(round.recoveries());
