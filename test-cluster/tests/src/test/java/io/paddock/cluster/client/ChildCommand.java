@@ -4,24 +4,30 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a program in another language and returns its result. */
 public final class ChildCommand {
-    private static final long WAIT_TIMEOUT_SECONDS = 120;
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private ChildCommand() {}
 
     /** Waits until the program ends. Kills it if it takes too long; its status is then not zero. */
     public static Result run(List<String> command) throws IOException, InterruptedException {
+        return run(command, TIMEOUT);
+    }
+
+    /** The same for a program that may need more time. */
+    public static Result run(List<String> command, Duration timeout) throws IOException, InterruptedException {
         Path output = Files.createTempFile("paddock-client-", ".out");
         try {
             Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
-            if (!process.waitFor(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
             int status = process.waitFor();

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class DebianPackageTest {
     private static final String UNIT = "lib/systemd/system/paddock.service";
     private static final String USER = "nobody";
+
+    /** Lintian unpacks and examines every jar. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     @TempDir
     private static Path root;
@@ -145,7 +149,7 @@ final class DebianPackageTest {
     }
 
     private static String succeed(List<String> command) throws IOException, InterruptedException {
-        ChildCommand.Result result = ChildCommand.run(command);
+        ChildCommand.Result result = ChildCommand.run(command, TIMEOUT);
         assertThat(result.status()).as(result.output()).isZero();
         return result.output();
     }
