@@ -53,6 +53,8 @@ public final class WayBack {
             "checkpoints|changes|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
                     + "|diverged|store-is-damaged|" + TakeoverFiles.DECISION);
 
+    private static final long EPOCH_STEP = 100_000;
+
     private final ServerConfig config;
     private final FatalHandler fatal;
     private final DataDirectory data;
@@ -175,9 +177,11 @@ public final class WayBack {
         }
     }
 
-    private static long acceptedEpochFor(long zxid, long currentTerm) {
+    /** Rounds up, because a ZooKeeper refuses a leader whose epoch is below its own. The terms of the servers may differ. */
+    static long acceptedEpochFor(long zxid, long currentTerm) {
         // A leader begins its transactions with its term, if that is higher.
-        return (zxidFor(Math.max(zxid, currentTerm << Integer.SIZE), currentTerm) >>> Integer.SIZE) + 1;
+        long epoch = zxidFor(Math.max(zxid, currentTerm << Integer.SIZE), currentTerm) >>> Integer.SIZE;
+        return (epoch / EPOCH_STEP + 1) * EPOCH_STEP;
     }
 
     private static IOException unusable(String reason) {

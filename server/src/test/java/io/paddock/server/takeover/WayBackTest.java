@@ -80,6 +80,15 @@ class WayBackTest {
                 .isGreaterThan(WayBack.zxidFor(5L << 32, 2) >>> 32);
     }
 
+    /** The last server of Paddock may go on with elections after the others have gone back. */
+    @Test
+    void aServerInALaterTermAcceptsTheFirstLeaderOfTheOthers() {
+        long epochOfLeader = WayBack.acceptedEpochFor(5L << 32, 2) + 1;
+
+        assertThat(WayBack.acceptedEpochFor(5L << 32, 3)).isLessThan(epochOfLeader);
+        assertThat(WayBack.acceptedEpochFor(5L << 32, 1_000)).isLessThan(epochOfLeader);
+    }
+
     @Test
     void aServerWhoseDataIsGoneKeepsZooKeeperFenced() throws Exception {
         ServerConfig config = decided();
