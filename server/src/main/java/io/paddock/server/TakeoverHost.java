@@ -6,10 +6,13 @@ import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.DefaultConsole;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.QuietLog;
+import io.paddock.server.process.SystemErrors;
+import io.paddock.server.request.wire.Rehearsal;
 import io.paddock.server.takeover.Takeover;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +41,12 @@ record TakeoverHost(List<String> arguments, FatalHandler fatal) implements Takeo
         int servers = currentConfig().ensemble().isStandalone() ? 1 : 2;
         // Their elections would look like those of the real ensemble.
         QuietLog quiet = new QuietLog();
+        Optional<IOException> failure;
         try (quiet) {
-            TrialTakeover.run(folder, servers, fatal);
+            failure = TrialTakeover.run(folder, servers, Rehearsal::run, fatal);
         }
+        failure.ifPresent(cause -> LOG.warn(
+                "a request of the trial has failed, so the real switch may take longer: {}",
+                SystemErrors.explain(cause)));
     }
 }

@@ -4,7 +4,6 @@ import io.paddock.raft.FatalHandler;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.request.wire.Rehearsal;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.server.takeover.Takeover;
@@ -17,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
@@ -27,7 +27,7 @@ import java.util.concurrent.Future;
 
 /**
  * Runs a whole takeover of an empty ZooKeeper in this process, on free ports of the loopback address, and serves a few
- * requests. Java needs seconds to load and compile that code, which clients would otherwise wait for. After a failure,
+ * requests. Java needs seconds to load and compile that code, which clients would otherwise wait for. After an exception,
  * the process must end.
  */
 final class TrialTakeover implements Takeover.Host {
@@ -41,8 +41,17 @@ final class TrialTakeover implements Takeover.Host {
         this.fatal = fatal;
     }
 
-    /** @param servers 2 for an ensemble, so that a leader and a follower run */
-    static void run(Path folder, int servers, FatalHandler fatal) throws IOException {
+    /** Sends requests to a local port. */
+    interface Client {
+        void run(int port) throws IOException;
+    }
+
+    /**
+     * Returns the failure of the client, if any. That does no harm, and a busy machine may cause it.
+     *
+     * @param servers 2 for an ensemble, so that a leader and a follower run
+     */
+    static Optional<IOException> run(Path folder, int servers, Client client, FatalHandler fatal) throws IOException {
         PrivateFiles.claimFolder(folder);
         String members = servers == 1 ? "" : members(servers);
         ExecutorService threads = Executors.newFixedThreadPool(servers, work -> new Thread(work, "trial"));
@@ -55,14 +64,24 @@ final class TrialTakeover implements Takeover.Host {
             while (serving.size() < servers) {
                 serving.add(starts.take().get());
             }
-            for (PaddockServer server : serving) {
-                Rehearsal.run(server.clientAddress().getPort());
-            }
-            serving.forEach(PaddockServer::close);
+            return useAndClose(serving, client);
         } catch (ConfigException | ExecutionException | InterruptedException failed) {
             throw new IOException("a trial of the switch failed: " + failed.getMessage(), failed);
         } finally {
             threads.shutdown();
+        }
+    }
+
+    private static Optional<IOException> useAndClose(List<PaddockServer> serving, Client client) {
+        try {
+            for (PaddockServer server : serving) {
+                client.run(server.clientAddress().getPort());
+            }
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(failed);
+        } finally {
+            serving.forEach(PaddockServer::close);
         }
     }
 
