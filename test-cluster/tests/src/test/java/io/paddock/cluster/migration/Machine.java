@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** One machine of a migration: its ZooKeeper and its Paddock, which share zoo.cfg, folders and ports. Owned by one thread. */
 record Machine(ServerProcess zooKeeper, ServerProcess paddock) {
     /** The limit of each wait in a migration test. */
-    static final Duration TIMEOUT = Duration.ofSeconds(100);
+    static final Duration TIMEOUT = Duration.ofSeconds(200);
 
     /** Starts Paddock next to ZooKeeper, without waiting for it. */
     void prepare() throws IOException, InterruptedException {

@@ -126,7 +126,7 @@ final class TakeoverFaultsTest {
                 }
             });
         } catch (Exception | AssertionError failure) {
-            throw new AssertionError("failed with -Dpaddock.seed=" + Applications.SEED, failure);
+            throw new AssertionError("with -Dpaddock.seed=" + Applications.SEED + ": " + failure, failure);
         }
     }
 
