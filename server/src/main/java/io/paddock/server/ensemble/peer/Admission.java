@@ -118,7 +118,7 @@ final class Admission {
             Set<Integer> unsure = new TreeSet<>(book.addresses().keySet());
             unsure.removeIf(other ->
                     answers.containsKey(other) && !answers.get(other).report().isLost());
-            if (isSomebodyStarting || others - unsure.size() < (others + 1) / 2) {
+            if (isSomebodyStarting || !isMajorityWithout(unsure)) {
                 withoutMajorityNanos = System.nanoTime();
             }
             Optional<String> obstacle = foundingObstacle(answers);
@@ -139,6 +139,15 @@ final class Admission {
             }
             TimeUnit.MILLISECONDS.sleep(ROUND_MS);
         }
+    }
+
+    /** Observers count as witnesses, but the voters need not wait for them. A single voter has no other witness. */
+    private boolean isMajorityWithout(Set<Integer> unsure) {
+        int servers = book.addresses().size() + 1;
+        Set<Integer> voters = book.voters();
+        long sureVoters =
+                voters.stream().filter(voter -> !unsure.contains(voter)).count();
+        return servers - unsure.size() > servers / 2 || (voters.size() > 1 && sureVoters > voters.size() / 2);
     }
 
     /** If no answer shows an ensemble, a silent server may have one, and servers with another list may begin one. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.PeerGuard;
+import io.paddock.raft.PeerProof;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.StartMode;
 import io.paddock.raft.Wait;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -56,6 +58,21 @@ class AdmissionTest {
                     assertThat(one.halts()).isEmpty();
                 }
             }
+        }
+    }
+
+    @Test
+    void aMajorityOfTheVotersFormsAnEnsembleWithoutItsObservers() throws Exception {
+        Map<Integer, PeerAddress> five = TestPeer.addresses(5);
+        Set<Integer> voters = Set.of(1, 2, 3);
+        try (TestPeer one = TestPeer.start(TestPeer.settings(1, "test", five, voters, PeerProof.NONE), directory, 1);
+                TestPeer two =
+                        TestPeer.start(TestPeer.settings(2, "test", five, voters, PeerProof.NONE), directory, 1)) {
+            Future<StartMode> first = admit(one, false);
+            Future<StartMode> second = admit(two, false);
+
+            assertThat(first.get(60, TimeUnit.SECONDS)).isEqualTo(StartMode.FOUNDING);
+            assertThat(second.get(60, TimeUnit.SECONDS)).isEqualTo(StartMode.FOUNDING);
         }
     }
 

@@ -61,6 +61,11 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     }
 
     static PeerSettings settings(int id, String cluster, Map<Integer, PeerAddress> all, PeerProof proof) {
+        return settings(id, cluster, all, all.keySet(), proof);
+    }
+
+    static PeerSettings settings(
+            int id, String cluster, Map<Integer, PeerAddress> all, Set<Integer> voters, PeerProof proof) {
         Map<Integer, PeerAddress> others = new HashMap<>(all);
         others.remove(id);
         return new PeerSettings(
@@ -69,7 +74,7 @@ final class TestPeer implements PeerHandler, AutoCloseable {
                 "127.0.0.1",
                 all.get(id).port(),
                 others,
-                all.keySet(),
+                voters,
                 false,
                 "",
                 PeerSettings.FRAME_BYTES_MAX,
