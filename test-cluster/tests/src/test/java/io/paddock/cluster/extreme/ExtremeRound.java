@@ -37,6 +37,7 @@ final class ExtremeRound {
     private final LocalEnsemble ensemble;
     private final int pausedWatchers;
     private final boolean mayRefuseAll;
+    private final boolean hasManySubtrees;
     private final Map<Integer, Long> errors = new ConcurrentSkipListMap<>();
     private final Map<Script, Sender> clients = new LinkedHashMap<>();
 
@@ -49,6 +50,7 @@ final class ExtremeRound {
         this.ensemble = ensemble;
         this.pausedWatchers = shape.has(Dimension.WATCHES) ? PAUSED_WATCHERS : 0;
         this.mayRefuseAll = shape.has(Dimension.IDENTITIES);
+        this.hasManySubtrees = shape.hasManySubtrees();
         for (int i = 0; i < shape.clients(); i++) {
             Script script = new Script(shape, name + "-" + i);
             int turn = name.hashCode() + (shape.usesOneServer() ? 0 : i);
@@ -79,6 +81,9 @@ final class ExtremeRound {
             runAll((script, sender) -> sender.send(script.watchesAgain()));
             runAll((script, sender) -> sender.endSession());
             inBetween.call();
+            if (hasManySubtrees) {
+                runAll(this::deleteAllAtOnce);
+            }
             runAll((script, sender) -> sender.send(script.treeDeletion()));
             runAll(ExtremeRound::deleteTheRest);
         } finally {
@@ -88,6 +93,13 @@ final class ExtremeRound {
         }
         assertThat(errors.keySet()).contains(0).isSubsetOf(ALLOWED);
         return errors;
+    }
+
+    /** The first client deletes all trees, because the requests of several clients seldom meet in one entry. */
+    private void deleteAllAtOnce(Script script, Sender sender) throws IOException, InterruptedException {
+        if (script.equals(clients.keySet().iterator().next())) {
+            sender.send(clients.keySet().stream().map(Script::recursiveRemoval));
+        }
     }
 
     private static void deleteTheRest(Script script, Sender sender) throws IOException, InterruptedException {

@@ -181,6 +181,11 @@ final class Script {
                 Operation.packed(OpCode.MULTI, checks).limit(1)));
     }
 
+    /** Returns a deletion of the tree that, unlike one by the reserved path, lets the next request follow at once. */
+    Operation recursiveRemoval() {
+        return Operation.of(KeeperRequests.removeRecursive(root, KeeperRequests.ANY));
+    }
+
     /** Returns the deletions of whole subtrees, which may be refused. Every other client uses Keeper's request. */
     Stream<Operation> treeDeletion() {
         return Stream.of(root, QUOTAS + root)

@@ -107,7 +107,12 @@ record Shape(
 
     /** Returns whether all clients use the same server, because only together they exceed its heap. */
     boolean usesOneServer() {
-        return clients == CLIENTS_WITH_SHORT_REQUESTS || extremes.equals(Set.of(IN_FLIGHT));
+        return clients == CLIENTS_WITH_SHORT_REQUESTS || hasManySubtrees();
+    }
+
+    /** Returns whether each client's tree can be deleted with one request, and all together exceed the heap. */
+    boolean hasManySubtrees() {
+        return extremes.equals(Set.of(IN_FLIGHT));
     }
 
     boolean has(Dimension dimension) {
