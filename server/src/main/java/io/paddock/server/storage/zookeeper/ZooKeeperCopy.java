@@ -45,6 +45,9 @@ public final class ZooKeeperCopy implements Closeable {
     private long appliedZxid;
     private long timeMs;
 
+    /** The last zxid that was read before the previous change of the history. */
+    private long changedAtZxid = -1;
+
     /** Receives the progress of {@link #load}. */
     public interface Progress {
         void imported(long znodes, long total);
@@ -126,11 +129,15 @@ public final class ZooKeeperCopy implements Closeable {
         apply(held.remove());
     }
 
-    /** Usually ZooKeeper truncates only transactions that are held back. */
+    /** Usually ZooKeeper truncates only transactions that are held back, and reading these again is enough. */
     private Optional<LoggedTransaction> next() throws IOException {
         try {
             return log.next();
         } catch (HistoryChangedException changed) {
+            if (log.lastZxid() == changedAtZxid) {
+                throw changed;
+            }
+            changedAtZxid = log.lastZxid();
             held.clear();
             heldBytes = 0;
             log.close();

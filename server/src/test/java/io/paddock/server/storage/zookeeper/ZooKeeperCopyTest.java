@@ -213,6 +213,23 @@ class ZooKeeperCopyTest {
     }
 
     @Test
+    void aSnapshotFromTheLeaderRequiresANewCopyAlsoAfterTransactionsWereApplied() throws IOException {
+        writeCreates(1, 2_500);
+        try (ZooKeeperCopy copy = load()) {
+            copy.follow(Integer.MAX_VALUE);
+            writeSnapshot(EPOCH_2 + 50, "/other");
+            writeCreates(EPOCH_2 + 51, 1);
+
+            assertThatThrownBy(() -> copy.follow(10_000)).isInstanceOf(HistoryChangedException.class);
+        }
+        try (ZooKeeperCopy copy = load()) {
+            assertThat(completed(copy).descendants("/"))
+                    .contains("/other", "/n" + (EPOCH_2 + 51))
+                    .doesNotContain("/n1");
+        }
+    }
+
+    @Test
     void aMissingOrDamagedLogIsRefused() throws IOException {
         writeSnapshot(10);
         writeCreates(20, 1);
