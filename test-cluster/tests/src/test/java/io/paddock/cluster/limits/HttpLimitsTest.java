@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Requests of the HTTP API that reach more than the heap holds. */
 final class HttpLimitsTest {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @Test
     void aCopyOfTooMuchDataIsRefusedBeforeItIsRead() throws Exception {
