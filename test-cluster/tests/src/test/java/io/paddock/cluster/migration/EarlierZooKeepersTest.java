@@ -69,7 +69,7 @@ final class EarlierZooKeepersTest {
         for (Machine machine : site.machines()) {
             machine.goBack();
         }
-        site.startZooKeepers(site.machines());
+        site.resumeZooKeepers();
         applications.check("back");
     }
 

@@ -114,7 +114,7 @@ final class MigratePageTest {
                 machine.assertThatZooKeeperCannotStart();
             }
         } else if (step.equals("back")) {
-            site.startZooKeepers(site.machines());
+            site.resumeZooKeepers();
         }
     }
 

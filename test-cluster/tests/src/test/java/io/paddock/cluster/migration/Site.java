@@ -21,10 +21,12 @@ final class Site {
     static final int SESSION_TIMEOUT_MS = 120_000;
 
     private final LocalEnsemble ensemble;
+    private final int majority;
     private final List<Machine> machines = new ArrayList<>();
 
-    private Site(LocalEnsemble ensemble) {
+    private Site(LocalEnsemble ensemble, int voters) {
         this.ensemble = ensemble;
+        this.majority = voters / 2 + 1;
         for (ServerProcess server : ensemble.servers()) {
             machines.add(new Machine(server, ensemble.prepareTwin(server.id(), ServerKind.PADDOCK)));
         }
@@ -48,7 +50,7 @@ final class Site {
     static void run(EnsembleSettings settings, Scenario scenario) throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
             try {
-                scenario.run(new Site(ensemble));
+                scenario.run(new Site(ensemble, settings.size() - settings.observers()));
             } catch (Exception | AssertionError failure) {
                 ensemble.keepFiles();
                 throw failure;
@@ -93,6 +95,12 @@ final class Site {
         for (Machine machine : some) {
             machine.zooKeeper().awaitServing(Deadline.in(TIMEOUT));
         }
+    }
+
+    /** Starts all ZooKeepers after going back: a majority first, so that none that is ahead meets a starting leader. */
+    void resumeZooKeepers() throws IOException, InterruptedException {
+        startZooKeepers(machines.subList(0, majority));
+        startZooKeepers(machines.subList(majority, machines.size()));
     }
 
     /** Prepares all machines and waits until they have caught up. */

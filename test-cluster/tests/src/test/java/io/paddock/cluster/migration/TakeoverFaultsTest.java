@@ -138,11 +138,9 @@ final class TakeoverFaultsTest {
         applications.bank().awaitTransfers();
         for (Machine machine : order.subList(1, 3)) {
             machine.goBack();
-            machine.zooKeeper().start();
+            site.startZooKeepers(List.of(machine));
         }
-        for (Machine machine : order) {
-            machine.zooKeeper().awaitServing(Deadline.in(TIMEOUT));
-        }
+        order.get(0).zooKeeper().awaitServing(Deadline.in(TIMEOUT));
         applications.check("back");
     }
 

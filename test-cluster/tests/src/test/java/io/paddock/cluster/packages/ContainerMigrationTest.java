@@ -141,6 +141,10 @@ final class ContainerMigrationTest {
         for (ServerProcess server : ensemble.servers()) {
             migrate(server, "back");
             server.start();
+            // A majority serves first, so that no ZooKeeper that is ahead meets a starting leader.
+            if (server.id() > ensemble.servers().size() / 2) {
+                server.awaitServing(Deadline.in(TIMEOUT));
+            }
         }
         ensemble.awaitServing();
     }
