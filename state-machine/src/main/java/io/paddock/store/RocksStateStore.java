@@ -63,6 +63,7 @@ final class RocksStateStore implements Disk {
         RocksOptions options = RocksOptions.forStore(settings);
         try {
             Files.createDirectories(directory);
+            StoreCheck.requireCurrent(directory);
             RocksDB database = RocksDB.open(options.options(), directory.toString());
             try {
                 prepareFormat(database, options, directory);

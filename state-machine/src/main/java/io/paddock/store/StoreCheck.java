@@ -1,8 +1,11 @@
 package io.paddock.store;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -59,6 +62,18 @@ public record StoreCheck(Depth depth, Pace pace) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Without the file CURRENT, RocksDB would begin an empty store, and later delete the tables. */
+    static void requireCurrent(Path store) throws IOException, RocksDBException {
+        Path current = store.resolve("CURRENT");
+        try (Stream<Path> files = Files.list(store)) {
+            if (Files.notExists(current)
+                    && files.anyMatch(file -> file.toString().endsWith(".sst"))) {
+                String damage = current + " is missing";
+                throw new RocksDBException(damage, new Status(Status.Code.Corruption, Status.SubCode.None, damage));
+            }
+        }
     }
 
     /** RocksDB reports a missing manifest, or a damaged name of it in the file CURRENT, as an error of the system. */

@@ -1,6 +1,7 @@
 package io.paddock.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.paddock.acl.Acl;
 import io.paddock.machine.StateBuilder;
@@ -74,6 +75,21 @@ class StoreCheckTest {
         assertThat(store.check(tables).orElseThrow()).contains("checksum mismatch");
         assertThat(tables.ofCheckpoint(directory.resolve("checkpoint")).orElseThrow())
                 .contains("checksum mismatch");
+    }
+
+    @Test
+    void aStoreWithoutItsFileCurrentIsDamagedAndKeepsItsFiles() throws IOException {
+        Path folder = directory.resolve("checkpoint");
+        Files.delete(folder.resolve("CURRENT"));
+        String[] before = folder.toFile().list();
+
+        for (int start = 0; start < 2; start++) {
+            Throwable failure = catchThrowable(() -> WriteBehindStore.open(folder, StoreSettings.DEFAULT, cause -> {})
+                    .close());
+            assertThat(StoreCheck.damageIn(failure)).isPresent();
+        }
+
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder(before);
     }
 
     @Test
