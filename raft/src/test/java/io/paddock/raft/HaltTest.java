@@ -110,7 +110,9 @@ class HaltTest {
             only.stop();
             damageLastByteOf(segments("log_0-").get(0), 5_000);
 
-            assertThatThrownBy(() -> only.start(StartMode.FOUNDING)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> only.start(StartMode.FOUNDING))
+                    .isInstanceOf(DamagedLogException.class)
+                    .hasMessageContaining("the log is damaged");
         }
     }
 
