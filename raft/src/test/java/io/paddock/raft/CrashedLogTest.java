@@ -8,6 +8,8 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -131,16 +133,53 @@ class CrashedLogTest {
     void aTailThatWasNeverFlushedIsCutOff() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode follower = stoppedFollower(ensemble, 50);
-            damage(log(follower).resolve("log_inprogress_0"), "e40");
+            Files.write(log(follower).resolve("log_inprogress_0"), new byte[] {9, 8, 1}, StandardOpenOption.APPEND);
 
             goOn(follower, 0, 60);
         }
     }
 
     @Test
-    void aRecordThatWasFlushedAndIsDamagedStopsTheStart() throws IOException {
+    void damageToTheLastFlushedRecordsIsNotATornTail() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode follower = stoppedFollower(ensemble, 50);
+            Path segment = log(follower).resolve("log_inprogress_0");
+            byte[] sound = Files.readAllBytes(segment);
+            byte[] flipped = sound.clone();
+            flipped[sound.length - 1] ^= 1;
+            byte[] zeroed = Arrays.copyOf(Arrays.copyOf(sound, sound.length / 2), sound.length);
+            for (byte[] damaged : List.of(flipped, zeroed, Arrays.copyOf(sound, sound.length - 1))) {
+                Files.write(segment, damaged);
+
+                assertThatThrownBy(() -> follower.start(StartMode.FOUNDING)).isInstanceOf(DamagedLogException.class);
+                assertThat(segment).hasBinaryContent(damaged);
+            }
+        }
+    }
+
+    @Test
+    void aLogThatWasTruncatedBehindAWholeRecordIsNotDamaged() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode follower = stoppedFollower(ensemble, 50);
+            Path segment = log(follower).resolve("log_inprogress_0");
+            byte[] shorter = Files.readAllBytes(segment);
+            follower.start(StartMode.FOUNDING);
+            try (PlayedLeader leader = new PlayedLeader(1, 1, CrashedLogTest::firstTerm, follower)) {
+                leader.append(51, 60, 50);
+            }
+            follower.stop();
+            assertThat(Files.size(segment)).isGreaterThan(shorter.length);
+            Files.write(segment, shorter);
+
+            goOn(follower, 0, 70);
+        }
+    }
+
+    @Test
+    void aRecordThatWasFlushedAndIsDamagedStopsTheStartAlsoWithoutTheMark() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode follower = stoppedFollower(ensemble, MANY);
+            Files.delete(log(follower).resolve("flushed"));
             damage(log(follower).resolve("log_inprogress_0"), "e40");
 
             assertThatThrownBy(() -> follower.start(StartMode.FOUNDING))

@@ -69,8 +69,11 @@ class HaltTest {
             TestNode only = ensemble.leader();
             List<String> written = RaftNodeTest.writeMany(only, "x", 10);
             only.state().persist();
+            Path mark = newestSegment().resolveSibling("flushed");
+            byte[] beforeTheWrite = Files.readAllBytes(mark);
             only.write("torn");
             only.stop();
+            Files.write(mark, beforeTheWrite);
             damageLastByteOf(newestSegment(), 0);
 
             only.start(StartMode.FOUNDING);

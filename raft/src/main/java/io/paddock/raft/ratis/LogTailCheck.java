@@ -3,6 +3,7 @@ package io.paddock.raft.ratis;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.ratis.LogFiles.Segment;
+import io.paddock.ratis.server.raftlog.segmented.FlushMark;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -18,9 +19,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>After a power loss the end of the segment that was being written may be torn: those bytes were never flushed, so
  * they were never acknowledged and may be removed. Ratis can only refuse every damage or cut at any. So the torn tail
- * is cut off here, and Ratis refuses all else. A record that the state has applied was flushed before, and so was one
- * that is followed by more records than are ever written between two flushes: if such a record is damaged, the disk has
- * lost data.
+ * is cut off here, and Ratis refuses all else. A record before the {@link FlushMark} was flushed. So was one that the
+ * state has applied, or that is followed by more records than are ever written between two flushes. If such a record is
+ * damaged, the disk has lost data.
  *
  * <p>Ratis shortens a segment first and gives it its new name then. One that ends before the index in its name was
  * shortened by a process that died in between.
@@ -88,6 +89,10 @@ final class LogTailCheck {
                 }
             }
             if (newest.last().isEmpty()) {
+                // A file that ends with a whole record before the mark was truncated for a later leader.
+                if (reader.bytes() < Math.min(FlushMark.of(newest.file()), Files.size(newest.file()))) {
+                    throw damaged(newest, reader);
+                }
                 if (reader.isDamaged()) {
                     cut(newest, reader);
                 }

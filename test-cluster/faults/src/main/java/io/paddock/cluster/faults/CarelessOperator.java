@@ -2,6 +2,7 @@ package io.paddock.cluster.faults;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -178,16 +180,23 @@ final class CarelessOperator {
         Files.writeString(config, lines);
     }
 
-    /** Flips a bit in a table, and leaves the rest to the server. */
+    /** Flips a bit in a table and later one in the log, and leaves the rest to the server. */
     void ignoreDamage() throws IOException, InterruptedException {
         servers.stop(id);
-        boolean isDamaged = TableDamage.in(victim).isPresent();
+        startDamaged(TableDamage.in(victim));
+        servers.stop(id);
+        startDamaged(LogDamage.in(victim));
+    }
+
+    private void startDamaged(Optional<Path> file) throws IOException, InterruptedException {
+        boolean isDamaged = file.isPresent();
         servers.diskReplaced(id);
         TimeUnit.MILLISECONDS.sleep(fault.lastingMs());
         int logged = read(victim.log()).length();
         servers.start(id, List.of());
         if (isDamaged && !logsBeforeServing(logged, "the store of this server is damaged")) {
-            servers.add("operators", "server " + id + " did not notice a damaged table, see " + victim.log());
+            servers.add(
+                    "operators", "server " + id + " did not notice damage in " + file.get() + ", see " + victim.log());
         } else if (isDamaged) {
             Deadline.in(TIMEOUT).await(victim + " is repaired", () -> hasLogged(logged, "it votes again"));
         }

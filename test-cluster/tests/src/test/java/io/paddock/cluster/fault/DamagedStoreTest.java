@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
@@ -119,6 +120,29 @@ final class DamagedStoreTest {
                 assertThat(read(server, "/" + damage.getKey())).isEqualTo(data(0));
             }
             FaultTrial.assertEqualDigests(ensemble);
+        });
+    }
+
+    @Test
+    void aServerWhoseLastLogEntryIsDamagedDoesNotElectOneThatLacksIt() throws Exception {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
+            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
+            ServerProcess damaged = ensemble.server(leader.id() % 3 + 1);
+            ServerProcess behind = ensemble.server(damaged.id() % 3 + 1);
+            behind.kill9();
+            createAt(leader, "/acknowledged", data(0));
+            damaged.kill9();
+            leader.kill9();
+            assertThat(LogDamage.in(damaged)).isPresent();
+            int logged = logOf(damaged).length();
+
+            behind.start();
+            damaged.start();
+            awaitLog(damaged, logged, "this server waits until the other servers elect a leader without it");
+            leader.start();
+
+            awaitLog(damaged, logged, HEALED);
+            assertThat(read(damaged, "/acknowledged")).isEqualTo(data(0));
         });
     }
 

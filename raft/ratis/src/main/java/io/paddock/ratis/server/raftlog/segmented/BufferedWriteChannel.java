@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
 
 /**
  * The file of the log's open segment, written through a buffer. It replaces Ratis' class, which asks the kernel for the file's length before each
@@ -121,12 +119,6 @@ final class BufferedWriteChannel implements Closeable {
             channel.force(false);
             forced = true;
         }
-    }
-
-    /** Flushes before it returns; Ratis calls it where {@code raft.server.log.async-flush.enabled} is set, which Paddock does not. */
-    CompletableFuture<Void> asyncFlush(ExecutorService executor) throws IOException {
-        flush();
-        return CompletableFuture.completedFuture(null);
     }
 
     /** Returns the written length of the file, without the buffer and the preallocated space. */

@@ -26,6 +26,7 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
     private static final int SUM_BYTES = Integer.BYTES;
 
     private final String name;
+    private final FlushMark mark;
     private final BufferedWriteChannel out;
     private final PureJavaCrc32C sum = new PureJavaCrc32C();
     private final long segmentBytesMax;
@@ -37,11 +38,20 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
         this.name = "SegmentedRaftLogOutputStream(" + file.getName() + ")";
         this.segmentBytesMax = segmentBytesMax;
         this.preallocatedBytes = preallocatedBytes;
-        this.out = BufferedWriteChannel.open(file, append, buffer);
-        if (!append) {
-            out.writeToChannel(SegmentedRaftLogFormat.getHeaderBytebuffer());
-            out.flush();
-            DurableNames.force(file.toPath());
+        this.mark = FlushMark.begin(file.toPath());
+        try {
+            this.out = BufferedWriteChannel.open(file, append, buffer);
+            if (append) {
+                mark.set(out.position());
+            } else {
+                out.writeToChannel(SegmentedRaftLogFormat.getHeaderBytebuffer());
+                out.flush();
+                DurableNames.force(file.toPath());
+            }
+        } catch (IOException failed) {
+            try (mark) {
+                throw failed;
+            }
         }
     }
 
@@ -67,16 +77,20 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
     /** All that was written is on disk when this returns. */
     public void flush() throws IOException {
         out.flush();
+        mark.set(out.position());
     }
 
+    /** Flushes before it returns; Ratis calls it where {@code raft.server.log.async-flush.enabled} is set, which Paddock does not. */
     CompletableFuture<Void> asyncFlush(ExecutorService executor) throws IOException {
-        return out.asyncFlush(executor);
+        flush();
+        return CompletableFuture.completedFuture(null);
     }
 
     @Override
     public void close() throws IOException {
-        try (out) {
-            out.flush();
+        try (mark;
+                out) {
+            flush();
         }
     }
 

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +40,7 @@ class BufferedWriteChannelTest {
             channel.flush();
             assertThat(content()).isEqualTo("abc");
             put(channel, "de");
-            assertThat(channel.asyncFlush(ForkJoinPool.commonPool())).isCompleted();
+            channel.flush();
             assertThat(content()).isEqualTo("abcde");
         }
     }

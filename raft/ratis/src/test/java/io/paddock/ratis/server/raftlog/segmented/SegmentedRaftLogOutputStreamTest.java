@@ -11,9 +11,11 @@ import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,6 +107,25 @@ class SegmentedRaftLogOutputStreamTest {
             damaged.write(7);
         }
         assertThatThrownBy(this::read).isInstanceOf(IOException.class).hasMessageContaining("checksum");
+    }
+
+    @Test
+    void theMarkFollowsFlushesAndBelongsToOneFile() throws IOException {
+        try (SegmentedRaftLogOutputStream out = open(false)) {
+            write(out, entry(0, 100));
+            out.write(entry(1, 100));
+            assertThat(FlushMark.of(file.toPath())).isEqualTo(119);
+            assertThat(HexFormat.of().formatHex(Files.readAllBytes(directory.resolve("flushed"))))
+                    .isEqualTo("0000000000000077" + "9b8496b3");
+        }
+        open(true).close();
+        assertThat(FlushMark.of(file.toPath())).isEqualTo(file.length());
+        assertThat(FlushMark.of(directory.resolve("log_inprogress_1"))).isZero();
+
+        SegmentedRaftLogOutputStream replacing = open(false);
+        try (replacing) {
+            assertThat(FlushMark.of(file.toPath())).isZero();
+        }
     }
 
     private static void write(SegmentedRaftLogOutputStream out, LogEntryProto entry) throws IOException {
