@@ -35,7 +35,6 @@ import io.paddock.ratis.protocol.RaftClientRequest;
 import io.paddock.ratis.protocol.RaftGroup;
 import io.paddock.ratis.protocol.RaftGroupId;
 import io.paddock.ratis.protocol.RaftPeerId;
-import io.paddock.ratis.protocol.exceptions.ChecksumException;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
@@ -560,14 +559,11 @@ public final class RaftNode implements AutoCloseable {
             try {
                 server.start();
             } catch (CompletionException | IllegalStateException e) {
-                if (rootOf(e) instanceof ChecksumException damage) {
-                    throw afterLeaving(new DamagedLogException(
-                            "the log is damaged in " + settings.logDirectory() + ": " + damage.getMessage()));
-                }
-                throw afterLeaving(new IOException(
-                        "could not start replication: " + rootOf(e).getMessage(), e));
+                IOException failed = new IOException(
+                        "could not start replication: " + rootOf(e).getMessage(), e);
+                throw StoppedLog.explain(settings, afterLeaving(failed));
             } catch (IOException e) {
-                throw afterLeaving(e);
+                throw StoppedLog.explain(settings, afterLeaving(e));
             }
         }
 

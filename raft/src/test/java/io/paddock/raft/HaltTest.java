@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -111,12 +113,29 @@ class HaltTest {
                 only.write(filling);
             }
             only.stop();
-            damageLastByteOf(segments("log_0-").get(0), 5_000);
-
-            assertThatThrownBy(() -> only.start(StartMode.FOUNDING))
-                    .isInstanceOf(DamagedLogException.class)
-                    .hasMessageContaining("the log is damaged");
+            Path oldest = segments("log_0-").get(0);
+            byte[] sound = Files.readAllBytes(oldest);
+            // The header, the length of the first record, its first tag, and a value.
+            for (int at : new int[] {0, 8, 9, sound.length - 1_000}) {
+                byte[] damaged = sound.clone();
+                damaged[at] ^= 0x55;
+                assertRefused(only, oldest, damaged);
+            }
+            assertRefused(only, oldest, Arrays.copyOf(sound, sound.length / 2));
+            Files.write(oldest, sound);
+            Path term = oldest.resolveSibling("raft-meta");
+            for (String damaged : List.of("", "term=1x\nvotedFor=1\n", "term=1\nvotedFos=1\n")) {
+                assertRefused(only, term, damaged.getBytes(StandardCharsets.UTF_8));
+            }
         }
+    }
+
+    private static void assertRefused(TestNode node, Path file, byte[] damaged) throws IOException {
+        Files.write(file, damaged);
+
+        assertThatThrownBy(() -> node.start(StartMode.FOUNDING))
+                .isInstanceOf(DamagedLogException.class)
+                .hasMessageContaining(file.toString());
     }
 
     @Test

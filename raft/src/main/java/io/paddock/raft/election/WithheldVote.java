@@ -50,7 +50,7 @@ public final class WithheldVote {
     /** Reads the state that an earlier process has left, and changes it as this start requires. Before Raft starts. */
     public void open(StartMode mode) throws IOException {
         if (Files.exists(file)) {
-            lastTermWithout = Long.parseLong(Files.readString(file).strip());
+            lastTermWithout = read();
         }
         supportsOthers = mode == StartMode.SUPPORTING;
         switch (mode) {
@@ -58,6 +58,15 @@ public final class WithheldVote {
             case RESUMING, ALONE -> drop();
             case FOUNDING, JOINING -> {}
         }
+    }
+
+    private long read() throws IOException {
+        String term = new String(Files.readAllBytes(file), StandardCharsets.US_ASCII).strip();
+        if (term.matches("[0-9]{1,18}") || term.equals(String.valueOf(NEVER))) {
+            return Long.parseLong(term);
+        }
+        LOG.warn("{} is damaged: this server does not vote until it has caught up with a leader", file);
+        return NEVER;
     }
 
     private void begin() throws IOException {

@@ -10,8 +10,10 @@ import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
 import io.paddock.ratis.server.protocol.TermIndex;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 
 /** Reads the log of a server that does not run. */
@@ -67,12 +69,55 @@ public final class StoppedLog {
     /** Returns the newest term that the server has seen, or 0. */
     public static long termOf(RaftSettings settings) throws IOException {
         Path file = settings.logDirectory().resolve(TERM_FILE);
+        if (!Files.exists(file)) {
+            return 0;
+        }
         Properties stored = new Properties();
-        stored.load(new StringReader(Files.exists(file) ? Files.readString(file) : ""));
         try {
-            return Long.parseLong(stored.getProperty("term", "0").strip());
-        } catch (NumberFormatException damaged) {
-            throw new IOException(file + " is damaged", damaged);
+            stored.load(new StringReader(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+            String term = stored.getProperty("term", "");
+            if (stored.containsKey("votedFor")) {
+                return Long.parseLong(term.strip());
+            }
+        } catch (IllegalArgumentException unreadable) {
+            throw new DamagedLogException(file + " is damaged: " + unreadable.getMessage());
+        }
+        throw new DamagedLogException(file + " is damaged: it lacks the vote");
+    }
+
+    /**
+     * Looks for the reason why Ratis has failed to start. Ratis reports damage with the same exceptions as other failures.
+     *
+     * @return a {@link DamagedLogException} if the files are damaged, and otherwise {@code failure}
+     */
+    public static IOException explain(RaftSettings settings, IOException failure) {
+        try {
+            List<LogFiles.Segment> segments = LogFiles.segments(settings.logDirectory());
+            if (termOf(settings) == 0 && !segments.isEmpty()) {
+                throw new DamagedLogException("the term of the log is missing in "
+                        + settings.logDirectory().resolve(TERM_FILE));
+            }
+            for (int i = 0; i + 1 < segments.size(); i++) {
+                requireWhole(segments.get(i), segments.get(i + 1).first() - 1);
+            }
+        } catch (DamagedLogException damage) {
+            damage.addSuppressed(failure);
+            return damage;
+        } catch (IOException unreadable) {
+            failure.addSuppressed(unreadable);
+        }
+        return failure;
+    }
+
+    private static void requireWhole(LogFiles.Segment segment, long last) throws IOException {
+        try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
+            while (reader.next()) {
+                // Only its end matters.
+            }
+            if (reader.isDamaged() || reader.lastIndex() != last) {
+                throw new DamagedLogException("the log is damaged: " + segment.file() + " is readable up to entry "
+                        + reader.lastIndex() + ", and the next file begins with entry " + (last + 1));
+            }
         }
     }
 }

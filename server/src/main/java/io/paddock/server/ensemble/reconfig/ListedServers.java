@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The {@code server.N} lines that this server has now and had earlier. The log contains the addresses that members had when they joined. If the
@@ -26,6 +28,7 @@ import java.util.function.Supplier;
  */
 public final class ListedServers {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ListedServers.class);
     private static final String FILE = "listed-servers";
     private static final int LINES_PER_SERVER_MAX = 20;
 
@@ -91,15 +94,21 @@ public final class ListedServers {
 
     private static Map<Integer, List<EnsembleMember>> read(Path file) throws IOException {
         Map<Integer, List<EnsembleMember>> lines = new TreeMap<>();
-        for (String line : Files.readAllLines(file)) {
+        String stored = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        boolean isDamaged = false;
+        for (String line : stored.lines().toList()) {
             int equals = line.indexOf('=');
             try {
                 int id = Integer.parseInt(line.substring(0, Math.max(0, equals)));
-                lines.computeIfAbsent(id, unknown -> new ArrayList<>())
-                        .add(EnsembleMember.parse(id, line.substring(equals + 1)));
-            } catch (IllegalArgumentException damaged) {
-                throw new IOException(file + " is damaged at '" + line + "': delete the file", damaged);
+                EnsembleMember member = EnsembleMember.parse(id, line.substring(equals + 1));
+                lines.computeIfAbsent(id, unknown -> new ArrayList<>()).add(member);
+            } catch (IllegalArgumentException unreadable) {
+                isDamaged = true;
             }
+        }
+        if (isDamaged) {
+            LOG.warn("{} is damaged: forgetting the earlier addresses that are not readable", file);
+            DurableFiles.replace(file, text(lines).getBytes(StandardCharsets.UTF_8));
         }
         return lines;
     }

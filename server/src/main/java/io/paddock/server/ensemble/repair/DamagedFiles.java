@@ -21,7 +21,9 @@ record DamagedFiles(DataDirectory data) {
 
     /** Returns the damage that this or an earlier start has noted. */
     Optional<String> noted() throws IOException {
-        return Files.exists(note()) ? Optional.of(Files.readString(note()).strip()) : Optional.empty();
+        return Files.exists(note())
+                ? Optional.of(new String(Files.readAllBytes(note()), StandardCharsets.UTF_8).strip())
+                : Optional.empty();
     }
 
     Path note() {

@@ -177,7 +177,7 @@ public final class StoreCondition implements Membership.OwnData {
     /** Returns the reason why a server stops whose damage no other voter can repair. */
     IOException needsBackup() throws IOException {
         return new IOException("the store is damaged, and no other server has its data: " + damage.orElseThrow() + ". "
-                + restoreAdvice());
+                + restoreAdvice() + ". If you have put sound files back instead, delete " + files.note());
     }
 
     private String restoreAdvice() throws IOException {

@@ -59,7 +59,7 @@ public final class FatalEntries {
     public static FatalEntries open(Path directory, List<String> wanted, long applied, ToLongFunction<Request> costs)
             throws IOException {
         Path file = directory.resolve(SKIPPED);
-        Set<String> skipped = new LinkedHashSet<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+        Set<String> skipped = new LinkedHashSet<>(Files.exists(file) ? read(file) : List.of());
         List<String> added =
                 wanted.stream().filter(name -> !skipped.contains(name)).toList();
         for (String name : added) {
@@ -73,6 +73,20 @@ public final class FatalEntries {
             DurableFiles.replace(file, (String.join("\n", skipped) + "\n").getBytes(StandardCharsets.UTF_8));
         }
         return new FatalEntries(ApplyMarker.open(directory.resolve(MARKER)), skipped, costs);
+    }
+
+    /** Without one of the names, a replay could make this server differ from the others. */
+    private static List<String> read(Path file) throws IOException {
+        List<String> names = new String(Files.readAllBytes(file), StandardCharsets.US_ASCII)
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
+        if (!names.stream().allMatch(name -> name.matches("[0-9]{1,18}:[0-9a-f]{8}"))) {
+            throw new IOException(file + " is damaged: copy it from another server, or write each entry of"
+                    + " paddock.skipEntries into it, on a line of its own");
+        }
+        return names;
     }
 
     private static String indexIn(String name) {

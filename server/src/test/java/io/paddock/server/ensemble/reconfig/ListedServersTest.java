@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.config.EnsembleMember;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,21 @@ class ListedServersTest {
         assertThat(servers.moved().current(1, "a:1")).isEqualTo("b:11");
         assertThat(servers.moved().current(1, "a:2")).isEqualTo("b:12");
         assertThat(servers.moved().current(2, "a:1")).isEqualTo("a:1");
+    }
+
+    @Test
+    void noFlippedBitInTheFileChangesTheCurrentAddress() throws IOException {
+        start(OLD, true);
+        start(NEW, true);
+        Path file = folder.resolve("listed-servers");
+        byte[] sound = Files.readAllBytes(file);
+        for (int at = 0; at < sound.length; at++) {
+            byte[] damaged = sound.clone();
+            damaged[at] ^= (byte) (1 << (at % Byte.SIZE));
+            Files.write(file, damaged);
+
+            assertThat(start(NEW, true).current(member(NEW))).isEqualTo(member(NEW));
+        }
     }
 
     @Test

@@ -51,6 +51,13 @@ final class FatalEntriesTest {
     }
 
     @Test
+    void aDamagedListOfSkippedEntriesIsNamed() throws IOException {
+        Path file = Files.write(folder.resolve("skipped-entries"), new byte[] {'7', (byte) 0xba, 'd'});
+
+        assertThatThrownBy(() -> open(6, NAME)).hasMessageContaining(file + " is damaged");
+    }
+
+    @Test
     void onlyTheEntryWithTheNamedIndexAndChecksumIsSkipped() throws IOException {
         FatalEntries entries = open(6, NAME);
 

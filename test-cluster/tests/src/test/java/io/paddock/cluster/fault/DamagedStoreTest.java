@@ -44,7 +44,8 @@ final class DamagedStoreTest {
 
             assertThat(server.awaitExit(soon())).isEqualTo(NOT_STARTED);
             assertThat(logOf(server))
-                    .contains("Paddock cannot start: the store is damaged", "the newest backup, " + newest);
+                    .contains("Paddock cannot start: the store is damaged", "the newest backup, " + newest)
+                    .contains("delete " + server.dataFolder().resolve("store-is-damaged"));
             assertThat(current).hasContent("damaged");
         }
     }
@@ -107,6 +108,8 @@ final class DamagedStoreTest {
             damages.put("seen-servers", "paddock seen servers 1\nserver 1 17x\n");
             damages.put("CURRENT", "MANIFEST-999999\n");
             damages.put("raft-meta.conf", "damaged");
+            damages.put("raft-meta", "term=1x\nvotedFor=1\n");
+            damages.put("votes-after-term", "1x");
             for (Map.Entry<String, String> damage : damages.entrySet()) {
                 createAt(server, "/" + damage.getKey(), data(0));
                 server.stop();
