@@ -148,7 +148,7 @@ class CrashedLogTest {
             byte[] flipped = sound.clone();
             flipped[sound.length - 1] ^= 1;
             byte[] zeroed = Arrays.copyOf(Arrays.copyOf(sound, sound.length / 2), sound.length);
-            for (byte[] damaged : List.of(flipped, zeroed, Arrays.copyOf(sound, sound.length - 1))) {
+            for (byte[] damaged : List.of(flipped, zeroed, Arrays.copyOf(sound, sound.length - 1), new byte[0])) {
                 Files.write(segment, damaged);
 
                 assertThatThrownBy(() -> follower.start(StartMode.FOUNDING)).isInstanceOf(DamagedLogException.class);

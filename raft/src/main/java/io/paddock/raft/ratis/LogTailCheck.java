@@ -89,8 +89,9 @@ final class LogTailCheck {
                 }
             }
             if (newest.last().isEmpty()) {
-                // A file that ends with a whole record before the mark was truncated for a later leader.
-                if (reader.bytes() < Math.min(FlushMark.of(newest.file()), Files.size(newest.file()))) {
+                // A truncation for a later leader also ends before the mark, but with a whole record.
+                boolean endsWithRecord = reader.bytes() == Files.size(newest.file()) && reader.bytes() > 0;
+                if (reader.bytes() < FlushMark.of(newest.file()) && !endsWithRecord) {
                     throw damaged(newest, reader);
                 }
                 if (reader.isDamaged()) {

@@ -40,6 +40,7 @@ public final class FlushMark implements Closeable {
         FlushMark mark = new FlushMark(segment, channel);
         try {
             mark.set(0);
+            channel.truncate(BYTES);
             channel.force(false);
             return mark;
         } catch (IOException failed) {

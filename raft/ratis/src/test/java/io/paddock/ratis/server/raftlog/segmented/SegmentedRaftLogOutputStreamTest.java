@@ -118,6 +118,7 @@ class SegmentedRaftLogOutputStreamTest {
             assertThat(HexFormat.of().formatHex(Files.readAllBytes(directory.resolve("flushed"))))
                     .isEqualTo("0000000000000077" + "9b8496b3");
         }
+        Files.writeString(directory.resolve("flushed"), "damaged and too long");
         open(true).close();
         assertThat(FlushMark.of(file.toPath())).isEqualTo(file.length());
         assertThat(FlushMark.of(directory.resolve("log_inprogress_1"))).isZero();
