@@ -89,6 +89,7 @@ final class CountedMemoryTest {
             assertThat(write(creating(CreateForm.CONTAINER, "/some/" + i + LONG, Acl.OPEN.entries())))
                     .isZero();
         }
+        reopen();
 
         assertThat(read(new Call.GetChildren("/some", false, false))).isEqualTo(THROTTLED);
         IntStream.range(0, 20).forEach(i -> write(new Command.Delete("/some/" + i + LONG, -1)));
