@@ -80,6 +80,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private boolean isReading = true;
     private boolean isWorking;
     private boolean isTurnDue;
+    private boolean isReadOnly;
     /** Whether received requests were left for the next turn, perhaps because the client still reads earlier replies. */
     private boolean hasMore;
     /** Whether the connection closes after everything was sent. */
@@ -435,6 +436,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             case OPEN -> {
                 handshake = Optional.empty();
                 trying.countPlain(isSecure, remoteAddress());
+                isReadOnly = true;
                 opened();
             }
         }
@@ -519,10 +521,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /**
      * Closes the connection because this server no longer serves it. A client without a handshake is checked when it
      * sends one. Thread-safe.
+     *
+     * @param keepsReader whether the connection stays if it was admitted in read-only mode
      */
-    public void sendAway(String reason) {
+    void sendAway(String reason, boolean keepsReader) {
         context.executor().execute(() -> {
-            if (state != State.FRESH) {
+            if (state != State.FRESH && !(keepsReader && isReadOnly)) {
                 endAfterFlush(reason);
             }
         });

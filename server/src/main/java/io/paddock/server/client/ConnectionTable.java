@@ -90,6 +90,11 @@ public final class ConnectionTable implements ConnectedClients {
 
     @Override
     public void sendAllAway(String reason) {
-        connections.forEach(connection -> connection.sendAway(reason));
+        connections.forEach(connection -> connection.sendAway(reason, false));
+    }
+
+    /** Closes the connections from before read-only mode. Readers may connect as soon as it has begun. */
+    void sendWritersAway(String reason) {
+        connections.forEach(connection -> connection.sendAway(reason, true));
     }
 }

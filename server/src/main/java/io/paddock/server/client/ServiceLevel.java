@@ -51,7 +51,7 @@ public final class ServiceLevel {
     private void serveReaders(long aloneMs) {
         if (aloneMs > Math.max(READ_ONLY_AFTER_MS, settings.tickTimeMs()) && gate.beginReadOnly()) {
             LOG.info("no leader for {} ms: this server is read-only until it finds one", aloneMs);
-            gate.connections().sendAllAway("this server has become read-only");
+            gate.connections().sendWritersAway("this server has become read-only");
         }
         if (gate.isReadOnly()) {
             gate.connections().closeSilent();

@@ -322,6 +322,29 @@ class ServerGateTest {
     }
 
     @Test
+    void aReaderThatConnectsWhileReadOnlyModeBeginsStays() {
+        EmbeddedChannel writer = connect();
+        leadership.leaderChanged(OptionalInt.empty());
+        assertThat(gate.beginReadOnly()).isTrue();
+        EmbeddedChannel reader = new EmbeddedChannel(new ClientConnection(gate));
+        ByteBuf hello = handshake(0, 0, OneServer.password(0));
+        reader.writeInbound(hello.setBoolean(hello.writerIndex() - 1, true));
+        reader.runPendingTasks();
+        assertThat(sentBytes(reader)).isPositive();
+
+        gate.connections().sendWritersAway("this server has become read-only");
+        List.of(writer, reader).forEach(EmbeddedChannel::runPendingTasks);
+
+        assertThat(writer.isOpen()).isFalse();
+        assertThat(reader.isOpen()).isTrue();
+
+        gate.connections().sendAllAway("this server has left read-only mode");
+        reader.runPendingTasks();
+
+        assertThat(reader.isOpen()).isFalse();
+    }
+
+    @Test
     void aConnectionBeforeItsHandshakeStaysOpenWhenClientsAreDisconnected() {
         EmbeddedChannel silent = new EmbeddedChannel(new ClientConnection(gate));
 
