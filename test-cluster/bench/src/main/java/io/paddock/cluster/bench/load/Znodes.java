@@ -11,7 +11,9 @@ import org.apache.zookeeper.ZooKeeper;
 
 /** Creates the znodes of {@link Application}s. */
 final class Znodes {
-    private static final int MULTI_BYTES = 500_000;
+    /** ZooKeeper keeps its last 500 requests on the heap, in addition to the tree. */
+    private static final int MULTI_BYTES = 90_000;
+
     private static final int PART_BYTES = 150;
 
     private Znodes() {}
