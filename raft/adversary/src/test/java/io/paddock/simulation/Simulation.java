@@ -1,10 +1,8 @@
 package io.paddock.simulation;
 
 import io.paddock.simulation.SimulatedThread.State;
-import io.paddock.simulation.boot.Machine;
 import io.paddock.simulation.boot.Turn;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -19,10 +17,9 @@ import java.util.function.UnaryOperator;
  * <p>A thread that blocks chooses the next one. A thread that is not simulated calls {@link #run}; only the running
  * simulated thread calls the other methods.
  */
-public final class Simulation implements Machine {
+public final class Simulation {
 
     private static final long SWITCH_NANOS = 2_000;
-    private static final long LOOK_NANOS = 20;
     private static final long SWITCHES_MAX = 50_000_000;
     /** A killed thread that does not end is abandoned after this many steps. */
     private static final int STEPS_MAX = 1_000_000;
@@ -79,7 +76,7 @@ public final class Simulation implements Machine {
                 },
                 "script");
         SimulatedThread begun = register(first, world);
-        Turn.use(this);
+        Turn.use(new SimulatedJvm(this, agenda, locks, threads, copier));
         Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
             if (!current.isKilled) {
                 onUncaught.accept(current.toString(), thrown);
@@ -112,10 +109,14 @@ public final class Simulation implements Machine {
     /** Starts a thread in a process. */
     public void begin(SimulatedProcess process, String name, Runnable task) {
         Thread thread = new Thread(task, name);
-        register(thread, process);
-        runnable.add(threads.get(thread));
         thread.setDaemon(true);
+        start(thread, process);
+    }
+
+    void start(Thread thread, SimulatedProcess process) {
+        SimulatedThread begun = register(thread, process);
         thread.start();
+        runnable.add(begun);
     }
 
     private SimulatedThread register(Thread thread, SimulatedProcess process) {
@@ -145,6 +146,10 @@ public final class Simulation implements Machine {
                 abort(fault);
             }
         });
+    }
+
+    SimulatedThread current() {
+        return current;
     }
 
     /** The process of the calling thread. */
@@ -241,7 +246,7 @@ public final class Simulation implements Machine {
     // Turns
 
     /** Blocks the caller for {@code nanos}, or without a limit if they are negative. */
-    private void block(State how, long nanos) {
+    void block(State how, long nanos) {
         SimulatedThread self = current;
         self.state = how;
         self.blocks++;
@@ -256,7 +261,7 @@ public final class Simulation implements Machine {
         passOn(self);
     }
 
-    private void wake(SimulatedThread thread) {
+    void wake(SimulatedThread thread) {
         if (thread.state != State.RUNNABLE && thread.state != State.ENDED && !thread.process.isDead) {
             thread.state = State.RUNNABLE;
             thread.blocks++;
@@ -335,24 +340,14 @@ public final class Simulation implements Machine {
         }
     }
 
-    @Override
-    public void begin(Thread thread) {
-        if (threads.containsKey(thread)) {
-            Turn.await();
-            remind(current);
-        }
-    }
-
-    @Override
-    public void end() {
-        if (current.thread != Thread.currentThread()) {
-            return;
-        }
-        leave();
+    /** Blocks a new thread until it is chosen. */
+    void awaitFirstTurn() {
+        Turn.await();
+        remind(current);
     }
 
     /** Removes the calling thread, which has ended or is abandoned, and passes its turn on. */
-    private void leave() {
+    void leave() {
         SimulatedThread self = current;
         self.state = State.ENDED;
         threads.remove(self.thread);
@@ -376,7 +371,7 @@ public final class Simulation implements Machine {
         Turn.pass(current.thread);
     }
 
-    @Override
+    /** Another thread may get the turn here. */
     public void point() {
         if (current.isQuiet || --pointsLeft > 0 || isUnwinding(1) || current.pins > 0) {
             return;
@@ -389,27 +384,13 @@ public final class Simulation implements Machine {
         }
     }
 
-    @Override
-    public void yieldTurn() {
+    void yieldTurn() {
         checkAlive();
         runnable.add(current);
         passOn(current);
     }
 
-    // Time
-
-    @Override
-    public long nanoTime() {
-        agenda.pass(current.isQuiet ? 0 : LOOK_NANOS);
-        return current.process.nanoTime(agenda.now());
-    }
-
-    @Override
-    public long currentTimeMillis() {
-        return current.process.currentTimeMillis(agenda.now());
-    }
-
-    @Override
+    /** Like {@link Thread#sleep}, by the clock of the caller's process. */
     public void sleep(long nanos) throws InterruptedException {
         checkAlive();
         throwIfInterrupted();
@@ -420,172 +401,17 @@ public final class Simulation implements Machine {
         } while (agenda.now() < end);
     }
 
-    private void throwIfInterrupted() throws InterruptedException {
+    /** Whether the caller was interrupted. */
+    public boolean isInterrupted() {
+        SimulatedThread known = threads.get(Thread.currentThread());
+        return known != null && known.isInterrupted;
+    }
+
+    void throwIfInterrupted() throws InterruptedException {
         if (current.isInterrupted) {
             current.isInterrupted = false;
             throw new InterruptedException();
         }
-    }
-
-    // Locks
-
-    @Override
-    public void enter(Object monitor) {
-        if (current.isQuiet) {
-            return;
-        }
-        checkAlive();
-        point();
-        enter(monitor, 1);
-    }
-
-    private void enter(Object monitor, int count) {
-        SimulatedThread self = current;
-        while (!locks.tryEnter(monitor, self, count)) {
-            locks.queue(monitor, self);
-            block(State.ENTERING, -1);
-        }
-    }
-
-    @Override
-    public void exit(Object monitor) {
-        if (current.isQuiet) {
-            return;
-        }
-        wakeIfAny(locks.exit(monitor, current, 1));
-        point();
-    }
-
-    private void wakeIfAny(SimulatedThread thread) {
-        if (thread != null) {
-            wake(thread);
-        }
-    }
-
-    @Override
-    public void wait(Object monitor, long nanos) throws InterruptedException {
-        checkAlive();
-        SimulatedThread self = current;
-        int count = locks.count(monitor, self);
-        throwIfInterrupted();
-        locks.await(monitor, self);
-        wakeIfAny(locks.exit(monitor, self, count));
-        block(State.WAITING, nanos < 0 ? -1 : self.process.trueNanos(nanos));
-        locks.stopWaiting(monitor, self);
-        enter(monitor, count);
-        throwIfInterrupted();
-    }
-
-    @Override
-    public void notify(Object monitor, boolean isForAll) {
-        SimulatedThread woken;
-        do {
-            woken = locks.notified(monitor);
-            wakeIfAny(woken);
-        } while (isForAll && woken != null);
-    }
-
-    @Override
-    public void park(long nanos) {
-        checkAlive();
-        SimulatedThread self = current;
-        if (!self.hasPermit && !self.isInterrupted) {
-            block(State.PARKED, nanos < 0 ? -1 : self.process.trueNanos(nanos));
-        }
-        self.hasPermit = false;
-    }
-
-    @Override
-    public void unpark(Thread thread) {
-        SimulatedThread known = threads.get(thread);
-        if (known != null) {
-            known.hasPermit = true;
-            if (known.state == State.PARKED) {
-                wake(known);
-            }
-        }
-    }
-
-    // Threads
-
-    @Override
-    public void start(Thread thread) {
-        checkAlive();
-        SimulatedThread begun = register(thread, current.process);
-        thread.start();
-        runnable.add(begun);
-    }
-
-    @Override
-    public void join(Thread thread, long nanos) throws InterruptedException {
-        checkAlive();
-        throwIfInterrupted();
-        if (threads.containsKey(thread)) {
-            SimulatedThread self = current;
-            locks.tryEnter(thread, self, 1);
-            locks.await(thread, self);
-            locks.exit(thread, self, 1);
-            block(State.WAITING, nanos < 0 ? -1 : self.process.trueNanos(nanos));
-            locks.stopWaiting(thread, self);
-            throwIfInterrupted();
-        }
-    }
-
-    @Override
-    public void interrupt(Thread thread) {
-        SimulatedThread known = threads.get(thread);
-        if (known != null) {
-            known.isInterrupted = true;
-            if (known.state != State.ENTERING) {
-                wake(known);
-            }
-        }
-    }
-
-    @Override
-    public boolean isInterrupted(Thread thread, boolean isCleared) {
-        SimulatedThread known = threads.get(thread);
-        boolean was = known != null && known.isInterrupted;
-        if (isCleared && was) {
-            known.isInterrupted = false;
-        }
-        return was;
-    }
-
-    @Override
-    public boolean isAlive(Thread thread) {
-        return threads.containsKey(thread);
-    }
-
-    @Override
-    public Thread.State stateOf(Thread thread) {
-        SimulatedThread known = threads.get(thread);
-        if (known == null) {
-            return thread.getState();
-        }
-        return known.state == State.RUNNABLE ? Thread.State.RUNNABLE : Thread.State.TIMED_WAITING;
-    }
-
-    @Override
-    public Map<Thread, StackTraceElement[]> allThreads() {
-        Map<Thread, StackTraceElement[]> all = new LinkedHashMap<>();
-        current.process.threads.forEach(known -> all.put(known.thread, new StackTraceElement[0]));
-        return all;
-    }
-
-    @Override
-    public void pin(int more) {
-        current.pins += more;
-    }
-
-    @Override
-    public Object own(Object shared) {
-        return current.process.own.computeIfAbsent(shared, copier);
-    }
-
-    @Override
-    public void exitProcess(int status) {
-        halt("exit " + status);
     }
 
     /** Stops the caller's process like {@link System#exit}. The script closes its files and connections. */

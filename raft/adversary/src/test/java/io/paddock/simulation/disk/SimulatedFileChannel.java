@@ -35,7 +35,7 @@ final class SimulatedFileChannel extends FileChannel {
         if (!isOpen()) {
             throw new ClosedChannelException();
         }
-        if (disk.simulation.isInterrupted(Thread.currentThread(), false)) {
+        if (disk.simulation.isInterrupted()) {
             close();
             throw new ClosedByInterruptException();
         }
