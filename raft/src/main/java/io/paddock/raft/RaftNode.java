@@ -1,45 +1,32 @@
 package io.paddock.raft;
 
 import io.paddock.raft.append.FollowerReports;
-import io.paddock.raft.append.SocketRpcFactory;
-import io.paddock.raft.append.SocketRpcType;
 import io.paddock.raft.election.AdapterEvents;
 import io.paddock.raft.election.ElectionPause;
 import io.paddock.raft.election.LeaderChanges;
-import io.paddock.raft.election.LeaderFailureDetector;
 import io.paddock.raft.election.RoleMonitor;
 import io.paddock.raft.election.WithheldVote;
 import io.paddock.raft.ratis.LogVolume;
 import io.paddock.raft.ratis.MembersChange;
-import io.paddock.raft.ratis.RatisAdapter;
-import io.paddock.raft.ratis.RatisSettings;
-import io.paddock.raft.ratis.RatisShutdown;
 import io.paddock.raft.ratis.RatisStatus;
 import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.raft.ratis.SnapshotInstallation;
 import io.paddock.raft.ratis.SnapshotMaker;
-import io.paddock.raft.ratis.SnapshotOffers;
 import io.paddock.raft.ratis.SnapshotTrigger;
 import io.paddock.raft.ratis.SoleMember;
 import io.paddock.raft.ratis.StartupCheck;
 import io.paddock.raft.ratis.StoppedLog;
-import io.paddock.raft.transport.Following;
-import io.paddock.raft.transport.PeerHandlers;
-import io.paddock.raft.transport.SocketRpc;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
 import io.paddock.ratis.protocol.ClientId;
 import io.paddock.ratis.protocol.Message;
 import io.paddock.ratis.protocol.RaftClientAsynchronousProtocol;
 import io.paddock.ratis.protocol.RaftClientReply;
 import io.paddock.ratis.protocol.RaftClientRequest;
-import io.paddock.ratis.protocol.RaftGroup;
 import io.paddock.ratis.protocol.RaftGroupId;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
-import io.paddock.ratis.server.impl.InlineCommit;
-import io.paddock.ratis.server.storage.RaftStorage;
 import io.paddock.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import io.paddock.ratis.util.LifeCycle;
 import java.io.IOException;
@@ -48,7 +35,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -69,7 +55,6 @@ public final class RaftNode implements AutoCloseable {
     /** A server with more entries left to apply would not serve for a while if it became the leader. */
     private static final long UNAPPLIED_MAX = 1_000;
 
-    private static final long CLOSE_TIMEOUT_S = 5;
     /** For the entry that is being applied; the process would have to end otherwise. */
     private static final long RESTART_TIMEOUT_S = 60;
 
@@ -81,7 +66,7 @@ public final class RaftNode implements AutoCloseable {
     private final FatalHandler fatal;
     private final MembershipCallbacks witness;
     private final LogVolume volume;
-    private final AdapterEvents events;
+    private final RatisRun.Parts runParts;
     private final SnapshotMaker snapshotMaker;
     private final SnapshotInstallation installation;
     private final RoleMonitor roleWatch;
@@ -94,7 +79,7 @@ public final class RaftNode implements AutoCloseable {
     private final AtomicLong calls = new AtomicLong();
     private final AtomicBoolean halted = new AtomicBoolean();
     /** The last run of Ratis that has started. While Ratis restarts, other threads still read the previous one. */
-    private volatile Run run;
+    private volatile RatisRun run;
 
     private volatile RaftStatus lastStatus = RaftStatus.NONE;
     private volatile boolean isOutside;
@@ -132,7 +117,9 @@ public final class RaftNode implements AutoCloseable {
                 settings.timeouts(), state, this::division, client, calls::incrementAndGet, reports::priorityOf);
         this.vote = new WithheldVote(settings.storageDirectory());
         this.installation = new SnapshotInstallation(snapshots, source, roleWatch::wake);
-        this.events = new AdapterEvents(roleWatch, trigger, witness);
+        AdapterEvents events = new AdapterEvents(roleWatch, trigger, witness);
+        this.runParts = new RatisRun.Parts(
+                settings, state, snapshots, volume, this.fatal, events, reports, installation, witness, vote);
     }
 
     /** Another one for each run of each server: Ratis takes what has the client and the number of an earlier request for that request. */
@@ -172,7 +159,7 @@ public final class RaftNode implements AutoCloseable {
         enter(mode);
         SoleMember sole = new SoleMember(settings, state, snapshots, witness);
         if (isDue(sole, mode)) {
-            run.leave(CLOSE_TIMEOUT_S);
+            run.leave();
             sole.write();
             enter(mode);
         }
@@ -189,33 +176,17 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private void enter(StartMode mode) throws IOException {
-        Run next = new Run(mode);
+        RatisRun next = new RatisRun(runParts, mode, this::priority);
         next.start();
         run = next;
         if ((isOutside || vote.isWithheld())
-                && next.division.getInfo().getLifeCycleState().isRunning()) {
+                && next.division().getInfo().getLifeCycleState().isRunning()) {
             pauseElections(true);
         }
     }
 
-    /** Counts only where there is no history. An observer that is alone in its configuration never stands for election. */
-    private List<RaftMember> firstMembers(StartMode mode) {
-        return switch (mode) {
-            case FOUNDING, REJOINING, SUPPORTING, RESUMING, ALONE -> settings.members();
-            case JOINING -> settings.self().observer() ? List.of(settings.self()) : List.of();
-        };
-    }
-
-    private static Throwable rootOf(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root;
-    }
-
     RaftServer.Division division() {
-        return run.division;
+        return run.division();
     }
 
     /**
@@ -227,7 +198,7 @@ public final class RaftNode implements AutoCloseable {
             throw new IllegalArgumentException("expected an entry of at most "
                     + settings.limits().entryBytesMax() + " bytes but got " + entry.length);
         }
-        RaftServer.Division division = run.division;
+        RaftServer.Division division = run.division();
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(client)
                 .setServerId(division.getId())
@@ -256,13 +227,13 @@ public final class RaftNode implements AutoCloseable {
 
     /** Returns the network's round trip that a write of this server waits for, in ns, or 0 if it is unknown. */
     public long roundTripNanos() {
-        Run current = run;
+        RatisRun current = run;
         if (current == null) {
             return 0;
         }
-        return current.division.getInfo().isLeader()
+        return current.division().getInfo().isLeader()
                 ? reports.majorityRoundTripNanos()
-                : current.following.roundTripNanos();
+                : current.following().roundTripNanos();
     }
 
     /** The leader, as far as this server knows. */
@@ -320,7 +291,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Elections that this server began because it knew its leader to be gone. */
     int promptElections() {
-        return run.lostLeader.elections();
+        return run.lostLeader().elections();
     }
 
     /** Whether this server starts no elections, because the others have removed it. */
@@ -330,7 +301,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Elections that other servers wanted to begin early, and that this one refused. */
     int promptElectionsRefused() {
-        return run.lostLeader.refusals();
+        return run.lostLeader().refusals();
     }
 
     /** How replication stands; {@link RaftStatus#NONE} before {@link #start}. */
@@ -359,7 +330,9 @@ public final class RaftNode implements AutoCloseable {
             hasEnded = false;
         } else if (hasEnded && witness.isDisputed()) {
             hasEnded = false;
-        } else if (!hasEnded && !division().getInfo().isLeader() && installation.isFetched(run.offers.committed())) {
+        } else if (!hasEnded
+                && !division().getInfo().isLeader()
+                && installation.isFetched(run.offers().committed())) {
             enterAgain("has fetched a snapshot: restarting replication from it");
             witness.membersChanged(members());
         } else if (isOutside && division().getInfo().getLeaderId() != null) {
@@ -444,7 +417,7 @@ public final class RaftNode implements AutoCloseable {
     /** Returns whether this server has regained its vote. The role thread. */
     boolean voteAgainIfCaughtUp() {
         try {
-            if (vote.endIfCaughtUp(division(), run.adapter.applied(), run.following)) {
+            if (vote.endIfCaughtUp(division(), run.adapter().applied(), run.following())) {
                 witness.guard().caughtUp();
                 pauseElections(isOutside);
             }
@@ -456,6 +429,11 @@ public final class RaftNode implements AutoCloseable {
 
     private void pauseElections(boolean isPause) throws IOException {
         new ElectionPause(division(), client, calls.incrementAndGet()).run(isPause);
+    }
+
+    /** Returns 0 while this server could not lead at once. */
+    private int priority(RatisRun asked) {
+        return !hasPriority || vote.isWithheld() || asked.unapplied() > UNAPPLIED_MAX ? 0 : state.leaderPriority();
     }
 
     /** From now on this server does not get the leadership for its priority, because it is stopping or damaged. */
@@ -494,7 +472,7 @@ public final class RaftNode implements AutoCloseable {
     /** The snapshot thread. */
     private void makeSnapshot() throws IOException, InterruptedException {
         if (volume.isSnapshotDue()) {
-            snapshotMaker.make(run.server, division(), run.adapter, client, calls.incrementAndGet());
+            snapshotMaker.make(run.server(), division(), run.adapter(), client, calls.incrementAndGet());
         }
     }
 
@@ -510,77 +488,6 @@ public final class RaftNode implements AutoCloseable {
         }
         roleWatch.stop();
         trigger.stop();
-        run.leave(CLOSE_TIMEOUT_S);
-    }
-
-    /** One run of Ratis, from its start until it is closed. */
-    private final class Run {
-        private final RatisAdapter adapter;
-        private final RaftServer server;
-        private final RaftServer.Division division;
-        private final LeaderFailureDetector lostLeader;
-        private final SnapshotOffers offers;
-        private final Following following;
-
-        Run(StartMode mode) throws IOException {
-            LogPosition begin = new StartupCheck(settings, state, snapshots).run();
-            adapter = new RatisAdapter(state, volume, fatal, events);
-            adapter.beginAt(begin);
-            server = RaftServer.newBuilder()
-                    .setServerId(RatisTypes.peerId(settings.serverId()))
-                    .setGroup(RaftGroup.valueOf(group, RatisTypes.peers(firstMembers(mode))))
-                    .setOption(RaftStorage.StartupOption.RECOVER)
-                    .setStateMachine(adapter)
-                    .setProperties(SocketRpcType.selectedIn(RatisSettings.properties(settings)))
-                    .setParameters(SocketRpcFactory.Transport.of(settings).asParameters(state, reports))
-                    .build();
-            division = server.getDivision(group);
-            SocketRpc rpc = (SocketRpc) server.getServerRpc();
-            lostLeader = new LeaderFailureDetector(
-                    server, division, rpc, settings.timeouts().electionMaxMs(), fatal);
-            offers = new SnapshotOffers(server, division, adapter, installation, witness);
-            following = new Following(index -> InlineCommit.commitInFollower(division, index), this::priority);
-            rpc.answerWith(new PeerHandlers(
-                    lostLeader,
-                    offers::answer,
-                    candidate -> vote.answer(server, division, candidate),
-                    witness.guard(),
-                    following));
-        }
-
-        /** Returns 0 while this server could not lead at once. */
-        private int priority() {
-            long unapplied = division.getRaftLog().getLastCommittedIndex()
-                    - adapter.applied().index();
-            return !hasPriority || vote.isWithheld() || unapplied > UNAPPLIED_MAX ? 0 : state.leaderPriority();
-        }
-
-        void start() throws IOException {
-            try {
-                server.start();
-            } catch (CompletionException | IllegalStateException e) {
-                IOException failed = new IOException(
-                        "could not start replication: " + rootOf(e).getMessage(), e);
-                throw StoppedLog.explain(settings, afterLeaving(failed));
-            } catch (IOException e) {
-                throw StoppedLog.explain(settings, afterLeaving(e));
-            }
-        }
-
-        /** Closes Ratis and returns the reason, also if closing fails. */
-        IOException afterLeaving(IOException reason) {
-            try {
-                leave(CLOSE_TIMEOUT_S);
-            } catch (IOException | RuntimeException second) {
-                reason.addSuppressed(second);
-            }
-            return reason;
-        }
-
-        void leave(long timeoutS) throws IOException {
-            adapter.expectClose();
-            lostLeader.close();
-            new RatisShutdown(server, timeoutS).close();
-        }
+        run.leave();
     }
 }

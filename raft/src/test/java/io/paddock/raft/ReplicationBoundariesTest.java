@@ -20,9 +20,7 @@ class ReplicationBoundariesTest {
             .that()
             .resideInAPackage("io.paddock.raft")
             .and()
-            .doNotHaveSimpleName("RaftNode")
-            .and()
-            .haveNameNotMatching(".*\\.RaftNode\\$.*")
+            .haveNameNotMatching(".*\\.(RaftNode|RatisRun)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.paddock.raft.*..", "io.paddock.ratis..");

@@ -1,0 +1,167 @@
+package io.paddock.raft;
+
+import io.paddock.raft.append.FollowerReports;
+import io.paddock.raft.append.SocketRpcFactory;
+import io.paddock.raft.append.SocketRpcType;
+import io.paddock.raft.election.AdapterEvents;
+import io.paddock.raft.election.LeaderFailureDetector;
+import io.paddock.raft.election.WithheldVote;
+import io.paddock.raft.ratis.LogVolume;
+import io.paddock.raft.ratis.RatisAdapter;
+import io.paddock.raft.ratis.RatisSettings;
+import io.paddock.raft.ratis.RatisShutdown;
+import io.paddock.raft.ratis.RatisTypes;
+import io.paddock.raft.ratis.SnapshotInstallation;
+import io.paddock.raft.ratis.SnapshotOffers;
+import io.paddock.raft.ratis.StartupCheck;
+import io.paddock.raft.ratis.StoppedLog;
+import io.paddock.raft.transport.Following;
+import io.paddock.raft.transport.PeerHandlers;
+import io.paddock.raft.transport.SocketRpc;
+import io.paddock.ratis.protocol.RaftGroup;
+import io.paddock.ratis.protocol.RaftGroupId;
+import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.server.impl.InlineCommit;
+import io.paddock.ratis.server.storage.RaftStorage;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.ToIntFunction;
+
+/** One run of Ratis, from its start until it is closed. A {@link RaftNode} restarts Ratis for some changes. Thread-safe. */
+final class RatisRun {
+
+    private static final long CLOSE_TIMEOUT_S = 5;
+
+    /** The parts that all runs of a server share. */
+    record Parts(
+            RaftSettings settings,
+            ReplicatedState state,
+            SnapshotFiles snapshots,
+            LogVolume volume,
+            FatalHandler fatal,
+            AdapterEvents events,
+            FollowerReports reports,
+            SnapshotInstallation installation,
+            MembershipCallbacks witness,
+            WithheldVote vote) {}
+
+    private final RaftSettings settings;
+    private final RatisAdapter adapter;
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final LeaderFailureDetector lostLeader;
+    private final SnapshotOffers offers;
+    private final Following following;
+
+    /**
+     * Checks the files on disk and prepares Ratis.
+     *
+     * @param priority returns the priority for the leadership that this server reports to its leader
+     */
+    RatisRun(Parts parts, StartMode mode, ToIntFunction<RatisRun> priority) throws IOException {
+        settings = parts.settings();
+        RaftGroupId group = RaftGroupId.valueOf(settings.groupId());
+        LogPosition begin = new StartupCheck(settings, parts.state(), parts.snapshots()).run();
+        adapter = new RatisAdapter(parts.state(), parts.volume(), parts.fatal(), parts.events());
+        adapter.beginAt(begin);
+        server = RaftServer.newBuilder()
+                .setServerId(RatisTypes.peerId(settings.serverId()))
+                .setGroup(RaftGroup.valueOf(group, RatisTypes.peers(firstMembers(settings, mode))))
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .setStateMachine(adapter)
+                .setProperties(SocketRpcType.selectedIn(RatisSettings.properties(settings)))
+                .setParameters(SocketRpcFactory.Transport.of(settings).asParameters(parts.state(), parts.reports()))
+                .build();
+        division = server.getDivision(group);
+        SocketRpc rpc = (SocketRpc) server.getServerRpc();
+        lostLeader = new LeaderFailureDetector(
+                server, division, rpc, settings.timeouts().electionMaxMs(), parts.fatal());
+        offers = new SnapshotOffers(server, division, adapter, parts.installation(), parts.witness());
+        following =
+                new Following(index -> InlineCommit.commitInFollower(division, index), () -> priority.applyAsInt(this));
+        rpc.answerWith(new PeerHandlers(
+                lostLeader,
+                offers::answer,
+                candidate -> parts.vote().answer(server, division, candidate),
+                parts.witness().guard(),
+                following));
+    }
+
+    void start() throws IOException {
+        try {
+            server.start();
+        } catch (CompletionException | IllegalStateException e) {
+            IOException failed =
+                    new IOException("could not start replication: " + rootOf(e).getMessage(), e);
+            throw StoppedLog.explain(settings, afterLeaving(failed));
+        } catch (IOException e) {
+            throw StoppedLog.explain(settings, afterLeaving(e));
+        }
+    }
+
+    /** Counts only where there is no history. An observer that is alone in its configuration never stands for election. */
+    private static List<RaftMember> firstMembers(RaftSettings settings, StartMode mode) {
+        return switch (mode) {
+            case FOUNDING, REJOINING, SUPPORTING, RESUMING, ALONE -> settings.members();
+            case JOINING -> settings.self().observer() ? List.of(settings.self()) : List.of();
+        };
+    }
+
+    private static Throwable rootOf(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        return root;
+    }
+
+    RatisAdapter adapter() {
+        return adapter;
+    }
+
+    RaftServer server() {
+        return server;
+    }
+
+    RaftServer.Division division() {
+        return division;
+    }
+
+    LeaderFailureDetector lostLeader() {
+        return lostLeader;
+    }
+
+    SnapshotOffers offers() {
+        return offers;
+    }
+
+    Following following() {
+        return following;
+    }
+
+    /** Returns the number of committed entries that are not applied yet. */
+    long unapplied() {
+        return division.getRaftLog().getLastCommittedIndex() - adapter.applied().index();
+    }
+
+    /** Closes Ratis and returns the reason, also if closing fails. */
+    IOException afterLeaving(IOException reason) {
+        try {
+            leave();
+        } catch (IOException | RuntimeException second) {
+            reason.addSuppressed(second);
+        }
+        return reason;
+    }
+
+    void leave() throws IOException {
+        leave(CLOSE_TIMEOUT_S);
+    }
+
+    void leave(long timeoutS) throws IOException {
+        adapter.expectClose();
+        lostLeader.close();
+        new RatisShutdown(server, timeoutS).close();
+    }
+}
