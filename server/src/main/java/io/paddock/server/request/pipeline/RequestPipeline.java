@@ -3,7 +3,6 @@ package io.paddock.server.request.pipeline;
 import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
-import io.paddock.budget.HeldMemory;
 import io.paddock.command.Command;
 import io.paddock.outcome.Change;
 import io.paddock.outcome.ErrorCode;
@@ -16,7 +15,6 @@ import io.paddock.server.request.Room;
 import io.paddock.server.request.UnloadedRecords;
 import io.paddock.server.request.read.ClientReads;
 import io.paddock.server.request.read.LongReplies;
-import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OpCode;
 import io.paddock.server.request.wire.Outbox;
@@ -30,7 +28,6 @@ import io.paddock.tree.Bytes;
 import io.paddock.watch.WatchTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -373,21 +370,8 @@ public final class RequestPipeline implements ConnectedClient {
             link.closeAfterFlush("the session has " + (outcome.error() == ErrorCode.SESSION_MOVED ? "moved" : "ended"));
             return;
         }
-        if (write.call() instanceof Call.Reconfig reconfig && outcome.error() == ErrorCode.OK) {
-            parts.ensemble()
-                    .change(reconfig, write.identities(), last -> loop().execute(() -> endReconfig(write, last)));
-            return;
-        }
-        if (write.call() instanceof Call.Operate operate && outcome.error() == ErrorCode.OK) {
-            // The request keeps its memory, because its data may still go through the log.
-            PendingRequest operation = write.withCall(operate);
-            write.hold(HeldMemory.NONE);
-            parts.operator()
-                    .run(
-                            operate,
-                            sessionId,
-                            write.identities(),
-                            next -> loop().execute(() -> endOperation(operation, next)));
+        if (outcome.error() == ErrorCode.OK && OperatorRequests.isOne(write)) {
+            new OperatorRequests(parts, this, link).begin(write);
             return;
         }
         answer(write, outcome.zxid(), WriteReplies.frame(write, outcome));
@@ -396,61 +380,6 @@ public final class RequestPipeline implements ConnectedClient {
         } else if (write.opCode() == OpCode.RECONFIG) {
             loop().execute(link::opened);
         }
-    }
-
-    /**
-     * Sends the final write of a reconfig through the log. No later request was taken meanwhile. Only for the event
-     * loop.
-     */
-    private void endReconfig(PendingRequest reconfig, Optional<Command> last) {
-        if (last.isEmpty()) {
-            link.closeAfterFlush("the outcome of its reconfig is unknown");
-            return;
-        }
-        take(List.of(new PendingRequest(
-                this, reconfig.xid(), reconfig.opCode(), new Call.Write(last.get()), reconfig.identities(), 0)));
-    }
-
-    /** Continues a request on a reserved path. No later request was taken meanwhile. Only for the event loop. */
-    private void endOperation(PendingRequest operation, OperatorActions.Next next) {
-        if (next instanceof OperatorActions.Write write) {
-            PendingRequest admitted = new PendingRequest(
-                    this,
-                    operation.xid(),
-                    operation.opCode(),
-                    new Call.Write(write.command()),
-                    write.identities(),
-                    operation.bytes());
-            admitted.hold(operation.memory());
-            take(List.of(admitted));
-        } else {
-            reply(operation, (OperatorActions.Answer) next);
-        }
-        link.opened();
-        flush();
-    }
-
-    private void reply(PendingRequest operation, OperatorActions.Answer answer) {
-        parts.state().lock().lockShared();
-        try {
-            if (!isClosed) {
-                long zxid = parts.state().zxid();
-                Outcome outcome = new Outcome(zxid, answer.error(), result(operation, answer), List.of(), 0);
-                answer(operation, zxid, WriteReplies.frame(operation, outcome));
-            }
-            operation.memory().release();
-        } finally {
-            parts.state().lock().unlockShared();
-        }
-    }
-
-    private static Result result(PendingRequest operation, OperatorActions.Answer answer) {
-        if (answer.error() != ErrorCode.OK) {
-            return Result.None.INSTANCE;
-        }
-        return ((Call.Operate) operation.call()).request().isReading()
-                ? new Result.Data(answer.data(), ServerFeatures.statOf(answer.data()))
-                : new Result.Stated(ServerFeatures.statOf(Bytes.NULL));
     }
 
     private void connected(Outcome outcome) {
