@@ -82,11 +82,6 @@ public final class MemoryBudget {
         return bytes() >= bytesMax;
     }
 
-    /** Returns whether this much more would leave three quarters of the budget free. */
-    public boolean hasPlenty(long bytes) {
-        return bytes() + bytes < bytesMax / PARTS * 2;
-    }
-
     /** Returns whether the budget is used up, and short requests have taken the part that long ones leave free. */
     public boolean isCrowded() {
         return shared.get() > bytesMax / PARTS && isFull();

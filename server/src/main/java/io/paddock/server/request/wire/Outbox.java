@@ -21,8 +21,6 @@ public final class Outbox {
     private static final int FIRST_BYTES = 512;
     /** The maximum size of a portion while there are long parts. */
     private static final int PORTION_BYTES = 32 << 10;
-    /** The same while the budget has plenty of room: fewer system calls. Such a portion is counted until it is sent. */
-    private static final int LARGE_PORTION_BYTES = 256 << 10;
     /** With less room than this, a portion is full. The shortest piece of a long part fits into more. */
     private static final int ROOM_BYTES_MIN = 64;
 
@@ -211,9 +209,7 @@ public final class Outbox {
     @GuardedBy("this")
     private ByteBuf takePortion() {
         long longBytes = longParts.bytes();
-        boolean isLarge = longBytes > PORTION_BYTES && budget.hasPlenty(LARGE_PORTION_BYTES);
-        int size = isLarge ? LARGE_PORTION_BYTES : PORTION_BYTES;
-        ByteBuf portion = allocator.directBuffer(size, size);
+        ByteBuf portion = allocator.directBuffer(PORTION_BYTES, PORTION_BYTES);
         while (portion.writableBytes() >= ROOM_BYTES_MIN && !longParts.isEmpty()) {
             int before = longParts.place() - waiting.readerIndex();
             if (before > 0) {
@@ -229,7 +225,6 @@ public final class Outbox {
             waiting = Unpooled.EMPTY_BUFFER;
         }
         hasMore = waiting.isReadable() || !longParts.isEmpty();
-        sendingBytes = isLarge ? size : 0;
         count();
         budget.release(longBytes - longParts.bytes());
         return portion;

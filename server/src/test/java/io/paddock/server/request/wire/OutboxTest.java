@@ -183,22 +183,17 @@ class OutboxTest {
     }
 
     @Test
-    void largePortionsNeedPlentyOfMemoryAndCountUntilTheyAreSent() {
-        MemoryBudget ample = new MemoryBudget(64 << 20);
-        Outbox roomy = new Outbox(allocator, ample);
-        roomy.append(out -> {
-            out.data(Bytes.of(new byte[100_000]));
+    void theEndOfAFrameLeavesWithItsLongPart() {
+        outbox.append(out -> {
+            out.data(Bytes.of(new byte[50_000]));
             out.number(2);
         });
 
-        ByteBuf portion = roomy.take();
+        int length = taken(outbox).length + taken(outbox).length;
 
-        assertThat(portion.readableBytes()).isEqualTo(100_000 + 3 * Integer.BYTES);
-        assertThat(roomy.hasMore()).isFalse();
-        assertThat(ample.bytes()).isEqualTo(portion.capacity());
-        portion.release();
-        roomy.sent();
-        assertThat(ample.bytes()).isZero();
+        assertThat(length).isEqualTo(50_000 + 3 * Integer.BYTES);
+        assertThat(outbox.hasMore()).isFalse();
+        assertThat(budget.bytes()).isZero();
     }
 
     /** A client may read thousands of znodes in one request, and each is short. */
