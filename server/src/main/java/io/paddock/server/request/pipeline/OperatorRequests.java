@@ -5,6 +5,7 @@ import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.outcome.Result;
+import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.wire.Call;
@@ -13,6 +14,8 @@ import io.paddock.tree.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Runs a reconfig or a request on a reserved path, after the state machine has checked the client's rights. The
@@ -21,13 +24,23 @@ import java.util.concurrent.Executor;
 final class OperatorRequests {
 
     private final SharedParts parts;
-    private final RequestPipeline pipeline;
+    private final ConnectedClient client;
     private final ClientLink link;
+    private final Consumer<List<PendingRequest>> take;
+    private final BooleanSupplier isClosed;
 
-    OperatorRequests(SharedParts parts, RequestPipeline pipeline, ClientLink link) {
+    /** @param take sends writes of the client through the log */
+    OperatorRequests(
+            SharedParts parts,
+            ConnectedClient client,
+            ClientLink link,
+            Consumer<List<PendingRequest>> take,
+            BooleanSupplier isClosed) {
         this.parts = parts;
-        this.pipeline = pipeline;
+        this.client = client;
         this.link = link;
+        this.take = take;
+        this.isClosed = isClosed;
     }
 
     /** Returns whether the request has more to do after its way through the log. */
@@ -37,7 +50,7 @@ final class OperatorRequests {
 
     /** Starts the work of the request. Only for the apply thread. */
     void begin(PendingRequest request) {
-        Executor loop = pipeline.loop();
+        Executor loop = client.loop();
         if (request.call() instanceof Call.Reconfig reconfig) {
             parts.ensemble()
                     .change(reconfig, request.identities(), last -> loop.execute(() -> endReconfig(request, last)));
@@ -50,7 +63,7 @@ final class OperatorRequests {
         parts.operator()
                 .run(
                         operate,
-                        pipeline.sessionId(),
+                        client.sessionId(),
                         request.identities(),
                         next -> loop.execute(() -> endOperation(operation, next)));
     }
@@ -61,22 +74,22 @@ final class OperatorRequests {
             link.closeAfterFlush("the outcome of its reconfig is unknown");
             return;
         }
-        pipeline.take(List.of(new PendingRequest(
-                pipeline, reconfig.xid(), reconfig.opCode(), new Call.Write(last.get()), reconfig.identities(), 0)));
+        take.accept(List.of(new PendingRequest(
+                client, reconfig.xid(), reconfig.opCode(), new Call.Write(last.get()), reconfig.identities(), 0)));
     }
 
     /** Continues a request on a reserved path. Only for the event loop. */
     private void endOperation(PendingRequest operation, OperatorActions.Next next) {
         if (next instanceof OperatorActions.Write write) {
             PendingRequest admitted = new PendingRequest(
-                    pipeline,
+                    client,
                     operation.xid(),
                     operation.opCode(),
                     new Call.Write(write.command()),
                     write.identities(),
                     operation.bytes());
             admitted.hold(operation.memory());
-            pipeline.take(List.of(admitted));
+            take.accept(List.of(admitted));
         } else {
             reply(operation, (OperatorActions.Answer) next);
         }
@@ -87,10 +100,10 @@ final class OperatorRequests {
     private void reply(PendingRequest operation, OperatorActions.Answer answer) {
         parts.state().lock().lockShared();
         try {
-            if (!pipeline.isClosed()) {
+            if (!isClosed.getAsBoolean()) {
                 long zxid = parts.state().zxid();
                 Outcome outcome = new Outcome(zxid, answer.error(), result(operation, answer), List.of(), 0);
-                pipeline.answer(operation, zxid, WriteReplies.frame(operation, outcome));
+                client.answer(operation, zxid, WriteReplies.frame(operation, outcome));
             }
             operation.memory().release();
         } finally {

@@ -371,7 +371,7 @@ public final class RequestPipeline implements ConnectedClient {
             return;
         }
         if (outcome.error() == ErrorCode.OK && OperatorRequests.isOne(write)) {
-            new OperatorRequests(parts, this, link).begin(write);
+            new OperatorRequests(parts, this, link, this::take, this::isClosed).begin(write);
             return;
         }
         answer(write, outcome.zxid(), WriteReplies.frame(write, outcome));
