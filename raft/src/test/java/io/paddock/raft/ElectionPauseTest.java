@@ -25,4 +25,16 @@ final class ElectionPauseTest {
                     .doesNotThrowAnyException();
         }
     }
+
+    /** This happens when a removed server hears of a leader that is adding it again. */
+    @Test
+    void aServerThatIsNoMemberYetHasNoElectionsToResume() throws Exception {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
+            RaftServer.Division division =
+                    ensemble.startJoining(TestEnsemble.member(2, false)).raft().division();
+
+            assertThatCode(() -> new ElectionPause(division, ClientId.randomId(), 1).run(false))
+                    .doesNotThrowAnyException();
+        }
+    }
 }

@@ -7,6 +7,7 @@ import io.paddock.ratis.protocol.RaftClientReply;
 import io.paddock.ratis.protocol.RaftGroupId;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.util.LifeCycle;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -37,6 +38,10 @@ public final class ElectionPause {
      * @throws IOException if Raft is running and refuses the change
      */
     public void run(boolean isPause) throws IOException {
+        if (!isPause && division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
+            // Ratis refuses both changes until a leader has added this server, so elections are not paused.
+            return;
+        }
         RaftPeerId self = division.getId();
         RaftGroupId group = division.getGroup().getGroupId();
         LeaderElectionManagementRequest request = isPause
