@@ -116,6 +116,29 @@ class MembersTest {
     }
 
     @Test
+    void anAddedObserverKeepsFollowingAfterAChangeHasFailed() throws Exception {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
+            List<String> written = new ArrayList<>(RaftNodeTest.writeMany(ensemble.leader(), "x", 5));
+            RaftMember observer = TestEnsemble.member(2, true);
+            List<RaftMember> withObserver = new ArrayList<>(ensemble.members());
+            withObserver.add(observer);
+            ensemble.startJoining(observer);
+            change(ensemble, ensemble.members(), withObserver);
+            ensemble.awaitEverywhere(written);
+            List<RaftMember> withSilent = new ArrayList<>(withObserver);
+            withSilent.add(TestEnsemble.member(3, false));
+
+            assertThat(set(ensemble.leader(), withObserver, withSilent)).isEqualTo(MembersOutcome.NEW_SERVER_SILENT);
+
+            assertThat(ensemble.leader().raft().status().peers())
+                    .extracting(PeerState::id)
+                    .containsExactly(2);
+            written.addAll(RaftNodeTest.writeMany(ensemble.leader(), "y", 5));
+            ensemble.awaitEverywhere(written);
+        }
+    }
+
+    @Test
     void aVoterThatBecomesAnObserverOutlivesTheLeader() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             TestNode first = ensemble.leader();

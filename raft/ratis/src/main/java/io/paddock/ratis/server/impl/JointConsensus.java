@@ -49,6 +49,20 @@ final class JointConsensus {
         return leader.addSenders$ratis(added, nextIndex, isCaughtUp);
     }
 
+    /**
+     * Checks whether the new servers of a change have caught up. Ratis takes an observer that this leader has added
+     * earlier for one of them, and stops sending to it if the change fails.
+     */
+    static void checkStaging(LeaderStateImpl leader) {
+        if (leader.inStagingState()) {
+            RaftConfigurationImpl members = leader.server.getRaftConf();
+            leader.getLogAppenders()
+                    .filter(appender -> members.containsInConf(appender.getFollowerId(), RaftPeerRole.LISTENER))
+                    .forEach(appender -> ((FollowerInfoImpl) appender.getFollower()).catchUp());
+        }
+        leader.checkStaging$ratis();
+    }
+
     /** Whether a server may lead: old voters may until the change is committed. */
     static boolean containsInConf(RaftConfigurationImpl members, RaftPeerId id, RaftPeerRole... roles) {
         return members.containsInConf(id, roles) || members.containsInOldConf(id);
