@@ -2,6 +2,7 @@ package io.paddock.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.ratis.server.RaftServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -251,6 +252,33 @@ class MembersTest {
             assertThat(removed.halts()).isEmpty();
             Wait.until("it is a member again", () -> removed.raft().isMember());
         }
+    }
+
+    @Test
+    void aLeaderRemovesItselfWhileItOffersASnapshot() throws Exception {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 2, 1, TestEnsemble.SMALL).start()) {
+            TestNode leader = ensemble.leader();
+            ensemble.node(3).stop();
+            List<String> written = new ArrayList<>(SnapshotTest.writeUntilPurged(leader, 20));
+            RaftServer.Division leading = leader.raft().division();
+            List<RaftMember> fewer = without(ensemble.members(), leader);
+
+            change(ensemble, ensemble.members(), fewer);
+            awaitRestartOfRaft(leader, leading);
+
+            ensemble.node(3).start(StartMode.FOUNDING);
+            change(ensemble, fewer, ensemble.members());
+            written.addAll(RaftNodeTest.writeMany(ensemble.leading(), "y", 5));
+            ensemble.awaitEverywhere(written);
+            assertThat(leader.halts()).isEmpty();
+        }
+    }
+
+    private static void awaitRestartOfRaft(TestNode node, RaftServer.Division before) {
+        Wait.until(
+                "Raft to restart",
+                () -> node.raft().division() != before || !node.halts().isEmpty());
+        assertThat(node.halts()).isEmpty();
     }
 
     @Test

@@ -136,7 +136,7 @@ class SnapshotTest {
      * Writes at least enough entries for {@code segments} files of the log, and continues until more than half of them
      * are purged, because the log is purged only after a snapshot.
      */
-    private static List<String> writeUntilPurged(TestNode leader, int segments) {
+    static List<String> writeUntilPurged(TestNode leader, int segments) {
         List<String> written = new ArrayList<>();
         String filling = "y".repeat(4_000);
         Wait.until(() -> "the purge; " + leader.raft().status() + " halts " + leader.halts(), () -> {
