@@ -23,12 +23,6 @@ public interface MembershipCallbacks {
      */
     boolean confirmsRemoval();
 
-    /**
-     * Returns whether some servers report that this one is a member and others that it is not, because some have not applied its removal yet.
-     * The server then asks again before it decides. May block likewise.
-     */
-    boolean isDisputed();
-
     /** Returns whether another server reports that this one is a member of its ensemble. May block likewise. */
     boolean confirmsMembership();
 

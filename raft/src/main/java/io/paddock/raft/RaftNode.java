@@ -2,7 +2,6 @@ package io.paddock.raft;
 
 import io.paddock.raft.append.FollowerReports;
 import io.paddock.raft.election.AdapterEvents;
-import io.paddock.raft.election.ElectionPause;
 import io.paddock.raft.election.LeaderChanges;
 import io.paddock.raft.election.RoleMonitor;
 import io.paddock.raft.election.WithheldVote;
@@ -177,12 +176,9 @@ public final class RaftNode implements AutoCloseable {
 
     private void enter(StartMode mode) throws IOException {
         RatisRun next = new RatisRun(runParts, mode, this::priority);
+        next.pauseElections(isOutside || vote.isWithheld());
         next.start();
         run = next;
-        if ((isOutside || vote.isWithheld())
-                && next.division().getInfo().getLifeCycleState().isRunning()) {
-            pauseElections(true);
-        }
     }
 
     RaftServer.Division division() {
@@ -328,7 +324,8 @@ public final class RaftNode implements AutoCloseable {
         } else if (hasEnded && wasRemoved()) {
             enterAgain("was removed from the ensemble: waiting to be added again");
             hasEnded = false;
-        } else if (hasEnded && witness.isDisputed()) {
+        } else if (hasEnded && division().getInfo().isCandidate()) {
+            enterAgain("was refused as a candidate, but its removal is not confirmed: restarting replication");
             hasEnded = false;
         } else if (!hasEnded
                 && !division().getInfo().isLeader()
@@ -406,12 +403,8 @@ public final class RaftNode implements AutoCloseable {
 
     private void comeBack() {
         LOG.info("server {} has a leader again", settings.serverId());
-        try {
-            isOutside = false;
-            pauseElections(vote.isWithheld());
-        } catch (IOException e) {
-            fatal.halt("could not rejoin the ensemble", e);
-        }
+        isOutside = false;
+        run.pauseElections(vote.isWithheld());
     }
 
     /** Returns whether this server has regained its vote. The role thread. */
@@ -419,16 +412,12 @@ public final class RaftNode implements AutoCloseable {
         try {
             if (vote.endIfCaughtUp(division(), run.adapter().applied(), run.following())) {
                 witness.guard().caughtUp();
-                pauseElections(isOutside);
+                run.pauseElections(isOutside);
             }
         } catch (IOException e) {
             fatal.halt("could not record that this server votes again", e);
         }
         return !vote.isWithheld();
-    }
-
-    private void pauseElections(boolean isPause) throws IOException {
-        new ElectionPause(division(), client, calls.incrementAndGet()).run(isPause);
     }
 
     /** Returns 0 while this server could not lead at once. */

@@ -22,6 +22,7 @@ import io.paddock.ratis.protocol.RaftGroup;
 import io.paddock.ratis.protocol.RaftGroupId;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.impl.InlineCommit;
+import io.paddock.ratis.server.impl.RaftServerImpl;
 import io.paddock.ratis.server.storage.RaftStorage;
 import java.io.IOException;
 import java.util.List;
@@ -114,6 +115,11 @@ final class RatisRun {
             root = root.getCause();
         }
         return root;
+    }
+
+    /** Keeps this server from starting elections, or permits them. Unlike Ratis' request for it, this works in every state. */
+    void pauseElections(boolean isPaused) {
+        ((RaftServerImpl) division).getRole().setLeaderElectionPause(isPaused);
     }
 
     RatisAdapter adapter() {

@@ -254,6 +254,24 @@ class MembersTest {
         }
     }
 
+    /** The network can fail between the leader's refusal and the question to the other servers. */
+    @Test
+    void aRemovedServerKeepsRunningUntilOthersConfirmItsRemoval() throws Exception {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+            ensemble.awaitEverywhere(RaftNodeTest.writeMany(ensemble.leader(), "x", 5));
+            TestNode removed = ensemble.follower();
+            removed.stop();
+            change(ensemble, ensemble.members(), without(ensemble.members(), removed));
+
+            removed.start(StartMode.FOUNDING);
+            awaitRestartOfRaft(removed, removed.raft().division());
+            removed.setReportedAsRemoved(true);
+
+            Wait.until("the removed server to know it", () -> !removed.raft().isMember());
+            assertThat(removed.halts()).isEmpty();
+        }
+    }
+
     @Test
     void aLeaderRemovesItselfWhileItOffersASnapshot() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 2, 1, TestEnsemble.SMALL).start()) {

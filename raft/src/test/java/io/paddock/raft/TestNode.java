@@ -59,11 +59,6 @@ public final class TestNode implements MembershipCallbacks, AutoCloseable {
     }
 
     @Override
-    public boolean isDisputed() {
-        return false;
-    }
-
-    @Override
     public boolean confirmsMembership() {
         return false;
     }

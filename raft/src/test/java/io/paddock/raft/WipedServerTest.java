@@ -2,6 +2,7 @@ package io.paddock.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.ratis.server.impl.RaftServerImpl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,6 +78,22 @@ class WipedServerTest {
             try (PlayedLeader candidate = new PlayedLeader(2, 7, WipedServerTest::termOf, wiped)) {
                 assertThat(candidate.stand(5)).isFalse();
             }
+        }
+    }
+
+    /** Ratis starts elections as soon as a leader has added the server, which may be before it has caught up. */
+    @Test
+    void aWipedServerThatWaitsToBeAddedHasItsElectionsPaused() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode wiped = ensemble.node(3);
+            wiped.start(StartMode.REJOINING);
+            wiped.stop();
+
+            wiped.start(StartMode.JOINING);
+
+            assertThat(wiped.raft().isMember()).isFalse();
+            assertThat(((RaftServerImpl) wiped.raft().division()).getRole().pauseLeaderElection)
+                    .isTrue();
         }
     }
 

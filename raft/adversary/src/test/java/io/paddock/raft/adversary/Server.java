@@ -228,6 +228,7 @@ final class Server implements MembershipCallbacks {
         simulation.checkAlive();
         note("halts: " + reason + ": " + cause);
         if (!trouble.hasFailed()) {
+            note("has these threads:" + process.describeThreads());
             ledger.violated(this + " halts though its disk works: " + reason + ": " + cause);
         }
         simulation.halt(reason);
@@ -309,11 +310,6 @@ final class Server implements MembershipCallbacks {
     @Override
     public boolean confirmsRemoval() {
         return othersWho(true) == 0 && othersWho(false) > 0;
-    }
-
-    @Override
-    public boolean isDisputed() {
-        return othersWho(true) > 0 && othersWho(false) > 0;
     }
 
     @Override

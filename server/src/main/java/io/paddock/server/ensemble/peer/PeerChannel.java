@@ -238,11 +238,6 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
     }
 
     @Override
-    public boolean isDisputed() {
-        return standings().containsAll(List.of(Standing.STRANGER, Standing.MEMBER));
-    }
-
-    @Override
     public boolean confirmsMembership() {
         return standings().contains(Standing.MEMBER);
     }

@@ -171,10 +171,8 @@ class PeerChannelTest {
             one.standing(Standing.STRANGER);
             assertThat(three.channel().confirmsRemoval()).isTrue();
             assertThat(three.channel().confirmsMembership()).isFalse();
-            assertThat(three.channel().isDisputed()).isFalse();
             two.standing(Standing.MEMBER);
             assertThat(three.channel().confirmsMembership()).isTrue();
-            assertThat(three.channel().isDisputed()).isTrue();
             assertThat(three.channel().confirmsRemoval()).isFalse();
         }
     }
