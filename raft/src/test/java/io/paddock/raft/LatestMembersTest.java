@@ -45,6 +45,41 @@ class LatestMembersTest {
     }
 
     @Test
+    void membersThatReplaceEntriesOfAnEarlierLeaderCount() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode follower = ensemble.node(3);
+            follower.start(StartMode.FOUNDING);
+            List<RaftMember> fewer = follower.settings().members().subList(1, 3);
+            try (PlayedLeader earlier = new PlayedLeader(1, 1, LatestMembersTest::termOf, follower);
+                    PlayedLeader later = new PlayedLeader(2, 2, index -> index < 3 ? 1 : 2, follower)) {
+                earlier.append(0, 5, 0);
+
+                later.appendMembers(3, fewer);
+
+                assertThat(follower.raft().members()).isEqualTo(fewer);
+            }
+        }
+    }
+
+    @Test
+    void membersThatALaterLeaderReplacesDoNotCount() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode follower = ensemble.node(3);
+            follower.start(StartMode.FOUNDING);
+            List<RaftMember> all = follower.settings().members();
+            try (PlayedLeader earlier = new PlayedLeader(1, 1, LatestMembersTest::termOf, follower);
+                    PlayedLeader later = new PlayedLeader(2, 2, index -> index < 3 ? 1 : 2, follower)) {
+                earlier.append(0, 4, 0);
+                earlier.appendMembers(5, List.of(all.get(0), all.get(2)));
+
+                later.append(2, 3, 0);
+
+                assertThat(follower.raft().members()).isEqualTo(all);
+            }
+        }
+    }
+
+    @Test
     void aServerThatCannotStoreItsMembersStops() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode node = ensemble.node(1);

@@ -37,6 +37,8 @@ class AdversaryTest {
             Fault.HEAR_LEADER_LATE,
             "FlushedAppend",
             Fault.REPEAT_ENTRIES,
+            "LatestMembers",
+            Fault.CHANGE_MEMBERS,
             "FollowerProgress",
             Fault.WIPE,
             UnsafeEarlyCommit.LEADERS_FLUSH,

@@ -1,5 +1,6 @@
 package io.paddock.raft.adversary;
 
+import io.paddock.raft.MembersInUse;
 import io.paddock.raft.RaftMember;
 import io.paddock.simulation.Timeline;
 import io.paddock.simulation.disk.Marks;
@@ -9,7 +10,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Records the actions of all servers and checks Raft's guarantees. */
@@ -25,6 +28,7 @@ final class Ledger {
     private final Map<Long, Applied> applied = new HashMap<>();
     private final Map<Integer, Long> places = new HashMap<>();
     private final Map<Long, Integer> leaders = new HashMap<>();
+    private final NavigableMap<Long, List<RaftMember>> committedMembers = new TreeMap<>();
     private final Set<Set<Integer>> electorates = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
     private long newest;
@@ -85,6 +89,19 @@ final class Ledger {
         Set<Integer> voters = new TreeSet<>();
         members.stream().filter(member -> !member.observer()).forEach(member -> voters.add(member.id()));
         electorates.add(voters);
+    }
+
+    /** Called when a server applies an entry with members. */
+    void appliedMembers(long index, List<RaftMember> members) {
+        committedMembers.put(index, members);
+    }
+
+    /** Checks that a server which applies an entry does not use members that were replaced before that entry. */
+    void uses(Server server, long index, MembersInUse used) {
+        Map.Entry<Long, List<RaftMember>> due = committedMembers.floorEntry(index);
+        if (due != null && used.index() <= index && !used.members().equals(due.getValue())) {
+            violated(server + " applies the entry at " + index + " without the members of entry " + due.getKey());
+        }
     }
 
     /** Called when a server applies an entry. */

@@ -68,15 +68,24 @@ record Plan(
             case WIPE -> directed(seed, fault, new RaftTimeouts(2_000, 4_000, 75, 300), nCopies(5, SHORT_LOG));
             // The next leader may have all entries that the follower lacks.
             case LOSE_LEADER_DURING_SNAPSHOT -> directed(seed, fault, QUICK, List.of(SHORT_LOG, SHORT_LOG, LONG_LOG));
+            // A former leader gets the change together with the entries that replace its own.
+            case CHANGE_MEMBERS -> directed(seed, Faults.Fault.HEAR_LEADER_LATE, QUICK, nCopies(5, LONG_LOG), 2);
             default -> directed(seed, fault, QUICK, nCopies(3, LONG_LOG));
         };
     }
 
     private static Plan directed(long seed, Faults.Fault fault, RaftTimeouts timeouts, List<LogLimits> limits) {
+        return directed(seed, fault, timeouts, limits, 0);
+    }
+
+    /** The last servers are outsiders. If there are any, the members change too. */
+    private static Plan directed(
+            long seed, Faults.Fault fault, RaftTimeouts timeouts, List<LogLimits> limits, int outsiders) {
+        int founders = limits.size() - outsiders;
         return new Plan(
                 seed,
-                members(1, limits.size(), limits.size()),
-                List.of(),
+                members(1, founders, founders),
+                members(founders + 1, limits.size(), limits.size()),
                 timeouts,
                 limits,
                 new Interference(400, 0.01, 16_000_000),

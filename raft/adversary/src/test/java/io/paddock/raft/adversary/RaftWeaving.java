@@ -43,6 +43,7 @@ public final class RaftWeaving implements WeavingPlan {
                 .own("TimeoutExecutor", "getInstance")
                 .revertible("RoleChange")
                 .revertible("FlushedAppend")
+                .revertible("LatestMembers")
                 .revertible("FollowerProgress");
     }
 

@@ -1,6 +1,7 @@
 package io.paddock.raft.adversary;
 
 import io.paddock.raft.LogPosition;
+import io.paddock.raft.MembersInUse;
 import io.paddock.raft.MembershipCallbacks;
 import io.paddock.raft.PeerGuard;
 import io.paddock.raft.RaftMember;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -137,6 +139,15 @@ final class Server implements MembershipCallbacks {
     /** Whether it has started. */
     boolean isStarted() {
         return isUp() && isStarted;
+    }
+
+    /** Returns the members that Raft uses here, unless it is starting or closed. */
+    Optional<MembersInUse> membersInUse() {
+        AtomicReference<Optional<MembersInUse>> members = new AtomicReference<>(Optional.empty());
+        if (isStarted()) {
+            world.simulation().quietly(() -> members.set(MembersInUse.of(raft)));
+        }
+        return members.get();
     }
 
     /**

@@ -47,6 +47,7 @@ final class SimulatedState implements ReplicatedState {
                     "expected an entry after " + store.position() + " but got " + term + "/" + index);
         }
         ledger.applied(server, term, index, entry);
+        server.membersInUse().ifPresent(members -> ledger.uses(server, index, members));
         store = store.with(term, index, ByteBuffer.wrap(entry).getInt(Integer.BYTES));
         if (random.nextInt(ENTRIES_PER_WRITE) == 0) {
             server.store(store);
@@ -55,7 +56,7 @@ final class SimulatedState implements ReplicatedState {
 
     @Override
     public void membersChanged(List<RaftMember> members, long term, long index) {
-        // The node keeps the members.
+        ledger.appliedMembers(index, members);
     }
 
     @Override

@@ -19,4 +19,10 @@ final class LatestMembers {
         }
         state.updateConfiguration$ratis(entries.subList(known, entries.size()));
     }
+
+    /**
+     * Does nothing. {@link #updateConfiguration} runs before the log is truncated: it has forgotten the members of the
+     * replaced entries already, and taken those of the new ones. Ratis would forget the new ones here.
+     */
+    static void truncate(ServerState state, long index) {}
 }
