@@ -2,6 +2,7 @@ package io.paddock.raft;
 
 import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.raft.transport.LeaderNote;
+import io.paddock.raft.transport.OfferNote;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.CommitInfoProto;
@@ -162,13 +163,26 @@ final class PlayedLeader implements Closeable {
 
     /** Notifies the follower that the log begins at {@code first} and that a snapshot contains the earlier entries. */
     InstallSnapshotReplyProto offerSnapshot(long first) throws IOException {
-        InstallSnapshotRequestProto notice = InstallSnapshotRequestProto.newBuilder()
+        return offer(notice(first, entry(0)));
+    }
+
+    /** Offers a snapshot while the log ends at {@code last}, with the members of the entry {@code changed}. */
+    InstallSnapshotReplyProto offerSnapshot(long first, long last, long changed, List<RaftMember> members)
+            throws IOException {
+        return offer(new OfferNote(last).addTo(notice(first, members(changed, members))));
+    }
+
+    private InstallSnapshotRequestProto notice(long first, LogEntryProto members) {
+        return InstallSnapshotRequestProto.newBuilder()
                 .setServerRequest(request())
                 .setLeaderTerm(term)
                 .setNotification(InstallSnapshotRequestProto.NotificationProto.newBuilder()
                         .setFirstAvailableTermIndex(position(first).toProto()))
-                .setLastRaftConfigurationLogEntryProto(entry(0))
+                .setLastRaftConfigurationLogEntryProto(members)
                 .build();
+    }
+
+    private InstallSnapshotReplyProto offer(InstallSnapshotRequestProto notice) throws IOException {
         return InstallSnapshotReplyProto.parseFrom(ask(SNAPSHOT_NOTICE, notice, ANSWER_MS));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -113,6 +114,32 @@ class SnapshotInstallationTest {
 
                 next.replicate(0, 120);
                 assertHas(follower, 120);
+            }
+        }
+    }
+
+    @Test
+    void aSnapshotThatIsNewerThanItsOfferGetsTheMembersOfALaterOffer() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            ensemble.useSources(id -> upTo(99));
+            TestNode follower = follower(ensemble);
+            List<RaftMember> all = follower.settings().members();
+            List<RaftMember> fewer = all.subList(1, 3);
+            try (PlayedLeader leader = new PlayedLeader(2, 1, SnapshotInstallationTest::termOf, follower)) {
+                leader.replicate(0, 2);
+                leader.offerSnapshot(80, 85, 0, all);
+
+                Wait.until("the snapshot", () -> {
+                    try {
+                        return PlayedLeader.hasSnapshot(leader.offerSnapshot(80, 99, 90, fewer));
+                    } catch (IOException restarting) {
+                        return false;
+                    }
+                });
+
+                assertHas(follower, 99);
+                Wait.until("Raft to run again", follower.raft()::isRunning);
+                assertThat(follower.raft().members()).isEqualTo(fewer);
             }
         }
     }

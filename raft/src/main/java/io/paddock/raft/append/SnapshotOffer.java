@@ -1,6 +1,7 @@
 package io.paddock.raft.append;
 
 import io.paddock.raft.transport.Frame;
+import io.paddock.raft.transport.OfferNote;
 import io.paddock.raft.transport.PeerLink;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import io.paddock.ratis.server.leader.FollowerInfo;
@@ -24,8 +25,9 @@ record SnapshotOffer(LogAppender appender, PeerLink link) {
     OptionalLong make(TermIndex available) throws IOException {
         FollowerInfo follower = appender.getFollower();
         follower.updateLastRpcSendTime(false);
-        InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(
-                link.call(Frame.Kind.SNAPSHOT_NOTICE, appender.newInstallSnapshotNotificationRequest(available)));
+        OfferNote note = new OfferNote(appender.getRaftLog().getNextIndex() - 1);
+        InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(link.call(
+                Frame.Kind.SNAPSHOT_NOTICE, note.addTo(appender.newInstallSnapshotNotificationRequest(available))));
         follower.updateLastRpcResponseTime();
         switch (reply.getResult()) {
             case SUCCESS, SNAPSHOT_UNAVAILABLE -> follower.setAttemptedToInstallSnapshot();

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  *     └───── failed ──────┴──── the log has brought it ─┘
  * </pre>
  *
- * <p>A leader's offer begins this, and nothing else that a leader does is needed to end it. Ratis does not know of it and accepts entries all the time.
+ * <p>A leader's offer begins this, and names the members. A snapshot that is newer than its offer may contain a change of them, so it waits for the next
+ * offer of any leader. Nothing else that a leader does is needed to end it. Ratis does not know of it and accepts entries all the time.
  * The snapshot replaces log and state while Ratis is closed, in the same way as after a crash ({@link #complete}).
  *
  * <p>Any thread; guarded by this.
@@ -50,10 +51,12 @@ public final class SnapshotInstallation {
      * A leader's log begins at an entry that this server may lack.
      *
      * @param leader its id
+     * @param term its term
      * @param first the first entry in its log
+     * @param lastIndex the last entry in its log
      * @param members the newest entry with members that it has
      */
-    record Offer(int leader, LogPosition first, LogEntryProto members) {}
+    record Offer(int leader, long term, LogPosition first, long lastIndex, LogEntryProto members) {}
 
     /** The answer to a leader. */
     enum Answer {
@@ -66,7 +69,17 @@ public final class SnapshotInstallation {
     }
 
     /** A complete snapshot in a directory that the next start would remove. */
-    private record Fetched(Path directory, LogPosition position, LogEntryProto members) {}
+    private record Fetched(Path directory, LogPosition position, Offer offer) {
+
+        /** Whether the leader had all entries of the snapshot when it named the members. */
+        boolean hasMembers() {
+            return offer.term() >= position.term() && offer.lastIndex() >= position.index();
+        }
+
+        Fetched with(Offer later) {
+            return hasMembers() ? this : new Fetched(directory, position, later);
+        }
+    }
 
     private final SnapshotFiles snapshots;
     private final CheckpointSource source;
@@ -94,6 +107,7 @@ public final class SnapshotInstallation {
 
     /** Answers an offer of the leader. This server has the same entries as the leader up to {@code held}, and perhaps beyond. */
     synchronized Answer offered(Offer offer, long held) {
+        fetched = fetched.map(waiting -> waiting.with(offer));
         long first = offer.first().index();
         if (held >= first && held >= 0) {
             return Answer.HAS_LOG;
@@ -150,7 +164,7 @@ public final class SnapshotInstallation {
         } else {
             synchronized (this) {
                 state = State.FETCHED;
-                fetched = Optional.of(new Fetched(target, position.get(), offer.members()));
+                fetched = Optional.of(new Fetched(target, position.get(), offer));
                 failedNanos = OptionalLong.empty();
             }
             onFetched.run();
@@ -175,7 +189,7 @@ public final class SnapshotInstallation {
         }
     }
 
-    /** Whether a snapshot has arrived that goes beyond {@code held}, as in {@link #offered}. One that does not is discarded. */
+    /** Whether a snapshot has arrived, with its members, that goes beyond {@code held}, as in {@link #offered}. One that does not is discarded. */
     public boolean isFetched(long held) {
         Fetched unneeded;
         synchronized (this) {
@@ -183,7 +197,7 @@ public final class SnapshotInstallation {
                 return false;
             }
             if (fetched.get().position().index() > held) {
-                return true;
+                return fetched.get().hasMembers();
             }
             unneeded = take();
             // A leader whose snapshot ends with the last entry of this log knows the term of that entry, so it can
@@ -207,15 +221,16 @@ public final class SnapshotInstallation {
     public void keep() throws IOException {
         Fetched ready;
         synchronized (this) {
-            if (fetched.isEmpty()) {
+            if (fetched.filter(Fetched::hasMembers).isEmpty()) {
                 return;
             }
             ready = take();
         }
         // A later entry with members counts as part of the snapshot: Ratis would forget it with the next entry
         // otherwise.
-        LogEntryProto members = ready.members().toBuilder()
-                .setIndex(Math.min(ready.members().getIndex(), ready.position().index()))
+        LogEntryProto offered = ready.offer().members();
+        LogEntryProto members = offered.toBuilder()
+                .setIndex(Math.min(offered.getIndex(), ready.position().index()))
                 .build();
         DurableFiles.replace(ready.directory().resolve(MEMBERS), members.toByteArray());
         snapshots.receive(ready.directory(), ready.position());

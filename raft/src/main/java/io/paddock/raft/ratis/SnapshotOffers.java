@@ -1,6 +1,7 @@
 package io.paddock.raft.ratis;
 
 import io.paddock.raft.MembershipCallbacks;
+import io.paddock.raft.transport.OfferNote;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -57,7 +58,9 @@ public final class SnapshotOffers {
         return switch (installation.offered(
                 new SnapshotInstallation.Offer(
                         RatisTypes.serverId(offer.getServerRequest().getRequestorId()),
+                        offer.getLeaderTerm(),
                         RatisTypes.position(first),
+                        OfferNote.in(offer).lastIndex(),
                         members),
                 held)) {
             case HAS_LOG -> reply(offer, heard.getTerm(), InstallSnapshotResult.ALREADY_INSTALLED, held);

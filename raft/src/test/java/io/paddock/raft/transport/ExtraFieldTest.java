@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import java.io.IOException;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,18 @@ final class ExtraFieldTest {
                 .isEqualTo(golden);
         assertThat(FollowerNote.in(AppendEntriesReplyProto.parseFrom(golden)).priority())
                 .isEqualTo(5);
+    }
+
+    @Test
+    void theNoteOfAnOfferHasFixedBytes() throws IOException {
+        byte[] golden = HexFormat.of().parseHex("c83e08");
+
+        assertThat(new OfferNote(7)
+                        .addTo(InstallSnapshotRequestProto.getDefaultInstance())
+                        .toByteArray())
+                .isEqualTo(golden);
+        assertThat(OfferNote.in(InstallSnapshotRequestProto.parseFrom(golden)).lastIndex())
+                .isEqualTo(7);
     }
 
     @Test
