@@ -23,6 +23,7 @@ import io.paddock.ratis.protocol.RaftGroupId;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.impl.InlineCommit;
 import io.paddock.ratis.server.impl.RaftServerImpl;
+import io.paddock.ratis.server.impl.RoleInfo;
 import io.paddock.ratis.server.storage.RaftStorage;
 import java.io.IOException;
 import java.util.List;
@@ -119,7 +120,16 @@ final class RatisRun {
 
     /** Keeps this server from starting elections, or permits them. Unlike Ratis' request for it, this works in every state. */
     void pauseElections(boolean isPaused) {
-        ((RaftServerImpl) division).getRole().setLeaderElectionPause(isPaused);
+        RaftServerImpl local = (RaftServerImpl) division;
+        RoleInfo role = local.getRole();
+        synchronized (local) {
+            role.setLeaderElectionPause(isPaused);
+            // A server whose time-out has passed during the pause is a candidate without an election and without a
+            // timer.
+            if (!isPaused && local.isRunning() && local.getInfo().isCandidate() && role.leaderElection.get() == null) {
+                role.startLeaderElection(local, false);
+            }
+        }
     }
 
     RatisAdapter adapter() {

@@ -97,6 +97,29 @@ class WipedServerTest {
         }
     }
 
+    /** The other server cannot be elected, because its log is shorter. */
+    @Test
+    void aWipedServerThatCatchesUpAfterItsLeaderFellSilentStandsForElection() throws Exception {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode other = ensemble.node(2);
+            TestNode wiped = ensemble.node(3);
+            other.start(StartMode.FOUNDING);
+            wiped.start(StartMode.REJOINING);
+            try (PlayedLeader ofOther = new PlayedLeader(1, 1, WipedServerTest::termOf, other);
+                    PlayedLeader ofWiped = new PlayedLeader(1, 1, WipedServerTest::termOf, wiped)) {
+                ofOther.append(0, 3, 3);
+                wiped.state().hold("e5");
+                ofWiped.append(0, 5, 5);
+                Wait.until(
+                        "the time-out", () -> wiped.raft().division().getInfo().isCandidate());
+
+                wiped.state().release();
+
+                Wait.until("the election", wiped.raft()::isLeaderReady);
+            }
+        }
+    }
+
     @Test
     void aWipedServerCatchesUpWithARealLeaderAndLeadsLater() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
