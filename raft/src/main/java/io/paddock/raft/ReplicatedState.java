@@ -83,10 +83,10 @@ public interface ReplicatedState {
     void leadershipLost();
 
     /**
-     * Called while this server's disk stalls, so that nothing is applied here, but other servers continue. Clients
-     * should connect to those. Called repeatedly.
+     * Called while nothing is applied here, because the disk stalls or no entries arrive, but other servers continue.
+     * Clients should connect to those. Called repeatedly.
      */
-    void othersGoOn();
+    void othersGoOn(String reason);
 
     /** Reports the duration of a flush of the log. Called by the log's thread. */
     default void logFlushed(long nanos) {}

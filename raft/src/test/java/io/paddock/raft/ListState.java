@@ -148,7 +148,9 @@ public final class ListState implements ReplicatedState {
     }
 
     @Override
-    public void othersGoOn() {}
+    public synchronized void othersGoOn(String reason) {
+        events.add("clients leave: " + reason);
+    }
 
     @Override
     public boolean expectsToSubmit() {

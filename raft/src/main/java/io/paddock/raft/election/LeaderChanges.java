@@ -8,6 +8,7 @@ import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.ratis.protocol.ClientId;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.server.raftlog.segmented.UnflushedEntries;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -76,11 +77,18 @@ public final class LeaderChanges {
                 // The transfer logs its outcome, and the next check of the disk repeats it if necessary.
                 CompletionStage<Boolean> unused = resign();
             }
-            case SEND_CLIENTS_AWAY -> {
-                warnOfDisk(view.flushed(), "disconnects its clients, so that they move to other servers");
-                state.othersGoOn();
-            }
+            case SEND_CLIENTS_AWAY -> sendClientsAway(view.flushed());
             case GO_ON -> lookAtPriorities(nowMs);
+        }
+    }
+
+    /** A server that was removed, is cut off or needs a snapshot flushes nothing either, although its disk works. */
+    private void sendClientsAway(long flushed) {
+        if (UnflushedEntries.areIn(division.get().getRaftLog())) {
+            warnOfDisk(flushed, "disconnects its clients, so that they move to other servers");
+            state.othersGoOn("this server's disk has stalled");
+        } else {
+            state.othersGoOn("this server does not receive the committed entries");
         }
     }
 

@@ -112,7 +112,7 @@ final class SimulatedState implements ReplicatedState {
     }
 
     @Override
-    public void othersGoOn() {
-        server.note("sends its clients away");
+    public void othersGoOn(String reason) {
+        server.note("sends its clients away: " + reason);
     }
 }

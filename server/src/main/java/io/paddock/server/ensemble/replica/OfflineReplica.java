@@ -127,7 +127,7 @@ public final class OfflineReplica implements ReplicatedState, AutoCloseable {
     public void leadershipLost() {}
 
     @Override
-    public void othersGoOn() {}
+    public void othersGoOn(String reason) {}
 
     @Override
     public void close() {

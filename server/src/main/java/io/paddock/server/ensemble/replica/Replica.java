@@ -237,8 +237,8 @@ public final class Replica implements ReplicatedState {
     }
 
     @Override
-    public void othersGoOn() {
-        listener.dropClients("this server's disk has stalled");
+    public void othersGoOn(String reason) {
+        listener.dropClients(reason);
     }
 
     @Override
