@@ -95,6 +95,11 @@ public final class ServerProcess {
         return files.log();
     }
 
+    /** Returns the last lines of the log. */
+    public String logTail() throws IOException {
+        return files.logTail();
+    }
+
     /** Returns whether a process of this server exists, even if it is paused. */
     public boolean isAlive() {
         return process.filter(Process::isAlive).isPresent();

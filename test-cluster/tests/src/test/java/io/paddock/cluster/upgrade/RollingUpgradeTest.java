@@ -145,9 +145,11 @@ final class RollingUpgradeTest {
         follower.start();
 
         assertThat(follower.awaitExit(soon())).isNotZero();
-        assertThat(follower.log()).content().contains(release.ownRefusal());
+        assertThat(logOf(follower))
+                .withFailMessage("expected '%s' in a log that ends with:%n%s", release.ownRefusal(), follower.logTail())
+                .contains(release.ownRefusal());
         soon().await(
-                        "a server logs  + release.othersRefusal() + ",
+                        "a server logs " + release.othersRefusal(),
                         () -> ensemble.servers().stream()
                                 .anyMatch(server -> logOf(server).contains(release.othersRefusal())));
 
