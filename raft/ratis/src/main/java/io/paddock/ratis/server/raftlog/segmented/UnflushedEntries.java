@@ -8,6 +8,10 @@ public final class UnflushedEntries {
 
     /** Whether the log has entries that are not flushed. */
     public static boolean areIn(RaftLog log) {
-        return ((SegmentedRaftLog) log).cache.getEndIndex() > log.getFlushIndex();
+        SegmentedRaftLogCache cache = ((SegmentedRaftLog) log).cache;
+        // Read once, unlike in the cache's getEndIndex: an append may close the segment meanwhile.
+        LogSegment open = cache.getOpenSegment();
+        long last = open == null ? cache.getLastIndexInClosedSegments() : open.getEndIndex();
+        return last > log.getFlushIndex();
     }
 }
