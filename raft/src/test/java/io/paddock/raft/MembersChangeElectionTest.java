@@ -44,6 +44,22 @@ final class MembersChangeElectionTest {
         }
     }
 
+    /** The members of a snapshot's offer count as committed in the receiver, whether they are or not. */
+    @Test
+    void aNewLeaderNeedsTheOldVotersAlsoIfTheirChangeSeemsCommitted() throws Exception {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
+            List<RaftMember> old = ensemble.members();
+            List<RaftMember> wanted = List.of(old.get(1), old.get(2), four);
+            append(ensemble, membersEntry(1, 2, wanted, old));
+            ensemble.peer(1).append(1, LAST, LAST.getIndex()).get();
+
+            LogEntryProto first = firstEntryAfterElection(ensemble);
+
+            assertThat(first.getConfigurationEntry().getOldPeersCount()).isEqualTo(3);
+            awaitMembers(ensemble, wanted);
+        }
+    }
+
     @Test
     void aNewLeaderCompletesTheChangeOfAVoterToAnObserver() throws Exception {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
@@ -172,6 +188,10 @@ final class MembersChangeElectionTest {
     private static LogEntryProto firstEntryOfNewLeader(PlayedEnsemble ensemble, List<RaftMember> wanted)
             throws Exception {
         append(ensemble, membersEntry(1, 2, wanted, ensemble.members()));
+        return firstEntryAfterElection(ensemble);
+    }
+
+    private static LogEntryProto firstEntryAfterElection(PlayedEnsemble ensemble) throws Exception {
         List<PlayedFollower> followers =
                 Stream.of(1, 2).map(id -> new PlayedFollower(ensemble.peer(id))).toList();
 

@@ -99,7 +99,7 @@ final class Ledger {
     /** Checks that a server which applies an entry does not use members that were replaced before that entry. */
     void uses(Server server, long index, MembersInUse used) {
         Map.Entry<Long, List<RaftMember>> due = committedMembers.floorEntry(index);
-        if (due != null && used.index() <= index && !used.members().equals(due.getValue())) {
+        if (due != null && used.index() < due.getKey() && !used.members().equals(due.getValue())) {
             violated(server + " applies the entry at " + index + " without the members of entry " + due.getKey());
         }
     }

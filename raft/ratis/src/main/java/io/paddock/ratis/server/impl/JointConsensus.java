@@ -23,13 +23,15 @@ final class JointConsensus {
     private JointConsensus() {}
 
     /**
-     * Puts members into the log. A new leader begins with those that it knows. If they are about to change and that is not committed, Ratis leaves the old
+     * Puts members into the log. A new leader begins with those that it knows. If they are about to change, Ratis leaves the old
      * ones out: the new voters could then commit entries while the old ones, a majority of which knows nothing of the change, elect another leader.
+     * A new leader repeats even a change that seems committed, because the members that came with a snapshot always do.
      */
     static long appendConfiguration(LeaderStateImpl leader, RaftConfigurationImpl next) {
         ServerState state = leader.server.getState();
         RaftConfigurationImpl current = state.getRaftConf();
-        if (current.isStable() || next.isTransitional() || state.isConfCommitted()) {
+        boolean beginsTerm = !leader.startupLogEntry.isInitialized();
+        if (current.isStable() || next.isTransitional() || (!beginsTerm && state.isConfCommitted())) {
             return leader.appendConfiguration$ratis(next);
         }
         return leader.appendConfiguration$ratis(RaftConfigurationImpl.newBuilder()
