@@ -24,6 +24,14 @@ public interface PeerGuard {
         return true;
     }
 
+    /**
+     * Returns whether this server has lost its data while the ensemble had more than two voters. Its log cannot show
+     * that: while it catches up, the log has the members of the past.
+     */
+    default boolean wasLostAmongMoreThanTwo() {
+        return false;
+    }
+
     /** Returns the history of this server, which goes with each request and is opaque here. Negative to send none. */
     default long history() {
         return -1;

@@ -85,7 +85,8 @@ final class RatisRun {
         rpc.answerWith(new PeerHandlers(
                 lostLeader,
                 offers::answer,
-                candidate -> parts.vote().answer(server, division, candidate),
+                candidate ->
+                        parts.vote().answer(server, division, parts.witness().guard(), candidate),
                 parts.witness().guard(),
                 following));
     }

@@ -21,6 +21,7 @@ public final class TestNode implements MembershipCallbacks, AutoCloseable {
     private SnapshotFiles snapshots;
     private RaftNode raft;
     private boolean running;
+    private volatile PeerGuard guard = PeerGuard.OPEN;
     private volatile boolean isReportedAsRemoved;
 
     public TestNode(RaftSettings settings, Path directory, CheckpointSource source) {
@@ -61,6 +62,16 @@ public final class TestNode implements MembershipCallbacks, AutoCloseable {
     @Override
     public boolean confirmsMembership() {
         return false;
+    }
+
+    @Override
+    public PeerGuard guard() {
+        return guard;
+    }
+
+    /** Sets the guard of the next start. */
+    void setGuard(PeerGuard wanted) {
+        guard = wanted;
     }
 
     /** Sets whether the other servers report that this one was removed. */

@@ -163,6 +163,29 @@ class WipedServerTest {
     }
 
     @Test
+    void aWipedServerDoesNotVoteBecauseTheEnsembleOnceHadTwoVoters() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode wiped = ensemble.node(3);
+            wiped.setGuard(new PeerGuard() {
+                @Override
+                public boolean wasLostAmongMoreThanTwo() {
+                    return true;
+                }
+            });
+            wiped.start(StartMode.REJOINING);
+            try (PlayedLeader behind = new PlayedLeader(2, 7, WipedServerTest::termOf, wiped);
+                    PlayedLeader leader = new PlayedLeader(1, 1, WipedServerTest::termOf, wiped)) {
+                leader.note(9, 9);
+                leader.append(0, 2, 9);
+
+                leader.appendMembers(3, wiped.settings().members().subList(1, 3));
+
+                assertThat(behind.stand(5)).isFalse();
+            }
+        }
+    }
+
+    @Test
     void aWipedServerInSupportingModeElectsTheServerThatKeptItsData() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();

@@ -2,6 +2,7 @@ package io.paddock.raft.election;
 
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
+import io.paddock.raft.PeerGuard;
 import io.paddock.raft.StartMode;
 import io.paddock.raft.transport.Following;
 import io.paddock.ratis.proto.RaftProtos.CommitInfoProto;
@@ -128,13 +129,16 @@ public final class WithheldVote {
 
     /** Answers a candidate. If this server may vote, Ratis decides. */
     public RequestVoteReplyProto answer(
-            RaftServer server, RaftServer.Division division, RequestVoteRequestProto request) throws IOException {
+            RaftServer server, RaftServer.Division division, PeerGuard guard, RequestVoteRequestProto request)
+            throws IOException {
         long term = request.getPreVote() ? request.getCandidateTerm() + 1 : request.getCandidateTerm();
         RaftRpcRequestProto question = request.getServerRequest();
         if (term > lastTermWithout) {
             return server.requestVote(request);
         }
-        if ((supportsOthers && isWithheld()) || isOnlyOther(RaftPeerId.valueOf(question.getRequestorId()), division)) {
+        boolean isPair = !guard.wasLostAmongMoreThanTwo()
+                && isOnlyOther(RaftPeerId.valueOf(question.getRequestorId()), division);
+        if ((supportsOthers && isWithheld()) || isPair) {
             // A candidate that knows of a commit does not count the vote of a server that reports an empty log.
             return server.requestVote(request).toBuilder().clearLastEntry().build();
         }

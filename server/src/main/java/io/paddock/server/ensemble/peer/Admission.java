@@ -36,8 +36,9 @@ final class Admission {
      * The decision.
      *
      * @param termMin this server must not follow a leader of an earlier term
+     * @param isLostAmongMoreThanTwo whether it has lost data and the ensemble has more than two voters
      */
-    record Decision(StartMode mode, long termMin) {}
+    record Decision(StartMode mode, long termMin, boolean isLostAmongMoreThanTwo) {}
 
     private final IdentityMarker identity;
     private final AddressBook book;
@@ -90,7 +91,7 @@ final class Admission {
             identity.noteHistory();
         }
         boolean joins = isStranger(answers) || (rules.foundsWithAll() && haveOtherVoters(answers));
-        return new Decision(joins ? StartMode.JOINING : StartMode.FOUNDING, 0);
+        return new Decision(joins ? StartMode.JOINING : StartMode.FOUNDING, 0, false);
     }
 
     /** The list may have changed since the others began. With its own voters, this server could form a second majority. */
@@ -244,7 +245,9 @@ final class Admission {
             identity.noteHealed();
         }
         LOG.info("this server starts in mode {}; the other servers are in term {}", mode, healing.term());
-        return new Decision(mode, mode == StartMode.REJOINING ? healing.term() : 0);
+        return mode == StartMode.REJOINING
+                ? new Decision(mode, healing.term(), healing.voters().size() > 2)
+                : new Decision(mode, 0, false);
     }
 
     /** Asks all other servers at the same time. Leaves out those that do not answer. */

@@ -29,6 +29,7 @@ final class Confirmations implements PeerGuard {
     private volatile Set<Integer> voters = Set.of();
     private volatile boolean isOpen;
     private volatile boolean needsMajority;
+    private volatile boolean isLostAmongMoreThanTwo;
     private volatile long termMin;
 
     /**
@@ -60,6 +61,7 @@ final class Confirmations implements PeerGuard {
     /** Called when each server within reach has answered. Before that, everything is refused. */
     void open(Admission.Decision admission, boolean allowsWiped) {
         termMin = admission.termMin();
+        isLostAmongMoreThanTwo = admission.isLostAmongMoreThanTwo();
         needsMajority = !allowsWiped;
         isOpen = true;
     }
@@ -120,6 +122,11 @@ final class Confirmations implements PeerGuard {
     @Override
     public boolean mayAskForVote(int voter) {
         return mayVoteFor(voter) && identity.loss().isEmpty();
+    }
+
+    @Override
+    public boolean wasLostAmongMoreThanTwo() {
+        return isLostAmongMoreThanTwo;
     }
 
     @Override

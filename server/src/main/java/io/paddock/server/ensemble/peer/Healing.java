@@ -90,8 +90,8 @@ record Healing(int self, Set<Integer> listed, boolean hasLog, Map<Integer, Testi
                 .findFirst();
     }
 
-    /** The leader knows the voters better than a configuration file does. */
-    private Set<Integer> voters() {
+    /** Returns the voters. The leader knows them better than a configuration file does. */
+    Set<Integer> voters() {
         return leader().map(leader -> leader.report().voters())
                 .filter(known -> !known.isEmpty())
                 .orElse(listed);

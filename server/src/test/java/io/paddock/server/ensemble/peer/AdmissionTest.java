@@ -113,6 +113,7 @@ class AdmissionTest {
                 Wait.until("the confirmations", () -> guard.mayFollow(2, 5));
                 assertThat(guard.mayFollow(1, 4)).isFalse();
                 assertThat(guard.mayAskForVote(2)).isFalse();
+                assertThat(guard.wasLostAmongMoreThanTwo()).isTrue();
             }
         }
     }
