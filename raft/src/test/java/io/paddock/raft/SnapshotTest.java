@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,25 @@ class SnapshotTest {
             assertThat(only.raft().status().snapshotIndex()).isPositive();
             assertThat(only.state().entries()).isEqualTo(written);
             assertThat(only.halts()).isEmpty();
+        }
+    }
+
+    /** Each run of Ratis has large buffers. Ratis' timer for a purge would hold them for longer than this time-out. */
+    @Test
+    @Timeout(55)
+    void aPurgeDoesNotKeepAClosedRaftInMemory() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, TestEnsemble.SMALL).start()) {
+            TestNode only = ensemble.leader();
+            writeUntilPurged(only, 20);
+            WeakReference<Object> closed = new WeakReference<>(only.raft().division());
+
+            only.stop();
+            only.start(StartMode.FOUNDING);
+
+            Wait.until("the collector", () -> {
+                System.gc();
+                return closed.refersTo(null);
+            });
         }
     }
 

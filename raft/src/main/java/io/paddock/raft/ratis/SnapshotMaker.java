@@ -8,6 +8,7 @@ import io.paddock.ratis.protocol.ClientId;
 import io.paddock.ratis.protocol.RaftClientReply;
 import io.paddock.ratis.protocol.SnapshotManagementRequest;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.server.impl.PurgeTimeout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -72,7 +73,10 @@ public final class SnapshotMaker {
             throws InterruptedException {
         try {
             CompletableFuture<RaftClientReply> answer = server.snapshotManagementAsync(request);
-            while (division.getInfo().isAlive()) {
+            for (long waitedMs = 0; division.getInfo().isAlive(); waitedMs += LOOK_MS) {
+                if (waitedMs >= PURGE_TIMEOUT_MS) {
+                    PurgeTimeout.expire(division);
+                }
                 try {
                     RaftClientReply reply = answer.get(LOOK_MS, TimeUnit.MILLISECONDS);
                     if (reply.isSuccess()) {
