@@ -203,40 +203,46 @@ public final class MembersLeader {
     /** Waits, because a server that has just started may not have answered yet. */
     private boolean awaitQuorum(List<RaftMember> now, List<RaftMember> wanted, Set<Integer> gone) {
         long begin = System.nanoTime();
-        boolean isThere = isQuorumThere(now, wanted, gone);
-        while (!isThere && System.nanoTime() - begin < QUORUM_TIMEOUT_NANOS) {
+        Map<Integer, RaftMember> members = RaftMembers.byId(now);
+        List<RaftMember> added = wanted.stream()
+                .filter(member -> !members.containsKey(member.id()))
+                .toList();
+        while (true) {
+            Set<Integer> there = answering(added, gone);
+            // Raft does not add a server that does not answer.
+            List<RaftMember> silent = added.stream()
+                    .filter(member -> !there.contains(member.id()))
+                    .toList();
+            if (silent.isEmpty() && isMajority(there, wanted)) {
+                return true;
+            }
+            if (System.nanoTime() - begin >= QUORUM_TIMEOUT_NANOS) {
+                silent.forEach(member -> LOG.warn("cannot add {}: it does not answer; start it first", member));
+                return false;
+            }
             LockSupport.parkNanos(PAUSE_NANOS);
-            isThere = isQuorumThere(now, wanted, gone);
         }
-        return isThere;
     }
 
-    /**
-     * Requires a majority of the new voters and every new server, because Raft does not add a server that does not
-     * answer.
-     */
-    private boolean isQuorumThere(List<RaftMember> now, List<RaftMember> wanted, Set<Integer> gone) {
+    /** Returns the members and the added servers that answer. */
+    private Set<Integer> answering(List<RaftMember> added, Set<Integer> gone) {
         Set<Integer> there = new HashSet<>(Set.of(self));
         raft.status().peers().stream()
                 .filter(peer -> peer.silentMs() <= silenceMs)
                 .map(PeerState::id)
                 .forEach(there::add);
         there.removeAll(gone);
-        Map<Integer, RaftMember> members = RaftMembers.byId(now);
-        List<RaftMember> added = wanted.stream()
-                .filter(member -> !members.containsKey(member.id()))
-                .toList();
-        Set<Integer> answering = Greetings.of(added, peers).keySet();
-        there.addAll(answering);
-        added.stream()
-                .filter(member -> !answering.contains(member.id()))
-                .forEach(member -> LOG.warn("cannot add {}: it does not answer; start it first", member));
-        boolean areAllThere = answering.size() == added.size();
+        added.forEach(member -> there.remove(member.id()));
+        there.addAll(Greetings.of(added, peers).keySet());
+        return there;
+    }
+
+    private static boolean isMajority(Set<Integer> there, List<RaftMember> wanted) {
         List<RaftMember> voters =
                 wanted.stream().filter(member -> !member.observer()).toList();
         long voices =
                 voters.stream().filter(voter -> there.contains(voter.id())).count();
-        return areAllThere && voices > voters.size() / 2;
+        return voices > voters.size() / 2;
     }
 
     private ChangeAnswer go(MembersPath path, List<RaftMember> wanted) throws InterruptedException {

@@ -10,7 +10,9 @@ import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -235,11 +237,23 @@ final class ReconfigTest {
     @Test
     void anUnreachableServerCannotJoin() throws Exception {
         LocalEnsemble ensemble = paddock();
+        long before = warningsOfSilence(ensemble);
 
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
             assertThat(error(admin.client(), new Wrong(NOBODY, null, null, -1, 0)))
                     .isEqualTo(-13);
+            assertThat(warningsOfSilence(ensemble)).isEqualTo(before + 1);
         }
+    }
+
+    private static long warningsOfSilence(LocalEnsemble ensemble) throws IOException {
+        long count = 0;
+        for (ServerProcess server : ensemble.servers()) {
+            count += Files.readAllLines(server.log()).stream()
+                    .filter(line -> line.contains("start it first"))
+                    .count();
+        }
+        return count;
     }
 
     /**
