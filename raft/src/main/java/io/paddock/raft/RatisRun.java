@@ -16,6 +16,7 @@ import io.paddock.raft.ratis.SnapshotOffers;
 import io.paddock.raft.ratis.StartupCheck;
 import io.paddock.raft.ratis.StoppedLog;
 import io.paddock.raft.transport.Following;
+import io.paddock.raft.transport.OfferNote;
 import io.paddock.raft.transport.PeerHandlers;
 import io.paddock.raft.transport.SocketRpc;
 import io.paddock.ratis.protocol.RaftGroup;
@@ -84,7 +85,7 @@ final class RatisRun {
                 new Following(index -> InlineCommit.commitInFollower(division, index), () -> priority.applyAsInt(this));
         rpc.answerWith(new PeerHandlers(
                 lostLeader,
-                offers::answer,
+                offer -> offers.answer(offer, OfferNote.in(offer).lastIndex()),
                 candidate ->
                         parts.vote().answer(server, division, parts.witness().guard(), candidate),
                 parts.witness().guard(),

@@ -1,7 +1,6 @@
 package io.paddock.raft.ratis;
 
 import io.paddock.raft.MembershipCallbacks;
-import io.paddock.raft.transport.OfferNote;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -41,8 +40,8 @@ public final class SnapshotOffers {
         this.witness = witness;
     }
 
-    /** Answers an offer. Does not wait for the snapshot. */
-    public InstallSnapshotReplyProto answer(InstallSnapshotRequestProto offer) throws IOException {
+    /** Answers the offer of a leader whose log ended at {@code lastIndex}. Does not wait for the snapshot. */
+    public InstallSnapshotReplyProto answer(InstallSnapshotRequestProto offer, long lastIndex) throws IOException {
         if (!offer.hasNotification() || !offer.hasLastRaftConfigurationLogEntryProto()) {
             throw new IOException("expected a snapshot notice that lists the members");
         }
@@ -60,7 +59,7 @@ public final class SnapshotOffers {
                         RatisTypes.serverId(offer.getServerRequest().getRequestorId()),
                         offer.getLeaderTerm(),
                         RatisTypes.position(first),
-                        OfferNote.in(offer).lastIndex(),
+                        lastIndex,
                         members),
                 held)) {
             case HAS_LOG -> reply(offer, heard.getTerm(), InstallSnapshotResult.ALREADY_INSTALLED, held);

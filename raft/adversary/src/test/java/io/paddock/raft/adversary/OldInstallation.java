@@ -39,9 +39,9 @@ public final class OldInstallation {
     private OldInstallation() {}
 
     /** Replaces {@link SnapshotOffers#answer}. */
-    public static InstallSnapshotReplyProto answer(SnapshotOffers offers, InstallSnapshotRequestProto offer)
-            throws IOException {
-        InstallSnapshotReplyProto reply = offers.answer(offer);
+    public static InstallSnapshotReplyProto answer(
+            SnapshotOffers offers, InstallSnapshotRequestProto offer, long lastIndex) throws IOException {
+        InstallSnapshotReplyProto reply = offers.answer(offer, lastIndex);
         boolean isOneAtATime = Reverted.has(ONE_AT_A_TIME);
         if (!isOneAtATime && !Reverted.has(ENDS_WITH_AN_OFFER)) {
             return reply;
