@@ -27,7 +27,7 @@ class LateRequestTest {
     Path directory;
 
     @Test
-    void itIsRefusedWithoutAnErrorInTheLog() throws IOException {
+    void aClosedServerRefusesARequestWithoutLoggingAnError() throws IOException {
         StringWriter log = new StringWriter();
         Appender recorder = WriterAppender.createAppender(null, null, log, "recorder", false, true);
         Logger logger = (Logger) LogManager.getLogger(RaftServer.Division.LOG.getName());

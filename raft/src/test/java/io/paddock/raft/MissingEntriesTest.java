@@ -23,7 +23,7 @@ class MissingEntriesTest {
     }
 
     @Test
-    void itSendsItsClientsAwayWithoutBlamingItsDisk() throws IOException {
+    void aFollowerSendsItsClientsAwayWithoutBlamingItsDisk() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode follower = ensemble.node(3);
             follower.start(StartMode.FOUNDING);
