@@ -1,0 +1,89 @@
+package io.paddock.raft;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
+
+/**
+ * Says which sets of servers can elect a leader and commit an entry. All counting of voters goes through this type.
+ *
+ * @param current the voters; without any, no set is a quorum
+ * @param previous the voters before a membership change that is in progress, otherwise empty. A quorum then needs a
+ *     majority of both
+ */
+public record Quorum(Set<Integer> current, Set<Integer> previous) {
+    /** Copies the sets, in the order of the ids. */
+    public Quorum {
+        current = Collections.unmodifiableSet(new TreeSet<>(current));
+        previous = Collections.unmodifiableSet(new TreeSet<>(previous));
+    }
+
+    /** Returns the quorum of these voters. */
+    public static Quorum of(Set<Integer> voters) {
+        return new Quorum(voters, Set.of());
+    }
+
+    /** Returns the quorum of the members that vote. */
+    public static Quorum ofMembers(List<RaftMember> members) {
+        return of(RaftMember.voters(members));
+    }
+
+    /** Returns every server whose vote counts, in the order of the ids. */
+    public Set<Integer> voters() {
+        if (previous.isEmpty()) {
+            return current;
+        }
+        Set<Integer> all = new TreeSet<>(current);
+        all.addAll(previous);
+        return Collections.unmodifiableSet(all);
+    }
+
+    /** Returns whether these servers are a quorum. Servers without a vote do not count. */
+    public boolean isMetBy(Collection<Integer> servers) {
+        return isMetWhere(servers::contains);
+    }
+
+    /** Returns whether the voters with this property are a quorum. */
+    public boolean isMetWhere(IntPredicate property) {
+        return isMajority(current, property) && (previous.isEmpty() || isMajority(previous, property));
+    }
+
+    private static boolean isMajority(Set<Integer> voters, IntPredicate property) {
+        int count = 0;
+        for (int voter : voters) {
+            count += property.test(voter) ? 1 : 0;
+        }
+        return count > voters.size() / 2;
+    }
+
+    /** Returns whether every quorum includes one of these servers, so that nothing is decided without them. */
+    public boolean meetsEveryQuorum(Collection<Integer> servers) {
+        return !isMetWhere(voter -> !servers.contains(voter));
+    }
+
+    /** Returns the highest value that a quorum has reached, such as a log index, or {@link Long#MIN_VALUE} without voters. */
+    public long highestReached(IntToLongFunction valueOfVoter) {
+        long highest = Long.MIN_VALUE;
+        for (int candidate : voters()) {
+            long value = valueOfVoter.applyAsLong(candidate);
+            if (value > highest && isMetWhere(voter -> valueOfVoter.applyAsLong(voter) >= value)) {
+                highest = value;
+            }
+        }
+        return highest;
+    }
+
+    /** Returns how many of the running servers may fail, whichever they are. Negative if they are no quorum. */
+    public int failuresTolerated(Collection<Integer> running) {
+        int spare = spare(current, running);
+        return previous.isEmpty() ? spare : Math.min(spare, spare(previous, running));
+    }
+
+    private static int spare(Set<Integer> voters, Collection<Integer> running) {
+        return (int) voters.stream().filter(running::contains).count() - voters.size() / 2 - 1;
+    }
+}
