@@ -7,7 +7,6 @@ import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Notice;
 import io.paddock.server.config.ParsedConfig;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.ensemble.peer.RestartException;
 import io.paddock.server.ensemble.replica.FormatCheck.UnknownFormatException;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.process.NameCache;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,10 +56,7 @@ public final class Main {
 
     private final StartReport report;
     private final Logger log;
-    private final Semaphore restarts = new Semaphore(0);
-
-    /** Guarded by this, so that the process does not exit while a restart closes the server. */
-    private Optional<PaddockServer> server = Optional.empty();
+    private volatile Optional<RestartLoop> loop = Optional.empty();
 
     private Main(StartReport report) {
         this.report = report;
@@ -101,11 +96,10 @@ public final class Main {
                     ConfigLoader.load(arguments, DefaultConsole.addedTo(System.getProperties(), arguments));
             parsed.notices().forEach(this::logNotice);
             ServerConfig config = afterTakeover(parsed.config(), arguments);
-            while (true) {
-                started(PaddockServer.start(config, this::halt, new Announcer()));
-                restarts.acquireUninterruptibly();
-                closeForRestart();
-            }
+            RestartLoop servers = new RestartLoop(config, this::halt, Announcer::new);
+            loop = Optional.of(servers);
+            servers.start();
+            servers.run();
         } catch (ConfigException wrong) {
             end(EXIT_WRONG_CONFIG, wrong.getMessage(), wrong.getMessage());
         } catch (IOException | InterruptedException | UnknownFormatException failed) {
@@ -142,16 +136,6 @@ public final class Main {
                         options));
     }
 
-    private synchronized void started(PaddockServer running) {
-        server = Optional.of(running);
-    }
-
-    private synchronized void closeForRestart() {
-        server.ifPresent(PaddockServer::close);
-        server = Optional.empty();
-        restarts.drainPermits();
-    }
-
     private void cannotStart(Throwable failed) {
         log.debug("cannot start", failed);
         String reason = SystemErrors.explain(failed);
@@ -166,14 +150,14 @@ public final class Main {
         Runtime.getRuntime().halt(status);
     }
 
-    private synchronized void stop() {
+    private void stop() {
         int status = EXIT_STOPPED;
         try {
-            if (server.isEmpty()) {
+            boolean hadStarted = loop.isPresent() && loop.get().stop(PaddockServer::stop);
+            if (!hadStarted) {
                 report.failed("it was stopped while it was starting");
                 log.info("stopped while starting");
             }
-            server.ifPresent(PaddockServer::stop);
         } catch (RuntimeException | Error failed) {
             log.error("this server did not stop cleanly; the next start recovers its data", failed);
             status = EXIT_FATAL;
@@ -215,13 +199,8 @@ public final class Main {
         }
     }
 
-    /** Ends the process at once, so that it writes nothing more, unless a new start repairs the cause. */
+    /** Ends the process at once, so that it writes nothing more. */
     private void halt(String reason, Throwable cause) {
-        if (cause instanceof RestartException) {
-            log.warn("this server restarts to repair its data: {}", cause.getMessage());
-            restarts.release();
-            return;
-        }
         String explained = Printable.of(reason + ": " + SystemErrors.explain(cause));
         report.failed(explained);
         log.error("this server stops at once: {}", explained, cause);

@@ -5,6 +5,8 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
+import io.paddock.raft.StartMode;
+import io.paddock.server.StartupScope.Part;
 import io.paddock.server.admin.OperatorServices;
 import io.paddock.server.admin.Overview;
 import io.paddock.server.admin.monitor.EnvironmentListing;
@@ -22,6 +24,7 @@ import io.paddock.server.client.ConnectionTable;
 import io.paddock.server.client.ServerGate;
 import io.paddock.server.client.ServiceLevel;
 import io.paddock.server.client.StartupPorts;
+import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.EnsembleDuties;
@@ -39,6 +42,7 @@ import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.http.OperatorPorts;
 import io.paddock.server.http.api.ChangeFeedPlan;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.RestartHandler;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.pipeline.RequestPath;
@@ -65,108 +69,163 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One server: creates all parts in the order of their dependencies, and closes them in the opposite order. Requests do not pass through it.
+ * One server: creates all parts in phases, each of which returns what the next ones need. A {@link StartupScope} closes them. Requests do not pass through it.
  *
  * <p>One thread starts it and one closes it.
  */
 public final class PaddockServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PaddockServer.class);
+    private static final String LOG_LOSS = "its log is damaged";
     /** How often management beans follow the role of this server. */
     private static final int BEANS_MS = 1_000;
 
     private final ServerConfig config;
-    private final List<DirectoryLock> locks;
-    private final StartListener startListener;
+    private final StartupScope scope;
+    private final Host host;
+    private final DataDirectory data;
     private final TakeoverFiles takeover;
     private final AtomicBoolean hasServed = new AtomicBoolean();
     private final KeyFiles keys = new KeyFiles();
     private final ServerStatistics statistics = new ServerStatistics();
     private final MemoryBudget budget;
+    private final StoreCondition store;
+    private final FatalHandler fatal;
     private final ServerThreads threads;
     private final ServerTimer timer;
     private final AuditLog audit;
-    private final AccessPolicy access;
-    private final OperatorPorts operators;
+    private final Ports ports;
     private final Membership membership;
-    private final PublishedState published;
-    private final Optional<ChangeFeed> changes;
-    private final Replication replication;
-    private final EnsembleDuties ensemble;
-    private final ServerGate gate;
-    private final OperatorServices services;
-    private final ClientListener clientListener;
-    private final StoreRepair repair;
+    private final Replicated replicated;
+    private final Listeners listeners;
 
-    private PaddockServer(
-            ServerConfig config,
-            DataDirectory data,
-            List<DirectoryLock> locks,
-            StoreCondition store,
-            FatalHandler fatal,
-            StartListener startListener)
-            throws IOException {
+    /** What a server needs from the program that runs it. */
+    record Host(FatalHandler fatal, RestartHandler restart, StartListener listener, ServerRun run) {}
+
+    /** The open ports for operators, and what the client ports will need. */
+    private record Ports(
+            OperatorPorts operators, List<ClientPort> clients, AccessPolicy access, ProcessFourLetterCommands words) {}
+
+    /** The state, and the parts that change it once Raft runs. */
+    private record Replicated(
+            PublishedState published,
+            Optional<ChangeFeed> changes,
+            ConnectionTable connections,
+            Replication replication,
+            ConfigNode configNode,
+            EnsembleDuties ensemble) {}
+
+    /** The open client ports, and the parts behind them. */
+    private record Listeners(OperatorServices services, ServerGate gate, ServerStatus status, ClientListener clients) {}
+
+    private PaddockServer(ServerConfig config, Host host, StartupScope scope) throws IOException {
         this.config = config;
-        this.locks = locks;
-        this.startListener = startListener;
+        this.host = host;
+        this.scope = scope;
+        data = lockDirectories();
         takeover = new TakeoverFiles(data);
-        data.prepare();
         budget = new MemoryBudget(config.limits().clientBytesMax());
+        store = new StoreCondition(config, data, host.restart());
+        scope.own(Part.STORE, store::close);
+        fatal = store.before(host.fatal());
         threads = ServerThreads.start(config.clientPort().eventLoopThreads(), fatal);
+        scope.own(Part.THREADS, threads::close);
         timer = new ServerTimer(config.ensemble().tickTimeMs(), statistics, fatal);
+        scope.own(Part.TIMER, timer::close);
         audit = threads.audit().log(config.admin().audits());
-        List<ClientPort> ports = ClientPorts.of(config.clientPort(), keys, threads.handshakes());
-        access = AccessPlan.policy(config, statistics);
-        ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, EnvironmentListing::ofThisProcess);
-        operators = new OperatorPorts(config, words, threads.loops(), fatal, threads.handshakes());
-        operators.open(keys).ifPresent(startListener::consoleAt);
+        ports = openOperatorPorts();
 
         StateOpener opener = new StateOpener(config.storage(), statistics, budget, fatal);
         store.open(opener, takeover.isFounder());
         PeerRequestHandler peerRequests = new PeerRequestHandler(
-                config, question -> TakeoverMessages.answerAfterSwitch(data, question), startListener::waitingForPeers);
-        StartupPorts startupPorts = new StartupPorts(config, ports, threads.loops(), words);
-        membership = Membership.join(config, data, store, keys, peerRequests, threads.loops(), fatal, startupPorts);
-        published = store.state(opener, membership);
-        membership.formats().require(published.machine().format());
-        changes = ChangeFeedPlan.open(config, data, published, this::servesNowOrSoon, fatal);
-        ConnectionTable connections = new ConnectionTable(ConnectionPlan.limits(config), operators.sockets());
-        replication = replication(data, opener, connections, fatal);
-        ConfigNode configNode = new ConfigNode(published);
-        ensemble = duties(configNode);
-        services = new OperatorServices(config.backups(), membership, replication, published, connections, fatal);
-        gate = gate(connections, requestPath(configNode));
-        ServerStatus status =
-                new LiveStatus(config, published, replication, gate, configNode, data, services.backups(), changes);
-        gate.answerFourLetterCommandsWith(new FourLetterCommands(words, status, statistics));
-        clientListener =
-                ClientListener.open(ports, threads.loops(), config.clientPort().listenBacklog(), gate);
-        Quarantine quarantine = new Quarantine(data, replication, connections, fatal);
-        repair = new StoreRepair(store, membership, replication.raft(), published, peerRequests);
-        try {
-            replication.start();
-        } catch (DamagedLogException damaged) {
-            fatal.halt("the log is damaged", store.giveUp(damaged, membership.identity()));
-            return;
-        }
-        operators.serve(status, statistics);
-        ServerFigures figures = services.figures(status, statistics, keys, gate.refusals());
-        Overview overview = services.overview(status, figures, statistics.samples(), timer);
-        changes.ifPresent(feed -> operators.serveApi(gate, feed, overview, published));
-        membership.peers().membersRemembered(replication.raft().members());
-        peerRequests.open(replication, published, ensemble, figures::last, overview.inquiries()::answer);
-        runTimer(quarantine);
-        repair.start(fatal);
+                config,
+                question -> TakeoverMessages.answerAfterSwitch(data, question),
+                host.listener()::waitingForPeers);
+        membership = joinEnsemble(peerRequests);
+        replicated = prepareReplication(opener, obtainState(opener));
+        listeners = openListeners();
+        startRaft();
+        serve(peerRequests);
     }
 
-    private boolean servesNowOrSoon() {
-        return gate.isServing() || gate.servesSoon();
-    }
-
-    private Replication replication(
-            DataDirectory data, StateOpener opener, ConnectionTable connections, FatalHandler fatal)
+    /**
+     * Starts a server that cannot restart itself, unlike one in a {@link RestartLoop}. When this returns, it is about to
+     * serve. A new server of an ensemble first waits for a majority of the others.
+     *
+     * @param fatal ends the process if it cannot go on safely
+     * @throws IOException if it cannot start; nothing stays open then
+     */
+    public static PaddockServer start(ServerConfig config, FatalHandler fatal, StartListener listener)
             throws IOException {
-        return new Replication(
+        RestartHandler restart = reason -> fatal.halt("the store is damaged", new IOException(reason));
+        return start(config, new Host(fatal, restart, listener, new ServerRun()));
+    }
+
+    static PaddockServer start(ServerConfig config, Host host) throws IOException {
+        try (StartupScope scope = new StartupScope()) {
+            PaddockServer server = new PaddockServer(config, host, scope);
+            scope.keepOpen();
+            return server;
+        }
+    }
+
+    private DataDirectory lockDirectories() throws IOException {
+        DataDirectory directories = DataDirectory.of(config);
+        List<DirectoryLock> locks = directories.lock();
+        scope.own(Part.LOCKS, () -> locks.forEach(DirectoryLock::close));
+        directories.prepare();
+        return directories;
+    }
+
+    private Ports openOperatorPorts() throws IOException {
+        List<ClientPort> clients = ClientPorts.of(config.clientPort(), keys, threads.handshakes());
+        AccessPolicy access = AccessPlan.policy(config, statistics);
+        ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, EnvironmentListing::ofThisProcess);
+        OperatorPorts operators = new OperatorPorts(config, words, threads.loops(), fatal, threads.handshakes());
+        scope.own(Part.OPERATOR_PORTS, operators::close);
+        operators.open(keys).ifPresent(host.listener()::consoleAt);
+        return new Ports(operators, clients, access, words);
+    }
+
+    private Membership joinEnsemble(PeerRequestHandler requests) throws IOException {
+        Membership joined = host.run()
+                .interruptibly(() -> Membership.join(
+                        config, data, store, keys, requests, threads.loops(), fatal, host.restart(), startupPorts()));
+        scope.own(Part.PEERS, joined.peers()::close);
+        return joined;
+    }
+
+    private StartupPorts startupPorts() {
+        return new StartupPorts(config, ports.clients(), threads.loops(), ports.words());
+    }
+
+    private PublishedState obtainState(StateOpener opener) throws IOException {
+        if (startsEmpty()) {
+            store.setAsideAll(membership.snapshots());
+        }
+        PublishedState published = store.state(opener, membership);
+        membership.formats().require(published.machine().format());
+        return published;
+    }
+
+    /** Whether this server was admitted without its log, and has files that belong to that log. */
+    private boolean startsEmpty() {
+        boolean isStoreEmpty =
+                store.soundPosition().filter(position -> position.index() < 0).isPresent();
+        return store.isLogDamaged()
+                || (!membership.hasLog()
+                        && membership.mode() != StartMode.RESUMING
+                        && membership.identity().loss().isPresent()
+                        && !isStoreEmpty);
+    }
+
+    private Replicated prepareReplication(StateOpener opener, PublishedState published) throws IOException {
+        Optional<ChangeFeed> changes = ChangeFeedPlan.open(config, data, published, this::servesNowOrSoon, fatal);
+        scope.own(Part.CHANGE_STREAMS, () -> changes.ifPresent(ChangeFeed::endStreams));
+        scope.own(Part.CHANGE_FEED, () -> changes.ifPresent(ChangeFeed::close));
+        ConnectionTable connections = new ConnectionTable(
+                ConnectionPlan.limits(config), ports.operators().sockets());
+        Replication replication = new Replication(
                 config,
                 membership,
                 data,
@@ -179,21 +238,55 @@ public final class PaddockServer implements AutoCloseable {
                 changes,
                 this::standingChanged,
                 fatal);
-    }
-
-    private EnsembleDuties duties(ConfigNode configNode) {
-        EnsembleDuties duties = new EnsembleDuties(
+        scope.own(Part.REPLICATION, () -> {
+            if (!replication.stop()) {
+                scope.abandon(Part.STORE);
+            }
+        });
+        ConfigNode configNode = new ConfigNode(published);
+        EnsembleDuties ensemble = new EnsembleDuties(
                 config.ensemble(), membership, replication, published, configNode, threads.operations());
-        operators.probes().holdBackFor(duties::readinessObstacle);
-        return duties;
+        ports.operators().probes().holdBackFor(ensemble::readinessObstacle);
+        return new Replicated(published, changes, connections, replication, configNode, ensemble);
     }
 
-    private RequestPath requestPath(ConfigNode configNode) {
+    private boolean servesNowOrSoon() {
+        return listeners.gate().isServing() || listeners.gate().servesSoon();
+    }
+
+    private Listeners openListeners() throws IOException {
+        Replication replication = replicated.replication();
+        PublishedState published = replicated.published();
+        OperatorServices services = new OperatorServices(
+                config.backups(), membership, replication, published, replicated.connections(), fatal);
+        scope.own(Part.OPERATOR_SERVICES, services::close);
+        ServerGate gate = gate(requestPath(services));
+        ServerStatus status = new LiveStatus(
+                config,
+                published,
+                replication,
+                gate,
+                replicated.configNode(),
+                data,
+                services.backups(),
+                replicated.changes());
+        gate.answerFourLetterCommandsWith(new FourLetterCommands(ports.words(), status, statistics));
+        ClientListener clients = ClientListener.open(
+                ports.clients(), threads.loops(), config.clientPort().listenBacklog(), gate);
+        scope.own(Part.CLIENT_PORTS, clients::close);
+        return new Listeners(services, gate, status, clients);
+    }
+
+    private RequestPath requestPath(OperatorServices services) {
+        Replication replication = replicated.replication();
+        PublishedState published = replicated.published();
+        EnsembleDuties ensemble = replicated.ensemble();
+        Optional<ChangeFeed> changes = replicated.changes();
         int id = membership.id();
         Reconfigurations reconfigurations = new Reconfigurations(
                 id,
                 config.ensemble().standaloneEnabled(),
-                configNode,
+                replicated.configNode(),
                 membership.peers(),
                 replication.raft(),
                 ensemble.members(),
@@ -218,26 +311,68 @@ public final class PaddockServer implements AutoCloseable {
                 new LongReplies(statistics, System::nanoTime)));
     }
 
-    private ServerGate gate(ConnectionTable connections, RequestPath path) {
+    private ServerGate gate(RequestPath path) {
         return new ServerGate(
                 config,
-                connections,
+                replicated.connections(),
                 path,
-                replication.leadership(),
+                replicated.replication().leadership(),
                 membership.id(),
                 membership.incarnation(),
-                access,
+                ports.access(),
                 statistics,
                 budget,
                 new ServerGate.FourLetterThreads(threads.scans(), threads.words()));
     }
 
-    private void runTimer(Quarantine quarantine) {
+    private void startRaft() throws IOException {
+        try {
+            replicated.replication().start();
+        } catch (DamagedLogException damaged) {
+            store.logIsDamaged(damaged);
+            membership.identity().noteLoss(LOG_LOSS);
+            host.restart().requestRestart(LOG_LOSS);
+            throw damaged;
+        }
+        scope.own(Part.LEADERSHIP, replicated.replication()::transferLeadership);
+    }
+
+    private void serve(PeerRequestHandler peerRequests) {
+        Replication replication = replicated.replication();
+        PublishedState published = replicated.published();
+        ServerStatus status = listeners.status();
+        ports.operators().serve(status, statistics);
+        ServerFigures figures = listeners
+                .services()
+                .figures(status, statistics, keys, listeners.gate().refusals());
+        Overview overview = listeners.services().overview(status, figures, statistics.samples(), timer);
+        replicated.changes().ifPresent(feed -> ports.operators().serveApi(listeners.gate(), feed, overview, published));
+        membership.peers().membersRemembered(replication.raft().members());
+        peerRequests.open(new PeerRequestHandler.Parts(
+                replication.raft(),
+                replication.batcher(),
+                replication.sessions(),
+                replication.leadership(),
+                published,
+                replicated.ensemble().members(),
+                replicated.ensemble()::presence,
+                figures::last,
+                overview.inquiries()::answer));
+        scope.own(Part.PERIODIC_TASKS, timer::stopPeriodic);
+        runTimer(replication, replicated.ensemble(), listeners.gate());
+        StoreRepair repair = new StoreRepair(store, membership, replication.raft(), published, peerRequests);
+        scope.own(Part.STORE_SCAN, repair::close);
+        repair.start(fatal, host.restart());
+        scope.own(Part.AUDIT, audit::serverStops);
+    }
+
+    private void runTimer(Replication replication, EnsembleDuties ensemble, ServerGate gate) {
+        Quarantine quarantine = new Quarantine(data, replication, replicated.connections(), fatal);
         RaftNode raft = replication.raft();
         ServiceLevel service = new ServiceLevel(config.ensemble(), replication.leadership(), raft, quarantine, gate);
         DivergenceDetector divergence = new DivergenceDetector(
                 membership.id(),
-                published::digestSamples,
+                replicated.published()::digestSamples,
                 raft::members,
                 membership.peers()::status,
                 statistics,
@@ -251,9 +386,9 @@ public final class PaddockServer implements AutoCloseable {
                 () -> keys.follow(threads.loaders()),
                 divergence::compareIfDue,
                 gate::logRefusals,
-                services.backups()::runIfDue));
+                listeners.services().backups()::runIfDue));
         if (config.admin().hasJmx()) {
-            timer.every(BEANS_MS, () -> threads.loaders().execute(operators::updateBeans));
+            timer.every(BEANS_MS, () -> threads.loaders().execute(ports.operators()::updateBeans));
         }
         timer.every(EnsembleDuties.MARKS_MS, ensemble::raiseMarks);
         timer.every(EnsembleDuties.READINESS_MS, ensemble::checkReadiness);
@@ -261,41 +396,24 @@ public final class PaddockServer implements AutoCloseable {
         timer.every(replication.unused().periodMs(), replication.unused()::remove);
     }
 
-    /**
-     * Starts a server. When this returns, it is about to serve. A new server of an ensemble first waits for a majority of the others.
-     *
-     * @param fatal ends the process if it cannot go on safely
-     * @throws IOException if it cannot start
-     */
-    public static PaddockServer start(ServerConfig config, FatalHandler fatal, StartListener listener)
-            throws IOException {
-        DataDirectory data = DataDirectory.of(config);
-        List<DirectoryLock> locks = data.lock();
-        try {
-            StoreCondition store = new StoreCondition(config, data);
-            return new PaddockServer(config, data, locks, store, store.before(fatal), listener);
-        } catch (IOException | RuntimeException | Error failed) {
-            locks.forEach(DirectoryLock::close);
-            throw failed;
-        }
-    }
-
     /** Any thread. */
     private void standingChanged() {
-        replication.elections().reachesLeader(isServing());
+        replicated.replication().elections().reachesLeader(isServing());
         if (!isServing()) {
             return;
         }
-        if (gate.endReadOnly()) {
-            gate.connections().sendAllAway("this server has left read-only mode");
+        if (listeners.gate().endReadOnly()) {
+            replicated.connections().sendAllAway("this server has left read-only mode");
         }
         if (hasServed.compareAndSet(false, true)) {
             HostPort address = HostPort.of(clientAddress());
             audit.serverStarted();
             endTakeover();
             // Another server may still prove that this one must not take part.
-            CompletionStage<Void> unused =
-                    membership.peers().introduced().thenRun(() -> startListener.serving(address));
+            CompletionStage<Void> unused = membership
+                    .peers()
+                    .introduced()
+                    .thenRun(() -> host.listener().serving(address));
         }
     }
 
@@ -315,23 +433,28 @@ public final class PaddockServer implements AutoCloseable {
 
     /** Whether this server serves clients. Any thread. */
     public boolean isServing() {
-        return replication.leadership().standing() != Leadership.Standing.ALONE;
+        return replicated.replication().leadership().standing() != Leadership.Standing.ALONE;
     }
 
     /** Ends a session for the program that contains this server, which needs no rights. Waits for the outcome. */
     public ErrorCode expireSession(long sessionId) {
-        return replication.sessions().catchUpAndExpire(sessionId);
+        return replicated.replication().sessions().catchUpAndExpire(sessionId);
     }
 
     /** Where clients connect: the unencrypted port if there is one. */
     public InetSocketAddress clientAddress() {
-        return clientListener.addresses().get(0);
+        return listeners.clients().addresses().get(0);
+    }
+
+    /** The {@code server.N} lines that this server has last accepted. */
+    List<EnsembleMember> listedServers() {
+        return membership.listed().listed();
     }
 
     /** Stops like {@link #close}, but first waits for up to {@code paddock.stopWaitSeconds} while the quorum needs this server. */
     public void stop() {
         try {
-            ensemble.awaitStop();
+            replicated.ensemble().awaitStop();
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }
@@ -341,23 +464,7 @@ public final class PaddockServer implements AutoCloseable {
     /** Stops serving, and writes everything to disk that is not there yet. */
     @Override
     public void close() {
-        audit.serverStops();
-        repair.close();
-        timer.stopPeriodic();
-        replication.transferLeadership();
-        timer.close();
-        clientListener.close();
-        changes.ifPresent(ChangeFeed::endStreams);
-        operators.close();
-        services.close();
-        boolean isStoreUnused = replication.stop();
-        membership.peers().close();
-        threads.close();
-        changes.ifPresent(ChangeFeed::close);
-        if (isStoreUnused) {
-            published.store().close();
-        }
-        locks.forEach(DirectoryLock::close);
+        scope.closeAll();
         LOG.info("stopped");
     }
 }

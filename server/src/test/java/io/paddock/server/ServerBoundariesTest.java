@@ -61,6 +61,12 @@ class ServerBoundariesTest {
             .beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule FILES_OF_THE_ENSEMBLE_HAVE_NO_CYCLES = slices().assignedFrom(
+                    new SourceFiles(resideInAPackage(SERVER + "ensemble")))
+            .should()
+            .beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule NO_CLASS_OF_A_ZOOKEEPER_SERVER_IS_USED = noClasses()
             .should()
             .dependOnClassesThat()

@@ -55,6 +55,25 @@ public record EnsembleSettings(
         return standaloneEnabled && participants <= 1;
     }
 
+    EnsembleSettings withMembers(List<EnsembleMember> lines) {
+        return new EnsembleSettings(
+                clusterName,
+                serverId,
+                lines,
+                tickTimeMs,
+                initLimitTicks,
+                syncLimitTicks,
+                startsAlone,
+                finalizesUpgrades,
+                standaloneEnabled,
+                reconfigEnabled,
+                readOnlyModeEnabled,
+                quorumListenOnAllIps,
+                memberFile,
+                foundsWithAll,
+                stopWaitSeconds);
+    }
+
     /** Returns the member with this id. */
     public Optional<EnsembleMember> member(int id) {
         return members.stream().filter(member -> member.id() == id).findFirst();

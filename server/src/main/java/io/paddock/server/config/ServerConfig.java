@@ -1,5 +1,7 @@
 package io.paddock.server.config;
 
+import java.util.List;
+
 /**
  * All settings of one server. Printing it hides secrets.
  *
@@ -36,4 +38,26 @@ public record ServerConfig(
         OperatorSettings operators,
         TlsSettings peerTls,
         PeerAuthSettings peerAuth,
-        AdminSettings admin) {}
+        AdminSettings admin) {
+
+    /** Returns these settings with other {@code server.N} lines. */
+    public ServerConfig withMembers(List<EnsembleMember> lines) {
+        return new ServerConfig(
+                clientPort,
+                ensemble.withMembers(lines),
+                sessions,
+                limits,
+                connectionThrottle,
+                requestThrottle,
+                znodes,
+                requests,
+                storage,
+                backups,
+                changeFeed,
+                auth,
+                operators,
+                peerTls,
+                peerAuth,
+                admin);
+    }
+}

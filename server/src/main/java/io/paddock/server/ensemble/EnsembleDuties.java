@@ -86,8 +86,8 @@ public final class EnsembleDuties {
         this.listed = new ListedMembers(self, servers, config, mirror, peers, worker);
         this.listedFile = membership.listedFile();
         this.dynamicFile = new DynamicFile(settings, config, servers);
-        this.readiness = new Readiness(replication, membership);
-        this.stopWait = new StopWait(settings.stopWaitSeconds(), membership, replication);
+        this.readiness = new Readiness(leadership, raft, peers, membership.identity());
+        this.stopWait = new StopWait(self, settings.stopWaitSeconds(), raft, leadership, peers);
         this.formats = new FormatAgreement(
                 self,
                 ProductVersion.release(),
@@ -118,7 +118,7 @@ public final class EnsembleDuties {
     }
 
     /** Returns whether the other servers can rely on this one. Any thread. */
-    Presence presence() {
+    public Presence presence() {
         return new Presence(
                 readiness.isReady(),
                 stopWait.intent(),

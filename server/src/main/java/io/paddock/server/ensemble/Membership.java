@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble;
 
 import io.paddock.raft.FatalHandler;
+import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.SnapshotFiles;
@@ -14,11 +15,13 @@ import io.paddock.server.ensemble.reconfig.ListedServers;
 import io.paddock.server.ensemble.replica.FormatCheck;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.ProductVersion;
+import io.paddock.server.process.RestartHandler;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.session.Owner;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The result of joining the ensemble: the other servers accept this one and know its incarnation.
@@ -46,6 +49,12 @@ public record Membership(
     public interface OwnData {
         /** If so, records the loss in {@code identity}. May ask the other servers. */
         boolean givesUpData(IdentityMarker identity, PeerChannel peers) throws IOException, InterruptedException;
+
+        /** Returns the last entry in the store, which is {@link LogPosition#START} for a new one. Empty if no store is sound. */
+        Optional<LogPosition> soundPosition();
+
+        /** Whether an earlier start found the log corrupt, and it is not set aside yet. */
+        boolean isLogDamaged();
 
         /** See {@link AdmissionRules#isKnownToBeNew}. */
         boolean isKnownToBeNew();
@@ -114,6 +123,7 @@ public record Membership(
             PeerRequestHandler requests,
             EventLoops loops,
             FatalHandler fatal,
+            RestartHandler restart,
             ProbePorts startupPorts)
             throws IOException {
         ListedServers listed = ListedServers.open(
@@ -126,13 +136,13 @@ public record Membership(
         requests.begin(identity, hasHistory);
         SnapshotFiles snapshots = SnapshotFiles.open(data.checkpoints());
         PeerChannel peers = new PeerChannel(
-                MembershipPlan.peers(config, raft), identity, data.root(), snapshots, requests, loops, fatal);
+                MembershipPlan.peers(config, raft), identity, data.root(), snapshots, requests, loops, fatal, restart);
         listed.takeOwnHostFrom(peers::ownHost);
         ListedFile file = new ListedFile(config.ensemble(), listed, peers::listedAre);
-        OwnAddress.review(config.ensemble());
-        peers.start();
         try (startupPorts) {
-            boolean hasLog = !own.givesUpData(identity, peers) && hasHistory;
+            OwnAddress.review(config.ensemble());
+            peers.start();
+            boolean hasLog = !own.givesUpData(identity, peers) && hasHistory && !own.isLogDamaged();
             boolean mayWait = !hasLog
                     || identity.previousIncarnation() == 0
                     || identity.loss().isPresent();
@@ -156,7 +166,11 @@ public record Membership(
                     identity,
                     mode,
                     hasLog);
+        } catch (IOException | RuntimeException | Error failed) {
+            peers.close();
+            throw failed;
         } catch (InterruptedException stopped) {
+            peers.close();
             Thread.currentThread().interrupt();
             throw new IOException("the start was interrupted while this server waited for its ensemble", stopped);
         }

@@ -4,17 +4,21 @@ import io.paddock.command.EnsembleFormat;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.leader.SessionDuties;
 import io.paddock.server.ensemble.peer.IdentityMarker;
 import io.paddock.server.ensemble.peer.PeerHandler;
 import io.paddock.server.ensemble.peer.PeerReport;
 import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.peer.Presence;
 import io.paddock.server.ensemble.peer.Release;
 import io.paddock.server.ensemble.peer.SessionReport;
 import io.paddock.server.ensemble.peer.Standing;
 import io.paddock.server.ensemble.reconfig.MembersLeader;
 import io.paddock.server.ensemble.replica.LeaderContact;
+import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.write.WriteBatcher;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,11 +34,20 @@ public final class PeerRequestHandler implements PeerHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerRequestHandler.class);
 
-    /** The parts of a started server that answer. */
-    private record Parts(
-            Replication replication,
+    /**
+     * The parts of a started server that answer.
+     *
+     * @param figures the statistics that operators see about this server
+     * @param inquiries answers what another server asks for an operator
+     */
+    public record Parts(
+            RaftNode raft,
+            WriteBatcher batcher,
+            SessionDuties sessions,
+            Leadership leadership,
             PublishedState published,
-            EnsembleDuties ensemble,
+            MembersLeader members,
+            Supplier<Presence> presence,
             Supplier<Map<String, Object>> figures,
             UnaryOperator<byte[]> inquiries) {}
 
@@ -71,20 +84,10 @@ public final class PeerRequestHandler implements PeerHandler {
         damage = Optional.of(found);
     }
 
-    /**
-     * This server has started.
-     *
-     * @param figures the figures that operators see about this server
-     * @param inquiries answers what another server asks for an operator
-     */
-    public void open(
-            Replication replication,
-            PublishedState published,
-            EnsembleDuties ensemble,
-            Supplier<Map<String, Object>> figures,
-            UnaryOperator<byte[]> inquiries) {
-        parts = Optional.of(new Parts(replication, published, ensemble, figures, inquiries));
-        contact.reportTo(replication.leadership());
+    /** This server has started. */
+    public void open(Parts started) {
+        parts = Optional.of(started);
+        contact.reportTo(started.leadership());
     }
 
     @Override
@@ -97,16 +100,16 @@ public final class PeerRequestHandler implements PeerHandler {
                     batchBytesMax);
             return false;
         }
-        if (parts.isEmpty() || !parts.get().replication().batcher().addForwarded(batch)) {
+        if (parts.isEmpty() || !parts.get().batcher().addForwarded(batch)) {
             return false;
         }
-        parts.get().replication().batcher().move();
+        parts.get().batcher().move();
         return true;
     }
 
     @Override
     public void onSessionReport(int server, SessionReport report) {
-        parts.ifPresent(open -> open.replication().sessions().heard(report.sessions()));
+        parts.ifPresent(open -> open.sessions().heard(report.sessions()));
     }
 
     @Override
@@ -123,12 +126,12 @@ public final class PeerRequestHandler implements PeerHandler {
     @Override
     public void onNotLeader(int server) {
         LOG.debug("server {} is not the leader", server);
-        parts.ifPresent(open -> open.replication().batcher().refusedByLeader());
+        parts.ifPresent(open -> open.batcher().refusedByLeader());
     }
 
     @Override
     public byte[] onChangeRequest(int server, byte[] request) {
-        return parts.map(open -> open.ensemble().members().change(request)).orElseGet(MembersLeader::notYet);
+        return parts.map(open -> open.members().change(request)).orElseGet(MembersLeader::notYet);
     }
 
     @Override
@@ -136,8 +139,7 @@ public final class PeerRequestHandler implements PeerHandler {
         if (hasHistory && parts.isEmpty()) {
             return Standing.NOT_YET;
         }
-        List<RaftMember> members =
-                parts.map(open -> open.replication().raft().members()).orElse(List.of());
+        List<RaftMember> members = parts.map(open -> open.raft().members()).orElse(List.of());
         if (members.isEmpty()) {
             return Standing.UNDECIDED;
         }
@@ -158,13 +160,13 @@ public final class PeerRequestHandler implements PeerHandler {
                 parts.map(open -> open.figures().get()).orElse(Map.of()),
                 identity.marks(),
                 OptionalLong.of(System.currentTimeMillis()),
-                parts.filter(open -> open.replication().raft().isRunning())
-                        .map(open -> open.ensemble().presence()),
+                parts.filter(open -> open.raft().isRunning())
+                        .map(open -> open.presence().get()),
                 Optional.empty());
     }
 
     private PeerReport report() {
-        return parts.map(open -> open.replication().raft())
+        return parts.map(Parts::raft)
                 .filter(RaftNode::isRunning)
                 .map(raft -> PeerReport.running(identity, raft.status(), raft.members(), damage))
                 .orElseGet(() -> PeerReport.starting(identity, hasHistory || parts.isPresent()));

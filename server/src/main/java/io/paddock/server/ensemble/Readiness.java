@@ -38,11 +38,11 @@ final class Readiness {
         }
     }
 
-    Readiness(Replication replication, Membership membership) {
-        this.leadership = replication.leadership();
-        this.raft = replication.raft();
-        this.peers = membership.peers();
-        this.identity = membership.identity();
+    Readiness(Leadership leadership, RaftNode raft, PeerChannel peers, IdentityMarker identity) {
+        this.leadership = leadership;
+        this.raft = raft;
+        this.peers = peers;
+        this.identity = identity;
         this.caughtUpSinceNanos = leadership.sinceNanos() - 1;
     }
 

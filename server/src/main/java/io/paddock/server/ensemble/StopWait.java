@@ -39,12 +39,12 @@ final class StopWait {
     private final PeerChannel peers;
     private volatile Intent intent = Intent.STAYING;
 
-    StopWait(int waitSeconds, Membership membership, Replication replication) {
-        this.self = membership.id();
+    StopWait(int self, int waitSeconds, RaftNode raft, Leadership leadership, PeerChannel peers) {
+        this.self = self;
         this.waitSeconds = waitSeconds;
-        this.raft = replication.raft();
-        this.leadership = replication.leadership();
-        this.peers = membership.peers();
+        this.raft = raft;
+        this.leadership = leadership;
+        this.peers = peers;
     }
 
     /** Returns how far this server is on its way to a stop. */

@@ -1,6 +1,7 @@
 package io.paddock.testing.isolation;
 
 import io.paddock.server.PaddockServer;
+import io.paddock.server.RestartLoop;
 import io.paddock.server.StartListener;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.HostPort;
@@ -17,18 +18,18 @@ public final class ServerAdapter implements EmbeddedServer {
     private static final Logger LOG = LoggerFactory.getLogger("io.paddock.testing.TestingServer");
 
     private final CompletableFuture<HostPort> serving = new CompletableFuture<>();
-    private final PaddockServer server;
+    private final String name;
+    private final RestartLoop loop;
+    private final Thread restarts;
 
     /** Starts the server. */
     public ServerAdapter(String name, Path config) throws Exception {
-        server = PaddockServer.start(
+        this.name = name;
+        loop = new RestartLoop(
                 ConfigLoader.load(new String[] {config.toString()}, new Properties())
                         .config(),
-                (reason, fault) -> {
-                    LOG.error("{} failed: {}", name, reason, fault);
-                    serving.completeExceptionally(new IOException(name + " failed: " + reason, fault));
-                },
-                new StartListener() {
+                this::failed,
+                () -> new StartListener() {
                     @Override
                     public void waitingForPeers() {
                         LOG.debug("{} is waiting for the other servers", name);
@@ -39,6 +40,23 @@ public final class ServerAdapter implements EmbeddedServer {
                         serving.complete(address);
                     }
                 });
+        loop.start();
+        restarts = new Thread(this::restartOnRequest, "paddock-restarts");
+        restarts.setDaemon(true);
+        restarts.start();
+    }
+
+    private void restartOnRequest() {
+        try {
+            loop.run();
+        } catch (IOException | InterruptedException | RuntimeException fault) {
+            failed("it cannot restart", fault);
+        }
+    }
+
+    private void failed(String reason, Throwable fault) {
+        LOG.error("{} failed: {}", name, reason, fault);
+        serving.completeExceptionally(new IOException(name + " failed: " + reason, fault));
     }
 
     @Override
@@ -48,11 +66,19 @@ public final class ServerAdapter implements EmbeddedServer {
 
     @Override
     public int expireSession(long sessionId) throws IOException, InterruptedException {
-        return server.expireSession(sessionId).code();
+        return loop.server()
+                .orElseThrow(() -> new IOException(name + " is restarting"))
+                .expireSession(sessionId)
+                .code();
     }
 
     @Override
     public void close() {
-        server.close();
+        loop.stop(PaddockServer::close);
+        try {
+            restarts.join();
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.peer;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.PeerGuard;
+import io.paddock.server.process.RestartHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Set;
@@ -23,6 +24,7 @@ final class Confirmations implements PeerGuard {
     private final IntFunction<CompletableFuture<PeerMessage.Welcome>> announcements;
     private final Executor blocking;
     private final FatalHandler fatal;
+    private final RestartHandler restart;
     private final Set<Integer> confirmed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isDisproved = new AtomicBoolean();
     private volatile Set<Integer> known = Set.of();
@@ -36,20 +38,22 @@ final class Confirmations implements PeerGuard {
      * @param questions asks another server, which records nothing. Fails for a server of another history, whose memory is
      *     about another server with this id
      * @param announcements lets another server record this start
-     * @param fatal gets a {@link RestartException} if another server proves that this one has lost data
+     * @param restart is called if another server proves that this one has lost data
      */
     Confirmations(
             IdentityMarker identity,
             IntFunction<CompletableFuture<Testimony>> questions,
             IntFunction<CompletableFuture<PeerMessage.Welcome>> announcements,
             Executor blocking,
-            FatalHandler fatal) {
+            FatalHandler fatal,
+            RestartHandler restart) {
         this.identity = identity;
         this.history = new History(identity, () -> blocking.execute(this::save));
         this.questions = questions;
         this.announcements = announcements;
         this.blocking = blocking;
         this.fatal = fatal;
+        this.restart = restart;
     }
 
     /** Sets the servers that this one can ask, and the voters, which may include this one. */
@@ -99,9 +103,7 @@ final class Confirmations implements PeerGuard {
         if (identity.isBehind(server, lastSeen) && isDisproved.compareAndSet(false, true)) {
             String evidence = "server " + server + " has seen a later start of it";
             write(() -> identity.noteLoss(evidence));
-            fatal.halt(
-                    "this server has outdated data: another server has seen a later start of it",
-                    new RestartException(evidence));
+            restart.requestRestart(evidence);
         }
         if (isDisproved.get()) {
             throw new UncheckedIOException(new IOException("this server has lost data"));

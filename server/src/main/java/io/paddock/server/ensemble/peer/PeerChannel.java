@@ -9,6 +9,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.StartMode;
 import io.paddock.server.process.EventLoops;
+import io.paddock.server.process.RestartHandler;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +64,7 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
      *
      * @param dataDirectory the directory of these records
      * @param loops the first of them handles the connections; not closed with this object
-     * @param fatal gets a {@link RestartException} if another server proves that this one has lost data
+     * @param restart is called if another server proves that this one has lost data
      */
     public PeerChannel(
             PeerSettings settings,
@@ -72,7 +73,8 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
             SnapshotFiles snapshots,
             PeerHandler handler,
             EventLoops loops,
-            FatalHandler fatal)
+            FatalHandler fatal,
+            RestartHandler restart)
             throws IOException {
         this.settings = settings;
         this.identity = identity;
@@ -89,7 +91,8 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
                 this::testimony,
                 server -> visit(server, PeerMessage.Purpose.JOIN),
                 transport::blocking,
-                fatal);
+                fatal,
+                restart);
         confirmations.membersAre(others(), settings.voters());
         this.marks = new Marks(identity, seen, confirmations, memory, fatal);
         this.link = new LeaderLink(transport.loop(), this::dialLeader, handler);

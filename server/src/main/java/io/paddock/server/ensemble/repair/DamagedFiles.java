@@ -30,6 +30,11 @@ record DamagedFiles(DataDirectory data) {
         return data.root().resolve(NOTE);
     }
 
+    /** Exists from the discovery of a corrupt log until it is set aside. */
+    Path logNote() {
+        return data.root().resolve("log-is-damaged");
+    }
+
     Path folder() {
         return data.root().resolve(FOLDER);
     }
@@ -59,6 +64,7 @@ record DamagedFiles(DataDirectory data) {
         }
         DurableFiles.deleteTree(data.changes());
         Files.createDirectories(data.log());
+        Files.deleteIfExists(logNote());
         Files.move(note(), folder().resolve(NOTE), StandardCopyOption.ATOMIC_MOVE);
         DurableFiles.forceDirectory(data.root());
     }

@@ -1,22 +1,26 @@
 package io.paddock.server.ensemble.repair;
 
 import io.paddock.raft.DamagedLogException;
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.FatalHandler;
+import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
-import io.paddock.raft.StartMode;
+import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.peer.IdentityMarker;
 import io.paddock.server.ensemble.peer.PeerChannel;
-import io.paddock.server.ensemble.peer.RestartException;
 import io.paddock.server.ensemble.reconfig.RaftMembers;
 import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.process.Launcher;
+import io.paddock.server.process.RestartHandler;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.NewestBackup;
 import io.paddock.store.StoreCheck;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +36,6 @@ public final class StoreCondition implements Membership.OwnData {
 
     static final String LOSS = "its store is damaged";
 
-    private static final String LOG_LOSS = "its log is damaged";
     private static final Logger LOG = LoggerFactory.getLogger(StoreCondition.class);
 
     /** The tables of a usual store are checked before it serves. The scan finds damage in the rest. */
@@ -46,6 +49,7 @@ public final class StoreCondition implements Membership.OwnData {
     private final ServerConfig config;
     private final DataDirectory data;
     private final DamagedFiles files;
+    private final RestartHandler restart;
     private final Set<Integer> voters;
     private Optional<PublishedState> opened = Optional.empty();
     private boolean isGivenUp;
@@ -54,7 +58,8 @@ public final class StoreCondition implements Membership.OwnData {
     private volatile boolean isRunning;
 
     /** Creates the condition without reading the disk. */
-    public StoreCondition(ServerConfig config, DataDirectory data) {
+    public StoreCondition(ServerConfig config, DataDirectory data, RestartHandler restart) {
+        this.restart = restart;
         this.config = config;
         this.data = data;
         this.files = new DamagedFiles(data);
@@ -85,7 +90,6 @@ public final class StoreCondition implements Membership.OwnData {
         if (found.isPresent()) {
             found(found.get());
             if (isAlone()) {
-                opened.ifPresent(state -> state.store().close());
                 throw needsBackup();
             }
         }
@@ -123,41 +127,64 @@ public final class StoreCondition implements Membership.OwnData {
         return true;
     }
 
-    /** Returns the state with which the admitted server starts: its own, or an empty one if that is of no more use. */
-    public PublishedState state(StateOpener opener, Membership membership) throws IOException {
-        boolean lacksLog = !membership.hasLog()
-                && membership.mode() != StartMode.RESUMING
-                && membership.identity().loss().isPresent()
-                && opened.filter(state -> state.machine().position().index() >= 0)
-                        .isPresent();
-        isRunning = true;
-        if (!isGivenUp && !lacksLog) {
-            return opened.orElseThrow();
-        }
-        opened.ifPresent(state -> state.store().close());
-        files.note("the log of this store is lost");
-        files.setAside();
-        membership.snapshots().startEmpty();
-        damage = Optional.empty();
-        LOG.warn(
-                "this server fetches the state from the other servers, and keeps its previous files in {}",
-                files.folder());
-        return opener.open(data);
+    @Override
+    public Optional<LogPosition> soundPosition() {
+        return opened.filter(state -> damage.isEmpty())
+                .map(state -> state.machine().position())
+                .map(position ->
+                        position.index() < 0 ? LogPosition.START : new LogPosition(position.term(), position.index()));
+    }
+
+    @Override
+    public boolean isLogDamaged() {
+        return Files.exists(files.logNote());
     }
 
     /**
-     * Gives up the data of a server whose log is damaged.
+     * Sets aside log, checkpoints and store, so that {@link #state} is empty. Term and vote go with the log: record the loss
+     * first, and call this only when a leader has all data. It may be repeated, also after a crash.
+     */
+    public void setAsideAll(SnapshotFiles snapshots) throws IOException {
+        close();
+        files.note("the log of this store is lost");
+        files.setAside();
+        snapshots.startEmpty();
+        damage = Optional.empty();
+        isGivenUp = false;
+        LOG.warn(
+                "this server fetches the state from the other servers, and keeps its previous files in {}",
+                files.folder());
+    }
+
+    /** Returns the state with which the admitted server starts. */
+    public PublishedState state(StateOpener opener, Membership membership) throws IOException {
+        isRunning = true;
+        if (isGivenUp) {
+            setAsideAll(membership.snapshots());
+        }
+        if (opened.isEmpty()) {
+            opened = Optional.of(opener.open(data));
+        }
+        return opened.get();
+    }
+
+    /** Closes the store if it is open. */
+    public void close() {
+        opened.ifPresent(state -> state.store().close());
+        opened = Optional.empty();
+    }
+
+    /**
+     * Notes for the next start that the log is corrupt, see {@link #isLogDamaged}.
      *
-     * @return the request to start again, after which the server fetches the state of the others
      * @throws IOException if no other server has its data
      */
-    public RestartException giveUp(DamagedLogException damaged, IdentityMarker identity) throws IOException {
+    public void logIsDamaged(DamagedLogException damaged) throws IOException {
         if (isAlone()) {
             throw new IOException(damaged.getMessage() + ". " + restoreAdvice(), damaged);
         }
-        found(damaged.getMessage());
-        identity.noteLoss(LOG_LOSS);
-        return new RestartException(LOG_LOSS);
+        LOG.error("the store of this server is damaged: {}", damaged.getMessage());
+        DurableFiles.replace(files.logNote(), (damaged.getMessage() + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the damage that is known. */
@@ -192,21 +219,24 @@ public final class StoreCondition implements Membership.OwnData {
 
     /** Returns a handler that starts the repair if damage is the cause of a failure, and otherwise calls {@code fatal}. */
     public FatalHandler before(FatalHandler fatal) {
-        return (reason, cause) -> fatal.halt(
-                reason,
-                StoreCheck.damageIn(cause).map(what -> remedy(what, cause)).orElse(cause));
-    }
-
-    private Throwable remedy(String what, Throwable cause) {
-        try {
-            found(what);
-            if (isAlone()) {
-                return needsBackup();
+        return (reason, cause) -> {
+            Optional<String> found = StoreCheck.damageIn(cause);
+            try {
+                if (found.isPresent()) {
+                    found(found.get());
+                    if (isAlone()) {
+                        fatal.halt(reason, needsBackup());
+                        return;
+                    }
+                    if (isRunning) {
+                        restart.requestRestart(LOSS);
+                        return;
+                    }
+                }
+            } catch (IOException failed) {
+                cause.addSuppressed(failed);
             }
-            return isRunning ? new RestartException(LOSS) : cause;
-        } catch (IOException failed) {
-            cause.addSuppressed(failed);
-            return cause;
-        }
+            fatal.halt(reason, cause);
+        };
     }
 }

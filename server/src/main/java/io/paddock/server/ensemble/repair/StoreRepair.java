@@ -5,8 +5,8 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.PeerRequestHandler;
-import io.paddock.server.ensemble.peer.RestartException;
 import io.paddock.server.process.NamedThreads;
+import io.paddock.server.process.RestartHandler;
 import io.paddock.server.request.state.PublishedState;
 import java.io.IOException;
 import java.util.Optional;
@@ -49,11 +49,13 @@ public final class StoreRepair implements AutoCloseable {
     }
 
     /** Starts the scan, after Raft has started. */
-    public void start(FatalHandler fatal) {
-        new NamedThreads("store-check", fatal).newThread(() -> run(fatal)).start();
+    public void start(FatalHandler fatal, RestartHandler restart) {
+        new NamedThreads("store-check", fatal)
+                .newThread(() -> run(fatal, restart))
+                .start();
     }
 
-    private void run(FatalHandler fatal) {
+    private void run(FatalHandler fatal, RestartHandler restart) {
         Optional<String> damage = condition.damage().or(scan::awaitDamage);
         if (damage.isEmpty() || stop.getCount() == 0) {
             return;
@@ -67,7 +69,7 @@ public final class StoreRepair implements AutoCloseable {
             }
             if (awaitHelpers()) {
                 membership.identity().noteLoss(StoreCondition.LOSS);
-                fatal.halt("the store is damaged", new RestartException(StoreCondition.LOSS));
+                restart.requestRestart(StoreCondition.LOSS);
             }
         } catch (IOException failed) {
             fatal.halt("the store is damaged", failed);

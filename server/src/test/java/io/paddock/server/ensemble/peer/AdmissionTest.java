@@ -236,7 +236,7 @@ class AdmissionTest {
             restored.admit(true, false);
 
             Wait.until("the restart", () -> !restored.halts().isEmpty());
-            assertThat(restored.halts().get(0)).contains("RestartException: server 1 has seen a later start");
+            assertThat(restored.halts().get(0)).contains("restart: server 1 has seen a later start");
             assertThat(restored.channel().guard().mayVoteFor(1)).isFalse();
             assertThat(restored.channel().guard().mayFollow(1, 1)).isFalse();
             assertThat(one.halts()).isEmpty();

@@ -44,7 +44,8 @@ final class TestPeer implements PeerHandler, AutoCloseable {
                 snapshots,
                 this,
                 loops,
-                (reason, cause) -> halts.add(reason + ": " + cause));
+                (reason, cause) -> halts.add(reason + ": " + cause),
+                reason -> halts.add("restart: " + reason));
     }
 
     /** Where the servers 1 to {@code count} are. */

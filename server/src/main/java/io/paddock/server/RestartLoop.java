@@ -1,0 +1,139 @@
+package io.paddock.server;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.process.RestartHandler;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a server, and starts it again whenever it requests that. A restart takes the current {@code server.N} lines and
+ * keeps all other settings.
+ *
+ * <p>Call {@link #start} and then {@link #run}. Any thread may call the other methods.
+ */
+public final class RestartLoop {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestartLoop.class);
+
+    /** The pause before a restart doubles while the runs are short, so that a lasting fault does not take a whole CPU. */
+    private static final long PAUSE_MS_MIN = 200;
+
+    private static final long PAUSE_MS_MAX = 5_000;
+    private static final long SHORT_RUN_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final FatalHandler fatal;
+    private final Supplier<StartListener> listeners;
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private ServerConfig config;
+    private long pauseMs;
+    private long begunNanos;
+    private volatile ServerRun current = new ServerRun();
+
+    /** Changed under the lock of this, so that the process does not exit while a restart closes the server. */
+    private volatile Optional<PaddockServer> server = Optional.empty();
+
+    /** @param listeners supplies the listener of each start */
+    public RestartLoop(ServerConfig config, FatalHandler fatal, Supplier<StartListener> listeners) {
+        this.config = config;
+        this.fatal = fatal;
+        this.listeners = listeners;
+    }
+
+    /**
+     * Returns when a server has started, or the loop is stopped.
+     *
+     * @throws IOException if a start fails without requesting another one; nothing stays open then
+     */
+    public void start() throws IOException, InterruptedException {
+        while (!isStopped() && !tryStart(current)) {
+            prepareRestart();
+        }
+    }
+
+    private boolean tryStart(ServerRun run) throws IOException {
+        begunNanos = System.nanoTime();
+        RestartHandler restart = reason -> {
+            if (run.end()) {
+                LOG.warn("this server restarts to repair its data: {}", reason);
+            }
+        };
+        try {
+            started(PaddockServer.start(config, new PaddockServer.Host(fatal, restart, listeners.get(), run)));
+            return true;
+        } catch (IOException | RuntimeException failed) {
+            if (!run.hasEnded()) {
+                throw failed;
+            }
+            LOG.debug("a start was cancelled", failed);
+            return false;
+        }
+    }
+
+    private synchronized void started(PaddockServer running) {
+        server = Optional.of(running);
+        if (isStopped()) {
+            closeServer(PaddockServer::close);
+        }
+    }
+
+    private void prepareRestart() throws InterruptedException {
+        current = new ServerRun();
+        boolean wasShort = System.nanoTime() - begunNanos < SHORT_RUN_NANOS;
+        pauseMs = Math.max(PAUSE_MS_MIN, wasShort ? Math.min(PAUSE_MS_MAX, 2 * pauseMs) : 0);
+        CurrentLines lines = CurrentLines.read(config);
+        if (!stopped.await(pauseMs, TimeUnit.MILLISECONDS)) {
+            config = lines.confirm();
+        }
+    }
+
+    /**
+     * Restarts the server on each request. Returns when the loop is stopped and its server is closed.
+     *
+     * @throws IOException if a restart fails
+     */
+    public void run() throws IOException, InterruptedException {
+        while (!isStopped()) {
+            current.awaitEnd();
+            server.ifPresent(running -> config = CurrentLines.ifUsable(config, running.listedServers()));
+            closeServer(PaddockServer::close);
+            prepareRestart();
+            start();
+        }
+    }
+
+    /** Returns the server, unless it is starting or stopped. */
+    public Optional<PaddockServer> server() {
+        return server;
+    }
+
+    /**
+     * Ends the loop. Cancels a start in progress without waiting for it.
+     *
+     * @param how stops or closes a server that has started
+     * @return whether there was such a server
+     */
+    public synchronized boolean stop(Consumer<PaddockServer> how) {
+        boolean hasStarted = server.isPresent();
+        stopped.countDown();
+        current.end();
+        closeServer(how);
+        return hasStarted;
+    }
+
+    private synchronized void closeServer(Consumer<PaddockServer> how) {
+        Optional<PaddockServer> closing = server;
+        server = Optional.empty();
+        closing.ifPresent(how);
+    }
+
+    private boolean isStopped() {
+        return stopped.getCount() == 0;
+    }
+}
