@@ -1,7 +1,9 @@
 package io.paddock.raft.append;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import io.paddock.raft.Quorum;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Determines which followers may get new entries slightly later and several at a time: those that no majority needs at
@@ -14,7 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class BatchedFollowers {
 
-    private final List<Follower> followers = new CopyOnWriteArrayList<>();
+    /** Replaced on each change. An array, because it is searched several times per write. */
+    private volatile Follower[] followers = {};
 
     /** The current state of a follower. */
     interface Follower {
@@ -36,36 +39,33 @@ final class BatchedFollowers {
     }
 
     /** Adds a follower. */
-    void add(Follower follower) {
-        followers.add(follower);
+    synchronized void add(Follower follower) {
+        followers = Stream.concat(Stream.of(followers), Stream.of(follower)).toArray(Follower[]::new);
     }
 
     /** Removes a follower. */
-    void remove(Follower follower) {
-        followers.remove(follower);
+    synchronized void remove(Follower follower) {
+        followers =
+                Stream.of(followers).filter(other -> !other.equals(follower)).toArray(Follower[]::new);
     }
 
-    /**
-     * Returns whether this follower may wait.
-     *
-     * @param neededCount the number of followers that form a majority with the leader
-     */
-    boolean include(Follower one, int neededCount) {
-        if (one.hasClients() || one.hasFailed()) {
-            return false;
-        }
-        // No stream, because this runs several times per write.
-        int preferredCount = 0;
+    /** Returns a test of whether this follower may wait at the moment. The test allocates nothing. */
+    Predicate<Quorum> mayWait(Follower one, int leader) {
+        IntPredicate goesFirst = voter -> voter == leader || isPreferred(voter, one);
+        return quorum -> !one.hasClients()
+                && !one.hasFailed()
+                && !quorum.isChanging()
+                && (quorum.isMetWhere(goesFirst) || !one.isVoter());
+    }
+
+    private boolean isPreferred(int voter, Follower one) {
         for (Follower other : followers) {
-            preferredCount += isPreferred(other, one) ? 1 : 0;
+            if (other.id() == voter) {
+                return (other.hasClients() || other.id() < one.id())
+                        && other.matchIndex() >= one.matchIndex()
+                        && !other.hasFailed();
+            }
         }
-        return preferredCount >= neededCount || !one.isVoter();
-    }
-
-    private static boolean isPreferred(Follower other, Follower one) {
-        return (other.hasClients() || other.id() < one.id())
-                && other.matchIndex() >= one.matchIndex()
-                && !other.hasFailed()
-                && other.isVoter();
+        return false;
     }
 }

@@ -1,8 +1,6 @@
 package io.paddock.raft.append;
 
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
-import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.raftlog.RaftLog;
@@ -12,17 +10,14 @@ import io.paddock.ratis.server.raftlog.RaftLog;
  * acknowledgement. docs/decisions/0017 has the argument. The adversary replaces the public methods to show that it finds
  * a leader without them.
  */
-public record EarlyCommit(RaftServer.Division leader, RaftLog log, RaftPeerId follower) {
-
-    /** The largest ensemble in which two voters are a majority. */
-    private static final int VOTERS_MAX = 3;
+public record EarlyCommit(RaftServer.Division leader, RaftLog log, QuorumCache quorums) {
 
     /** Returns the last such entry. The caller must check afterwards that the leader's term has not ended. */
     long committable() {
         // Before the members, so that they are not older than these entries.
         long flushed = flushedIndex();
         RaftConfiguration members = leader.getRaftConf();
-        return isMajorityOf(members) && hasCommittedInTerm(members) ? flushed : log.getLastCommittedIndex();
+        return quorums.isMetByPair(members) && hasCommittedInTerm(members) ? flushed : log.getLastCommittedIndex();
     }
 
     /**
@@ -43,12 +38,5 @@ public record EarlyCommit(RaftServer.Division leader, RaftLog log, RaftPeerId fo
     /** Returns whether the leader has committed the entry that begins its term, and each change of members since. */
     public boolean hasCommittedInTerm(RaftConfiguration members) {
         return leader.getInfo().isLeaderReady() && log.getLastCommittedIndex() >= members.getLogEntryIndex();
-    }
-
-    private boolean isMajorityOf(RaftConfiguration members) {
-        return members.getPreviousPeers(RaftPeerRole.FOLLOWER).isEmpty()
-                && members.getCurrentPeers(RaftPeerRole.FOLLOWER).size() <= VOTERS_MAX
-                && members.getPeer(follower, RaftPeerRole.FOLLOWER) != null
-                && members.getPeer(leader.getId(), RaftPeerRole.FOLLOWER) != null;
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.raft.append;
 
+import io.paddock.raft.Quorum;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -9,18 +10,18 @@ public final class FollowerReports {
     private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
     private volatile long majorityRoundTripNanos;
 
-    record Report(boolean isVoter, long roundTripNanos, int priority) {}
+    record Report(long roundTripNanos, int priority) {}
 
-    /** @param neededCount the number of followers that form a majority with the leader */
-    void put(int follower, Report report, int neededCount) {
+    void put(int follower, Report report, int leader, Quorum quorum) {
         reports.put(follower, report);
-        majorityRoundTripNanos = reports.values().stream()
-                .filter(Report::isVoter)
-                .mapToLong(Report::roundTripNanos)
-                .sorted()
-                .limit(neededCount)
-                .max()
-                .orElse(0);
+        long nearness = quorum.highestReached(voter -> voter == leader ? 0 : nearness(voter));
+        majorityRoundTripNanos = nearness == Long.MIN_VALUE ? 0 : -nearness;
+    }
+
+    /** Returns the negated round trip, so that a higher value is better. */
+    private long nearness(int follower) {
+        Report report = reports.get(follower);
+        return report == null ? Long.MIN_VALUE : -report.roundTripNanos();
     }
 
     /** Called when a follower does not answer, or is no longer served. */

@@ -1,6 +1,7 @@
 package io.paddock.raft.append;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.ReplicatedState;
 import io.paddock.raft.append.RequestWindow.Sent;
 import io.paddock.raft.ratis.RatisTypes;
@@ -13,7 +14,6 @@ import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
-import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.impl.InlineCommit;
 import io.paddock.ratis.server.leader.FollowerInfo;
@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,10 +67,13 @@ public final class PipelinedLogAppender extends LogAppenderBase
     private static final int SHORT_BYTES = 8 * 1024;
 
     private final int id;
+    private final int leaderId;
     private final RaftLog log;
     private final AppenderSignal signal;
     private final PeerLink link;
     private final BatchedFollowers batched;
+    private final Predicate<Quorum> mayWait;
+    private final QuorumCache quorums;
     private final FollowerReports reports;
     private final EarlyCommit early;
     private final CommitNotifications notifications;
@@ -115,9 +119,12 @@ public final class PipelinedLogAppender extends LogAppenderBase
         this.log = server.getRaftLog();
         this.id = RatisTypes.serverId(follower.getId());
         this.reports = reports;
-        this.early = new EarlyCommit(server, log, follower.getId());
+        this.leaderId = RatisTypes.serverId(server.getId());
+        this.quorums = new QuorumCache(leaderId, id, server.getRaftConf());
+        this.early = new EarlyCommit(server, log, quorums);
         this.notifications = new CommitNotifications(state, early, follower);
         this.batched = batched;
+        this.mayWait = batched.mayWait(this, leaderId);
         this.signal = new AppenderSignal(follower.getName());
         this.link = ((SocketRpc) server.getRaftServer().getServerRpc()).takeLink(follower.getPeer());
     }
@@ -188,16 +195,11 @@ public final class PipelinedLogAppender extends LogAppenderBase
     }
 
     private boolean isBatched() {
-        if (hasClients) {
-            return false;
-        }
-        RaftConfiguration members = getServer().getRaftConf();
-        return members.getPreviousPeers(RaftPeerRole.FOLLOWER).isEmpty() && batched.include(this, neededOf(members));
+        return !hasClients && mayWait.test(quorum());
     }
 
-    /** Returns the number of followers that form a majority with the leader. */
-    private static int neededOf(RaftConfiguration members) {
-        return members.getCurrentPeers(RaftPeerRole.FOLLOWER).size() / 2;
+    private Quorum quorum() {
+        return quorums.of(getServer().getRaftConf());
     }
 
     @Override
@@ -443,10 +445,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
     private long heartbeatAnswered(Sent heartbeat, AppendEntriesReplyProto reply) {
         long roundTrip = roundTrips.add(heartbeat.at().elapsedTime().toLong(TimeUnit.NANOSECONDS));
         reports.put(
-                id,
-                new FollowerReports.Report(
-                        isVoter(), roundTrip, FollowerNote.in(reply).priority()),
-                neededOf(getServer().getRaftConf()));
+                id, new FollowerReports.Report(roundTrip, FollowerNote.in(reply).priority()), leaderId, quorum());
         return early.acknowledgedBy(reply);
     }
 

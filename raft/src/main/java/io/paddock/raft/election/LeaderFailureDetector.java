@@ -1,7 +1,7 @@
 package io.paddock.raft.election;
 
 import io.paddock.raft.FatalHandler;
-import io.paddock.raft.RaftMember;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.election.LeaderLossVote.Claim;
 import io.paddock.raft.election.LeaderLossVote.View;
 import io.paddock.raft.ratis.RatisStatus;
@@ -14,18 +14,18 @@ import io.paddock.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import io.paddock.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import io.paddock.ratis.protocol.RaftPeer;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.DivisionInfo;
-import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.util.ProtoUtils;
 import java.io.IOException;
-import java.util.Collection;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -114,12 +114,8 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
 
     @Override
     public boolean isOnlyVoter() {
-        List<RaftMember> voters = RatisStatus.members(division.getRaftConf()).stream()
-                .filter(member -> !member.observer())
-                .toList();
-        boolean isChanging =
-                !division.getRaftConf().getPreviousPeers(RaftPeerRole.FOLLOWER).isEmpty();
-        return !isChanging && voters.size() == 1 && voters.get(0).id() == self;
+        Quorum quorum = RatisStatus.quorum(division.getRaftConf());
+        return !quorum.isChanging() && quorum.isMetBy(Set.of(self));
     }
 
     @Override
@@ -208,35 +204,37 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     }
 
     private boolean hasMajority(Claim claim, RaftPeerId leader) throws InterruptedException {
-        RaftConfiguration members = division.getRaftConf();
-        Collection<RaftPeer> voters = members.getCurrentPeers(RaftPeerRole.FOLLOWER);
-        List<RaftPeerId> others = voters.stream()
-                .map(RaftPeer::getId)
+        Quorum quorum = RatisStatus.quorum(division.getRaftConf());
+        List<RaftPeerId> others = quorum.voters().stream()
+                .map(RatisTypes::peerId)
                 .filter(id -> !id.equals(division.getId()) && !id.equals(leader))
                 .toList();
         CompletionService<Boolean> answers = new ExecutorCompletionService<>(threads);
-        others.forEach(other -> ask(answers, claim, other));
+        IdentityHashMap<Future<Boolean>, Integer> asked = new IdentityHashMap<>();
+        others.forEach(other -> asked.put(ask(answers, claim, other), RatisTypes.serverId(other)));
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWERS_MS);
-        int agreed = 1;
-        for (int heard = 0; heard < others.size() && agreed <= voters.size() / 2; heard++) {
+        Set<Integer> agreed = new HashSet<>(Set.of(self));
+        for (int heard = 0; heard < others.size() && !quorum.isMetBy(agreed); heard++) {
             Future<Boolean> answer = answers.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (answer == null) {
                 break;
             }
-            agreed += isYes(answer) ? 1 : 0;
+            if (isYes(answer)) {
+                agreed.add(asked.get(answer));
+            }
         }
-        return agreed > voters.size() / 2;
+        return quorum.isMetBy(agreed);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the reply is taken from the completion service
-    private void ask(CompletionService<Boolean> answers, Claim claim, RaftPeerId other) {
+    private Future<Boolean> ask(CompletionService<Boolean> answers, Claim claim, RaftPeerId other) {
         RequestVoteRequestProto question = RequestVoteRequestProto.newBuilder()
                 .setServerRequest(request(division.getId(), other))
                 .setCandidateTerm(claim.term())
                 .setCandidateLastEntry(RatisTypes.termIndex(claim.last()).toProto())
                 .setPreVote(true)
                 .build();
-        answers.submit(() -> rpc.askWhetherLost(question).getServerReply().getSuccess());
+        return answers.submit(
+                () -> rpc.askWhetherLost(question).getServerReply().getSuccess());
     }
 
     private static boolean isYes(Future<Boolean> answer) throws InterruptedException {

@@ -1,6 +1,7 @@
 package io.paddock.raft.election;
 
 import io.paddock.raft.PeerState;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.ratis.RatisStatus;
 import io.paddock.ratis.proto.RaftProtos.CommitInfoProto;
 import io.paddock.ratis.server.RaftServer;
@@ -41,8 +42,10 @@ public final class StalledDiskDetector {
      * @param elsewhere the last entry that is known to be on another disk: a leader knows it from replies, other
      *     servers use the commit index
      * @param others the leader's information about the other servers, requested only if the disk stalls
+     * @param quorum the current quorum, likewise
      */
-    public record View(boolean leads, long flushed, long elsewhere, Supplier<List<PeerState>> others) {
+    public record View(
+            boolean leads, long flushed, long elsewhere, Supplier<List<PeerState>> others, Supplier<Quorum> quorum) {
 
         /**
          * Reads how much of the log is on disk here and elsewhere. Takes no lock, because it is called several times
@@ -50,16 +53,17 @@ public final class StalledDiskDetector {
          */
         public static View of(RaftServer.Division division) {
             long flushed = division.getRaftLog().getFlushIndex();
+            Supplier<Quorum> quorum = () -> RatisStatus.quorum(division.getRaftConf());
             long[] matches = division.getInfo().getFollowerMatchIndices();
             if (matches != null) {
                 long most = Arrays.stream(matches).max().orElse(-1);
-                return new View(true, flushed, most, () -> RatisStatus.peers(division));
+                return new View(true, flushed, most, () -> RatisStatus.peers(division), quorum);
             }
             long committed = division.getCommitInfos().stream()
                     .mapToLong(CommitInfoProto::getCommitIndex)
                     .max()
                     .orElse(-1);
-            return new View(false, flushed, committed, List::of);
+            return new View(false, flushed, committed, List::of, quorum);
         }
 
         /**
@@ -70,11 +74,11 @@ public final class StalledDiskDetector {
             if (!leads) {
                 return true;
             }
-            List<PeerState> voters =
-                    others.get().stream().filter(peer -> !peer.observer()).toList();
-            long ahead =
-                    voters.stream().filter(peer -> peer.matchIndex() > flushed).count();
-            return ahead > (voters.size() + 1) / 2;
+            return quorum.get()
+                    .isMetBy(others.get().stream()
+                            .filter(peer -> peer.matchIndex() > flushed)
+                            .map(PeerState::id)
+                            .toList());
         }
     }
 

@@ -1,11 +1,13 @@
 package io.paddock.raft.ratis;
 
 import io.paddock.raft.PeerState;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftRole;
 import io.paddock.raft.RaftStatus;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
 import io.paddock.ratis.proto.RaftProtos.ServerRpcProto;
+import io.paddock.ratis.protocol.RaftPeer;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftConfiguration;
@@ -13,8 +15,11 @@ import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.server.raftlog.RaftLog;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the status of Ratis. */
 public final class RatisStatus {
@@ -30,6 +35,17 @@ public final class RatisStatus {
                 .getCurrentPeers(RaftPeerRole.LISTENER)
                 .forEach(p -> members.add(RatisTypes.member(p, RaftPeerRole.LISTENER)));
         return RatisTypes.sorted(members);
+    }
+
+    /** Returns the quorum of a configuration, which may be that of a membership change in progress. */
+    public static Quorum quorum(RaftConfiguration configuration) {
+        return new Quorum(
+                ids(configuration.getCurrentPeers(RaftPeerRole.FOLLOWER)),
+                ids(configuration.getPreviousPeers(RaftPeerRole.FOLLOWER)));
+    }
+
+    private static Set<Integer> ids(Collection<RaftPeer> peers) {
+        return peers.stream().map(peer -> RatisTypes.serverId(peer.getId())).collect(Collectors.toSet());
     }
 
     public static RaftStatus of(RaftServer.Division division, long snapshotIndex, long bytesSinceSnapshot) {

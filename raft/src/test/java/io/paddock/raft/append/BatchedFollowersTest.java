@@ -2,7 +2,10 @@ package io.paddock.raft.append;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.raft.Quorum;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class BatchedFollowersTest {
@@ -32,22 +35,22 @@ final class BatchedFollowersTest {
 
     @Test
     void theFollowerWithTheHigherIdIsDelayed() {
-        assertThat(waiting(1, TWO, THREE)).containsExactly(THREE);
-        assertThat(waiting(1, TWO, THREE.at(90))).containsExactly(THREE.at(90));
+        assertThat(waiting(TWO, THREE)).containsExactly(THREE);
+        assertThat(waiting(TWO, THREE.at(90))).containsExactly(THREE.at(90));
     }
 
     @Test
     void onlyAFollowerWithoutClientsIsDelayed() {
-        assertThat(waiting(1, TWO, THREE.heard())).containsExactly(TWO);
-        assertThat(waiting(1, TWO.heard(), THREE.heard())).isEmpty();
+        assertThat(waiting(TWO, THREE.heard())).containsExactly(TWO);
+        assertThat(waiting(TWO.heard(), THREE.heard())).isEmpty();
     }
 
     @Test
     void noFollowerIsDelayedWhileTheOtherIsBehindOrHasFailed() {
-        assertThat(waiting(1, TWO.at(99), THREE)).isEmpty();
-        assertThat(waiting(1, TWO.at(99).heard(), THREE)).isEmpty();
-        assertThat(waiting(1, TWO.failed(), THREE)).isEmpty();
-        assertThat(waiting(1, TWO, THREE.failed())).isEmpty();
+        assertThat(waiting(TWO.at(99), THREE)).isEmpty();
+        assertThat(waiting(TWO.at(99).heard(), THREE)).isEmpty();
+        assertThat(waiting(TWO.failed(), THREE)).isEmpty();
+        assertThat(waiting(TWO, THREE.failed())).isEmpty();
     }
 
     @Test
@@ -55,16 +58,16 @@ final class BatchedFollowersTest {
         Server four = new Server(4, true, false, false, 100);
         Server five = new Server(5, true, false, false, 100);
 
-        assertThat(waiting(2, TWO, THREE, four, five)).containsExactly(four, five);
-        assertThat(waiting(2, TWO, THREE, four, five.heard())).containsExactly(THREE, four);
-        assertThat(waiting(1, TWO)).isEmpty();
+        assertThat(waiting(TWO, THREE, four, five)).containsExactly(four, five);
+        assertThat(waiting(TWO, THREE, four, five.heard())).containsExactly(THREE, four);
+        assertThat(waiting(TWO)).isEmpty();
     }
 
     @Test
     void anObserverIsNeverNeededForAMajority() {
-        assertThat(waiting(1, TWO.observing(), THREE)).containsExactly(TWO.observing());
-        assertThat(waiting(0, TWO.observing())).containsExactly(TWO.observing());
-        assertThat(waiting(0, TWO.observing().heard())).isEmpty();
+        assertThat(waiting(TWO.observing(), THREE)).containsExactly(TWO.observing());
+        assertThat(waiting(TWO.observing())).containsExactly(TWO.observing());
+        assertThat(waiting(TWO.observing().heard())).isEmpty();
     }
 
     @Test
@@ -72,18 +75,20 @@ final class BatchedFollowersTest {
         BatchedFollowers batched = new BatchedFollowers();
         batched.add(TWO);
         batched.add(THREE);
-        assertThat(batched.include(THREE, 1)).isTrue();
+        assertThat(batched.mayWait(THREE, 1).test(Quorum.of(Set.of(1, 2, 3)))).isTrue();
 
         batched.remove(TWO);
 
-        assertThat(batched.include(THREE, 1)).isFalse();
+        assertThat(batched.mayWait(THREE, 1).test(Quorum.of(Set.of(1, 2, 3)))).isFalse();
     }
 
-    private static List<Server> waiting(int neededCount, Server... followers) {
+    private static List<Server> waiting(Server... followers) {
+        Set<Integer> voters = new HashSet<>(Set.of(1));
+        List.of(followers).stream().filter(Server::isVoter).forEach(one -> voters.add(one.id()));
         BatchedFollowers batched = new BatchedFollowers();
         List.of(followers).forEach(batched::add);
         return List.of(followers).stream()
-                .filter(one -> batched.include(one, neededCount))
+                .filter(one -> batched.mayWait(one, 1).test(Quorum.of(voters)))
                 .toList();
     }
 }

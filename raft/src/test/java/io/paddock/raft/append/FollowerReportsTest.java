@@ -2,24 +2,27 @@ package io.paddock.raft.append;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.raft.Quorum;
 import io.paddock.raft.append.FollowerReports.Report;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class FollowerReportsTest {
 
     @Test
     void writesWaitForTheNearestMajorityThatAnswers() {
+        Quorum quorum = Quorum.of(Set.of(1, 2, 3));
         FollowerReports reports = new FollowerReports();
-        reports.put(2, new Report(true, 100, 0), 1);
-        reports.put(3, new Report(true, 30_000, 0), 1);
-        reports.put(4, new Report(false, 10, 0), 1);
+        reports.put(2, new Report(100, 0), 1, quorum);
+        reports.put(3, new Report(30_000, 0), 1, quorum);
+        reports.put(4, new Report(10, 0), 1, quorum);
 
         assertThat(reports.majorityRoundTripNanos()).isEqualTo(100);
         assertThat(reports.roundTripNanosOf(3)).isEqualTo(30_000);
         assertThat(reports.roundTripNanosOf(4)).isEqualTo(100);
 
         reports.remove(2);
-        reports.put(3, new Report(true, 30_000, 0), 1);
+        reports.put(3, new Report(30_000, 0), 1, quorum);
 
         assertThat(reports.majorityRoundTripNanos()).isEqualTo(30_000);
     }

@@ -3,9 +3,12 @@ package io.paddock.raft.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.raft.PeerState;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.election.StalledDiskDetector.Advice;
 import io.paddock.raft.election.StalledDiskDetector.View;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -32,11 +35,13 @@ final class StalledDiskDetectorTest {
     }
 
     private static View leader(long flushed, long last, List<PeerState> others) {
-        return new View(true, flushed, last, () -> others);
+        Set<Integer> voters = new HashSet<>(Set.of(1));
+        others.stream().filter(peer -> !peer.observer()).forEach(peer -> voters.add(peer.id()));
+        return new View(true, flushed, last, () -> others, () -> Quorum.of(voters));
     }
 
     private static View follower(long flushed, long committed) {
-        return new View(false, flushed, committed, List::of);
+        return new View(false, flushed, committed, List::of, () -> Quorum.of(Set.of(1, 2, 3)));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.raft.Quorum;
 import io.paddock.server.ensemble.peer.PeerReport;
 import io.paddock.server.ensemble.peer.PeerStatus;
 import io.paddock.server.ensemble.peer.Presence;
@@ -41,7 +42,7 @@ record StopCheck(int self, Map<Integer, PeerStatus> others) {
     Optional<String> shortage(Set<Integer> voters, long term) {
         Set<Integer> missing = new TreeSet<>(voters);
         missing.removeIf(voter -> voter == self || remains(voter, term));
-        return !voters.contains(self) || voters.size() - 1 - missing.size() > voters.size() / 2
+        return !voters.contains(self) || Quorum.of(voters).isMetWhere(voter -> voter != self && remains(voter, term))
                 ? Optional.empty()
                 : Optional.of(
                         missing.isEmpty()
@@ -67,14 +68,12 @@ record StopCheck(int self, Map<Integer, PeerStatus> others) {
 
     /** Returns whether the voters that run Raft are too few for a quorum even with this server. */
     boolean lacksQuorumAnyway(Set<Integer> voters) {
-        long running = voters.stream()
-                .filter(voter -> voter == self
+        return !Quorum.of(voters)
+                .isMetWhere(voter -> voter == self
                         || (others.containsKey(voter)
                                 && others.get(voter)
                                         .report()
                                         .filter(PeerReport::isIntact)
-                                        .isPresent()))
-                .count();
-        return running <= voters.size() / 2;
+                                        .isPresent()));
     }
 }

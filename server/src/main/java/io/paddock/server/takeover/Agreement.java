@@ -1,5 +1,6 @@
 package io.paddock.server.takeover;
 
+import io.paddock.raft.Quorum;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -104,6 +105,7 @@ final class Agreement {
     }
 
     private static boolean isMajority(Stance own, List<Stance> voters, Predicate<Stance> counts) {
-        return voters.stream().filter(counts).count() > own.voters().size() / 2;
+        return Quorum.of(own.voters())
+                .isMetBy(voters.stream().filter(counts).map(Stance::server).toList());
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.takeover;
 
+import io.paddock.raft.Quorum;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.ensemble.peer.EarlyPeerChannel;
 import io.paddock.server.process.Launcher;
@@ -172,8 +173,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
         Set<Integer> missing = new TreeSet<>(own.voters());
         missing.remove(own.server());
         missing.removeAll(stances.keySet());
-        boolean hasMajority =
-                own.voters().size() - missing.size() > own.voters().size() / 2;
+        boolean hasMajority = !Quorum.of(own.voters()).meetsEveryQuorum(missing);
         return "ZooKeeper has stopped at " + ZooKeeperFolders.text(own.zxid()) + ". "
                 + (hasMajority
                         ? "Agreeing on the newest history."

@@ -1,5 +1,6 @@
 package io.paddock.server.admin.health;
 
+import io.paddock.raft.Quorum;
 import io.paddock.server.admin.health.Problem.Severity;
 import io.paddock.server.admin.status.Condition;
 import io.paddock.server.admin.status.MemberFigures.Member;
@@ -11,8 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Computes the health of an ensemble from the answers of its members. A pure function. */
@@ -25,22 +28,24 @@ final class HealthCheck {
     /** @param format the format that the ensemble writes */
     static Health of(List<Member> members, int format, Instant now) {
         List<ServerView> servers = members.stream().map(ServerView::new).toList();
-        int voters = (int) members.stream().filter(Member::isVoter).count();
-        int voting = (int) servers.stream().filter(ServerView::canVote).count();
-        int spare = voting - (voters / 2 + 1);
-        long following = servers.stream()
-                .filter(server -> server.member().isVoter() && server.isServing())
-                .count();
-        boolean isServing = following > voters / 2;
+        Quorum quorum = Quorum.of(ids(servers, server -> server.member().isVoter()));
+        int voters = quorum.voters().size();
+        Set<Integer> voting = ids(servers, ServerView::canVote);
+        int spare = quorum.failuresTolerated(voting);
+        boolean isServing = quorum.isMetBy(ids(servers, ServerView::isServing));
 
         List<Problem> problems = new ArrayList<>();
         if (!isServing) {
-            problems.add(noLeader(voters, voting));
+            problems.add(noLeader(voters, voting.size(), spare));
         }
         servers.forEach(server -> problems.addAll(ServerCheck.of(server, isServing, now)));
         upgrade(servers, format).ifPresent(problems::add);
         backups(servers).ifPresent(problems::add);
         return new Health(isServing, Math.max(0, spare), summary(isServing, voters, spare), problems);
+    }
+
+    private static Set<Integer> ids(List<ServerView> servers, Predicate<ServerView> property) {
+        return servers.stream().filter(property).map(ServerView::id).collect(Collectors.toSet());
     }
 
     private static String summary(boolean isServing, int voters, int spare) {
@@ -55,9 +60,9 @@ final class HealthCheck {
                 : "The ensemble serves clients, but cannot lose another server.";
     }
 
-    private static Problem noLeader(int voters, int voting) {
-        int needed = voters / 2 + 1;
-        return voting < needed
+    private static Problem noLeader(int voters, int voting, int spare) {
+        int needed = voting - spare;
+        return spare < 0
                 ? ofEnsemble(
                         Severity.CRITICAL,
                         "no-majority",

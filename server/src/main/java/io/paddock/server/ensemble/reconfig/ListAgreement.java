@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.reconfig;
 
+import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,7 @@ record ListAgreement(List<RaftMember> members, List<RaftMember> listed, Map<Inte
     }
 
     private boolean agreesByMajority(List<RaftMember> servers) {
-        Set<Integer> voters = RaftMember.voters(servers);
-        return voters.stream().filter(this::agrees).count() > voters.size() / 2;
+        return Quorum.ofMembers(servers).isMetWhere(this::agrees);
     }
 
     private String describe(int server) {

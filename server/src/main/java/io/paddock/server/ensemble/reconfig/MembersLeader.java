@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.reconfig;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.MembersOutcome;
 import io.paddock.raft.PeerState;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleMember;
@@ -213,7 +214,7 @@ public final class MembersLeader {
             List<RaftMember> silent = added.stream()
                     .filter(member -> !there.contains(member.id()))
                     .toList();
-            if (silent.isEmpty() && isMajority(there, wanted)) {
+            if (silent.isEmpty() && Quorum.ofMembers(wanted).isMetBy(there)) {
                 return true;
             }
             if (System.nanoTime() - begin >= QUORUM_TIMEOUT_NANOS) {
@@ -235,14 +236,6 @@ public final class MembersLeader {
         added.forEach(member -> there.remove(member.id()));
         there.addAll(Greetings.of(added, peers).keySet());
         return there;
-    }
-
-    private static boolean isMajority(Set<Integer> there, List<RaftMember> wanted) {
-        List<RaftMember> voters =
-                wanted.stream().filter(member -> !member.observer()).toList();
-        long voices =
-                voters.stream().filter(voter -> there.contains(voter.id())).count();
-        return voices > voters.size() / 2;
     }
 
     private ChangeAnswer go(MembersPath path, List<RaftMember> wanted) throws InterruptedException {

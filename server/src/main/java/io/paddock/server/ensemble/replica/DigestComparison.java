@@ -1,9 +1,8 @@
 package io.paddock.server.ensemble.replica;
 
+import io.paddock.raft.Quorum;
 import io.paddock.server.request.state.DigestHistory.Sample;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,13 +50,14 @@ final class DigestComparison {
         reports.forEach((server, samples) ->
                 samples.forEach(sample -> byIndex.computeIfAbsent(sample.index(), index -> new TreeMap<>())
                         .put(server, sample)));
+        Quorum quorum = Quorum.of(voters);
         Optional<Mismatch> undecided = Optional.empty();
         for (Map.Entry<Long, SortedMap<Integer, Sample>> entry : byIndex.entrySet()) {
             SortedMap<Integer, Sample> samples = entry.getValue();
             if (samples.values().stream().distinct().count() < 2) {
                 continue;
             }
-            Optional<Sample> right = majority(samples, voters);
+            Optional<Sample> right = majority(samples, quorum);
             if (right.isPresent()) {
                 return Optional.of(new Mismatch(entry.getKey(), samples, othersThan(right.get(), samples)));
             }
@@ -66,12 +66,9 @@ final class DigestComparison {
         return undecided;
     }
 
-    private static Optional<Sample> majority(SortedMap<Integer, Sample> samples, Collection<Integer> voters) {
-        Map<Sample, Integer> votes = new HashMap<>();
-        samples.forEach((server, sample) -> votes.merge(sample, voters.contains(server) ? 1 : 0, Integer::sum));
-        return votes.entrySet().stream()
-                .filter(entry -> entry.getValue() > voters.size() / 2)
-                .map(Map.Entry::getKey)
+    private static Optional<Sample> majority(SortedMap<Integer, Sample> samples, Quorum quorum) {
+        return samples.values().stream()
+                .filter(sample -> quorum.isMetWhere(voter -> sample.equals(samples.get(voter))))
                 .findFirst();
     }
 
