@@ -6,6 +6,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -58,6 +59,7 @@ public record AuthSettings(
     private static final String DIGEST_ALGORITHM = "DigestAuthenticationProvider.digestAlg";
     private static final String USUAL_DIGEST = "SHA1";
     private static final String SUPER = "super:";
+    private static final String SKIP_ACL = "skipACL";
 
     private static final String SUPER_DIGEST = "DigestAuthenticationProvider.superDigest";
 
@@ -75,8 +77,7 @@ public record AuthSettings(
                 superDigest(source, digestAlgorithm),
                 digestAlgorithm,
                 source.flag("DigestAuthenticationProvider.enabled", true),
-                // For this one setting, ZooKeeper requires "yes".
-                List.of("yes", "true").contains(source.choice("skipACL", "no", List.of("yes", "no", "true", "false"))),
+                skipsAcl(source),
                 enforcedSchemes(source),
                 source.flag("allowSaslFailedClients", false),
                 source.text("sasl.serverconfig", "Server"),
@@ -88,6 +89,22 @@ public record AuthSettings(
                 source.literal("X509AuthenticationProvider.superUser", ""),
                 SettingValues.names(source.text("ensembleAuthName", "")),
                 providedSchemes(source));
+    }
+
+    /** ZooKeeper 3.9.5 enforces ACLs with every other spelling, so a lenient reading would open a protected tree. */
+    private static boolean skipsAcl(SettingSource source) {
+        Optional<SettingSource.Setting> found = source.find(SKIP_ACL);
+        if (found.isEmpty()) {
+            return false;
+        }
+        SettingSource.Setting setting = found.get();
+        boolean skips = setting.key().equals(SKIP_ACL) && setting.value().equals("yes");
+        if (!skips && !List.of("no", "false").contains(setting.plain().toLowerCase(Locale.ROOT))) {
+            source.warn(
+                    setting,
+                    "has no effect, so ACLs are enforced: as in ZooKeeper, only the exact line skipACL=yes turns them off");
+        }
+        return skips;
     }
 
     private static String superDigest(SettingSource source, String algorithm) throws ConfigException {

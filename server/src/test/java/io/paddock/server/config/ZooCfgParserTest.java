@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ZooCfgParserTest {
     private final ConfigFixture fixture = new ConfigFixture();
@@ -46,6 +47,18 @@ class ZooCfgParserTest {
 
         assertThat(config.clientPort().listen()).isEqualTo(new HostPort("::1", 2200));
         assertThat(config.storage().dataDir()).isEqualTo(Path.of("/d"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"skipACL=true", "skipACL=YES", "skipACL=1", "skipACL=\"yes\"", "skipACL=yes # a", "skipAcl=yes"})
+    void aSpellingOfSkipAclThatZooKeeperIgnoresLeavesAclsOnWithAWarning(String line) throws ConfigException {
+        ParsedConfig parsed = fixture.parseMore(line);
+
+        assertThat(parsed.config().auth().skipsAcl()).isFalse();
+        assertThat(parsed.notices())
+                .anyMatch(notice ->
+                        notice.level() == Notice.Level.WARNING && notice.text().contains("ACLs are enforced"));
     }
 
     @Test
@@ -141,7 +154,7 @@ class ZooCfgParserTest {
                         config -> config.znodes().containerNeverUsedMs(),
                         7L),
                 setting("skipACL=yes", config -> config.auth().skipsAcl(), true),
-                setting("skipACL=true", config -> config.auth().skipsAcl(), true),
+                setting("skipACL=false", config -> config.auth().skipsAcl(), false),
                 setting("skipACL=no", config -> config.auth().skipsAcl(), false),
                 setting(
                         "DigestAuthenticationProvider.digestAlg=SHA-256",
@@ -324,7 +337,6 @@ class ZooCfgParserTest {
                 "maxCnxns=99999999999|conf/zoo.cfg:3: maxCnxns: expected a whole number from -1 to 2147483647 but found '99999999999'",
                 "secureClientPort=70000|conf/zoo.cfg:3: secureClientPort: expected a whole number from 0 to 65535 but found '70000'",
                 "reconfigEnabled=yes|conf/zoo.cfg:3: reconfigEnabled: expected true or false but found 'yes'",
-                "skipACL=maybe|conf/zoo.cfg:3: skipACL: expected one of yes, no, true, false but found 'maybe'",
                 "secureClientPortAddress=h|conf/zoo.cfg:3: secureClientPortAddress: expected secureClientPort to be set as well but found 'h'",
                 "maxSessionTimeout=10|conf/zoo.cfg:3: maxSessionTimeout: expected minSessionTimeout (6000) to be at most maxSessionTimeout (10) but found '10'",
                 "enforce.auth.enabled=true|conf/zoo.cfg:3: enforce.auth.enabled: expected enforce.auth.schemes to be set as well but found 'true'",
