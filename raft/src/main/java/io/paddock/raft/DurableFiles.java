@@ -2,18 +2,54 @@ package io.paddock.raft;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
 
 /** Operations on files and directories whose result survives a power loss. */
 public final class DurableFiles {
 
     private DurableFiles() {}
+
+    /**
+     * Returns whether a file or directory exists. Use this instead of {@link Files#exists}, which takes a failing disk
+     * or a missing permission for absence.
+     *
+     * @throws IOException if the answer is unknown
+     */
+    public static boolean exists(Path path) throws IOException {
+        return attributes(path).isPresent();
+    }
+
+    /**
+     * Returns whether a directory exists at this path.
+     *
+     * @throws IOException if the answer is unknown
+     */
+    public static boolean isDirectory(Path path) throws IOException {
+        return attributes(path).filter(BasicFileAttributes::isDirectory).isPresent();
+    }
+
+    private static Optional<BasicFileAttributes> attributes(Path path) throws IOException {
+        try {
+            return Optional.of(Files.readAttributes(path, BasicFileAttributes.class));
+        } catch (NoSuchFileException absent) {
+            return Optional.empty();
+        } catch (FileSystemException failed) {
+            // Nothing exists below a regular file, but Java has no exception type for that answer.
+            if (path.getParent() != null && !isDirectory(path.getParent())) {
+                return Optional.empty();
+            }
+            throw failed;
+        }
+    }
 
     /** Replaces the contents of a file atomically: after a crash, it has either the old or the new contents. */
     public static void replace(Path file, byte[] content) throws IOException {
@@ -60,7 +96,7 @@ public final class DurableFiles {
 
     /** Deletes a directory and everything below it, if it exists. */
     public static void deleteTree(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
+        if (!exists(directory)) {
             return;
         }
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {

@@ -1,5 +1,6 @@
 package io.paddock.server;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.client.ClientPorts;
 import io.paddock.server.config.ClientPortSettings;
@@ -99,7 +100,7 @@ public final class ImportMain {
                     "Paddock data already exists: " + own.ownData().orElseThrow()
                             + ". If an earlier import was interrupted, remove it and import again");
         }
-        if (Files.exists(own.takeover()) || new Fence(ZooKeeperFolders.of(own)).isUp()) {
+        if (DurableFiles.exists(own.takeover()) || new Fence(ZooKeeperFolders.of(own)).isUp()) {
             throw new IOException("a migration has begun with these files, so they may be out of date: run '"
                     + Launcher.migrateCommand() + " back' first");
         }

@@ -419,9 +419,6 @@ public final class PaddockServer implements AutoCloseable {
 
     /** A server that has a leader has its log too, or gets it. */
     private void endTakeover() {
-        if (!takeover.isInProgress()) {
-            return;
-        }
         threads.loaders().execute(() -> {
             try {
                 takeover.end();

@@ -19,7 +19,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.rocksdb.Checkpoint;
-import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -188,7 +187,7 @@ final class RocksStateStore implements Disk {
         for (String path : paths) {
             keys.add(KeyLayout.ofPath(KeyLayout.ZNODE, path));
         }
-        List<byte[]> values = use("read znodes", () -> database.multiGetAsList(keys));
+        List<byte[]> values = use("read znodes", () -> values(keys));
         return new AbstractList<>() {
             @Override
             public CachedZnode get(int index) {
@@ -200,6 +199,20 @@ final class RocksStateStore implements Disk {
                 return values.size();
             }
         };
+    }
+
+    /**
+     * Returns null for each missing key. RocksDB's call for many keys also returns null for a failed read, so the call
+     * for one key, which throws, confirms each absence. The Bloom filters usually answer that.
+     */
+    private List<byte[]> values(List<byte[]> keys) throws RocksDBException {
+        List<byte[]> values = new ArrayList<>(database.multiGetAsList(keys));
+        for (int i = 0; i < values.size(); i++) {
+            if (values.get(i) == null) {
+                values.set(i, database.get(keys.get(i)));
+            }
+        }
+        return values;
     }
 
     @Override
@@ -471,11 +484,11 @@ final class RocksStateStore implements Disk {
     @Override
     public Optional<String> check(StoreCheck check) {
         try {
-            for (LiveFileMetaData table : use("list tables", database::getLiveFilesMetaData)) {
+            for (Path table : tables()) {
                 if (!check.pace().goesOn()) {
                     return Optional.empty();
                 }
-                checkTable(Path.of(table.path(), table.fileName()));
+                checkTable(table);
             }
             return check.depth() == StoreCheck.Depth.RECORDS ? checkRecords(check.pace()) : Optional.empty();
         } catch (StoreException failed) {
@@ -483,15 +496,21 @@ final class RocksStateStore implements Disk {
         }
     }
 
+    private List<Path> tables() {
+        return use("list tables", database::getLiveFilesMetaData).stream()
+                .map(table -> Path.of(table.path(), table.fileName()))
+                .toList();
+    }
+
     /** Reads the file itself, because the database would answer from its cache. */
-    private static void checkTable(Path file) {
+    private void checkTable(Path file) {
         try (RocksOptions options = RocksOptions.forLooking();
                 SstFileReader reader = new SstFileReader(options.options())) {
             reader.open(file.toString());
             reader.verifyChecksum();
         } catch (RocksDBException e) {
             // A compaction may have replaced the file.
-            if (Files.exists(file)) {
+            if (tables().contains(file)) {
                 throw new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
             }
         }

@@ -1,8 +1,10 @@
 package io.paddock.store;
 
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,12 +69,16 @@ public record StoreCheck(Depth depth, Pace pace) {
     /** Without the file CURRENT, RocksDB would begin an empty store, and later delete the tables. */
     static void requireCurrent(Path store) throws IOException, RocksDBException {
         Path current = store.resolve("CURRENT");
-        try (Stream<Path> files = Files.list(store)) {
-            if (Files.notExists(current)
-                    && files.anyMatch(file -> file.toString().endsWith(".sst"))) {
-                String damage = current + " is missing";
-                throw new RocksDBException(damage, new Status(Status.Code.Corruption, Status.SubCode.None, damage));
-            }
+        List<Path> files;
+        try (Stream<Path> listed = Files.list(store)) {
+            files = listed.toList();
+        }
+        if (files.contains(current)) {
+            // RocksDB takes a file that it cannot access for a missing one.
+            current.getFileSystem().provider().checkAccess(current, AccessMode.READ);
+        } else if (files.stream().anyMatch(file -> file.toString().endsWith(".sst"))) {
+            String damage = current + " is missing";
+            throw new RocksDBException(damage, new Status(Status.Code.Corruption, Status.SubCode.None, damage));
         }
     }
 

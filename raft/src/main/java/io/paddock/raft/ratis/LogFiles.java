@@ -31,7 +31,7 @@ final class LogFiles {
 
     /** The segments in {@code directory} by index; none if there is no such directory. */
     static List<Segment> segments(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        if (!DurableFiles.isDirectory(directory)) {
             return List.of();
         }
         List<Segment> segments = new ArrayList<>();

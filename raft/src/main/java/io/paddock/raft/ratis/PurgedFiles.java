@@ -68,7 +68,7 @@ public final class PurgedFiles {
     /** Waits, for some seconds at most, until those up to {@code index} are deleted, and lets go of all. */
     public void release(long index) throws IOException {
         long begin = System.nanoTime();
-        while (files.stream().anyMatch(file -> file.lastIndex() <= index && Files.exists(file.path()))
+        while (files.stream().anyMatch(file -> file.lastIndex() <= index && !Files.notExists(file.path()))
                 && System.nanoTime() - begin < PURGE_NANOS_MAX
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(LOOK_NANOS);

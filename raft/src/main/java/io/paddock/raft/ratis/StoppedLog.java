@@ -1,6 +1,7 @@
 package io.paddock.raft.ratis;
 
 import io.paddock.raft.DamagedLogException;
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogEnd;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftSettings;
@@ -29,8 +30,8 @@ public final class StoppedLog {
         new StartupCheck(settings, state, snapshots).run();
         LogPosition last = state.applied();
         Path membersFile = settings.logDirectory().resolve(StartupCheck.MEMBERS_FILE);
-        LogEntryProto members =
-                LogEntryProto.parseFrom(Files.exists(membersFile) ? Files.readAllBytes(membersFile) : new byte[0]);
+        LogEntryProto members = LogEntryProto.parseFrom(
+                DurableFiles.exists(membersFile) ? Files.readAllBytes(membersFile) : new byte[0]);
         for (LogFiles.Segment segment : LogFiles.segments(settings.logDirectory())) {
             if (segment.last().filter(last::includes).isPresent()) {
                 continue;
@@ -69,7 +70,7 @@ public final class StoppedLog {
     /** Returns the newest term that the server has seen, or 0. */
     public static long termOf(RaftSettings settings) throws IOException {
         Path file = settings.logDirectory().resolve(TERM_FILE);
-        if (!Files.exists(file)) {
+        if (!DurableFiles.exists(file)) {
             return 0;
         }
         Properties stored = new Properties();

@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,11 +63,8 @@ public final class ConfigLoader {
     private static final class Disk implements ConfigEnvironment.TextFiles {
         @Override
         public Optional<String> read(Path path) throws ConfigException {
-            if (!Files.exists(path)) {
-                return Optional.empty();
-            }
             try {
-                return Optional.of(TextFile.readLeniently(path));
+                return DurableFiles.exists(path) ? Optional.of(TextFile.readLeniently(path)) : Optional.empty();
             } catch (IOException e) {
                 throw new ConfigException(path + ": cannot be read: " + e, e);
             }

@@ -48,10 +48,13 @@ public record DataDirectory(Path root, Path logRoot) {
     }
 
     /** Returns one of the files that show that a server has used these directories. */
-    public Optional<Path> ownData() {
-        return Stream.of(log(), checkpoints(), store(1), root.resolve("identity"))
-                .filter(Files::exists)
-                .findFirst();
+    public Optional<Path> ownData() throws IOException {
+        for (Path path : List.of(log(), checkpoints(), store(1), root.resolve("identity"))) {
+            if (DurableFiles.exists(path)) {
+                return Optional.of(path);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Exists from {@code migrate prepare} until this server has served for the first time. */
@@ -112,12 +115,13 @@ public record DataDirectory(Path root, Path logRoot) {
      * @throws IOException also if the directory holds only ZooKeeper's data, or if this state differs from that of the majority
      */
     public void prepare() throws IOException {
-        if (Files.exists(root.resolve(DIVERGED))) {
+        if (DurableFiles.exists(root.resolve(DIVERGED))) {
             throw new IOException(Files.readString(root.resolve(DIVERGED)).strip() + ". " + REPLACE_DATA);
         }
         refuseGoingBack();
         refuseLogElsewhere();
-        if (!Files.exists(log()) && !Files.exists(logRoot.resolve(ZOOKEEPER).resolve(ZOOKEEPER_FENCE))) {
+        if (!DurableFiles.exists(log())
+                && !DurableFiles.exists(logRoot.resolve(ZOOKEEPER).resolve(ZOOKEEPER_FENCE))) {
             refuseZooKeepers(root);
             refuseZooKeepers(logRoot);
         }
@@ -139,7 +143,7 @@ public record DataDirectory(Path root, Path logRoot) {
 
     /** Fails if ZooKeeper may have got this server's data. */
     public void refuseGoingBack() throws IOException {
-        if (Files.exists(goingBack())) {
+        if (DurableFiles.exists(goingBack())) {
             throw new IOException("this server is going back to ZooKeeper; if that was interrupted, run '"
                     + Launcher.migrateCommand() + " back' again");
         }
@@ -153,26 +157,26 @@ public record DataDirectory(Path root, Path logRoot) {
     /** After a change of dataLogDir, a server would otherwise miss its log or use an old one. */
     private void refuseLogElsewhere() throws IOException {
         Path note = root.resolve(LOG_PLACE);
-        Path last = Files.exists(note)
+        Path last = DurableFiles.exists(note)
                 ? root.resolve(Files.readString(note).strip()).normalize()
                 : root;
         Path left = last.resolve(RAFT);
         boolean isMoved = last.equals(logRoot)
-                || !Files.exists(left)
-                || (Files.exists(logRoot) && Files.isSameFile(last, logRoot));
+                || !DurableFiles.exists(left)
+                || (DurableFiles.exists(logRoot) && Files.isSameFile(last, logRoot));
         // The first release writes no note.
-        if (isMoved || (!Files.exists(note) && Files.exists(log()))) {
+        if (isMoved || (!DurableFiles.exists(note) && DurableFiles.exists(log()))) {
             return;
         }
         String setting = logRoot.equals(root) ? "has no dataLogDir" : "has dataLogDir=" + logRoot;
-        String move = Files.exists(log()) ? "Move the older log away from " + log() + ", then move" : "Move";
+        String move = DurableFiles.exists(log()) ? "Move the older log away from " + log() + ", then move" : "Move";
         throw new IOException("the log of this server is still in " + left + ", but the configuration " + setting
                 + ". Nothing is lost. " + move + " it (mv " + left + " " + logRoot + "/), or set dataLogDir=" + last);
     }
 
     private static void refuseZooKeepers(Path directory) throws IOException {
         Path data = directory.resolve(ZOOKEEPER);
-        if (!Files.isDirectory(data)) {
+        if (!DurableFiles.isDirectory(data)) {
             return;
         }
         try (Stream<Path> files = Files.list(data)) {
@@ -206,7 +210,7 @@ public record DataDirectory(Path root, Path logRoot) {
     }
 
     public static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
+        if (!DurableFiles.exists(directory)) {
             return;
         }
         try (Stream<Path> files = Files.walk(directory)) {

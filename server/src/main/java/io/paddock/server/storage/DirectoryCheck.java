@@ -1,5 +1,6 @@
 package io.paddock.server.storage;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.server.process.SystemErrors;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -36,14 +37,16 @@ public final class DirectoryCheck {
             refuseBrokenLink(part);
         }
         List<Path> data = List.of(directory.resolve(DataDirectory.RAFT), directory.resolve("checkpoints"));
+        boolean hasData = false;
         for (Path folder : data) {
             refuseBrokenLink(folder);
+            hasData |= DurableFiles.exists(folder);
         }
         // After an import, ZooKeeper's files may go.
-        if (data.stream().noneMatch(Files::exists)) {
+        if (!hasData) {
             refuseBrokenLink(directory.resolve(DataDirectory.ZOOKEEPER));
         }
-        if (!Files.isDirectory(directory)) {
+        if (!DurableFiles.isDirectory(directory)) {
             Files.createDirectories(directory);
         }
         probe(directory);
@@ -86,7 +89,7 @@ public final class DirectoryCheck {
             paths = tree.toList();
         }
         for (Path path : paths) {
-            if (!Files.isWritable(path) && Files.exists(path)) {
+            if (!Files.isWritable(path) && DurableFiles.exists(path)) {
                 throw new AccessDeniedException(path.toString());
             }
         }

@@ -1,5 +1,6 @@
 package io.paddock.server.storage;
 
+import io.paddock.raft.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ public final class PrivateFiles {
 
     /** Creates a folder and its missing parents for the owner only. Existing ones keep their permissions. */
     public static void createFolders(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+        if (!DurableFiles.isDirectory(folder)) {
             Files.createDirectories(folder, permissions(folder, FOLDER));
         }
     }

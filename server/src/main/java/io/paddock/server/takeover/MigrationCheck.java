@@ -1,5 +1,6 @@
 package io.paddock.server.takeover;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.Notice;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.Launcher;
@@ -85,7 +86,7 @@ public final class MigrationCheck {
     }
 
     private boolean checkFolders() throws IOException {
-        if (Files.exists(data.goingBack())) {
+        if (DurableFiles.exists(data.goingBack())) {
             add(
                     Level.PREVENTS,
                     "this server is going back to ZooKeeper: run '" + Launcher.migrateCommand() + " back' again");
@@ -97,7 +98,7 @@ public final class MigrationCheck {
         }
         for (Path folder :
                 new LinkedHashSet<>(List.of(data.root(), data.logRoot(), folders.snapshots(), folders.logs()))) {
-            if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+            if (!DurableFiles.isDirectory(folder) || !Files.isWritable(folder)) {
                 add(
                         Level.PREVENTS,
                         folder + " is not a folder in which the user " + System.getProperty("user.name")

@@ -14,7 +14,6 @@ import io.paddock.server.storage.zookeeper.ZooKeeperCopy;
 import io.paddock.store.Position;
 import io.paddock.store.WriteBehindStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -139,7 +138,7 @@ final class SealedStates {
     /** Gives the server the chosen state, if this machine has it. The folder of the log is created last. */
     static void install(TakeoverFiles files, Seal seal) throws IOException {
         DataDirectory data = files.data();
-        if (Files.exists(data.log())) {
+        if (DurableFiles.exists(data.log())) {
             return;
         }
         DataDirectory.delete(data.checkpoints());

@@ -1,5 +1,6 @@
 package io.paddock.server.takeover;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.server.config.ServerConfig;
@@ -123,7 +124,7 @@ public final class Takeover {
     /** Returns when the switch is requested and ZooKeeper has stopped. */
     private void follow() throws IOException, InterruptedException {
         while (true) {
-            boolean isRequested = Files.exists(files.switchRequest()) || fence.isUp();
+            boolean isRequested = DurableFiles.exists(files.switchRequest()) || fence.isUp();
             Optional<String> runs = isRequested ? zooKeeper.evidence() : Optional.of("");
             if (runs.isEmpty()) {
                 return;

@@ -18,8 +18,8 @@ public record TakeoverFiles(DataDirectory data) {
     static final String DECISION = "taken-over";
 
     /** Returns whether a start of the server continues a takeover. */
-    public boolean isInProgress() {
-        return Files.isDirectory(data.takeover());
+    public boolean isInProgress() throws IOException {
+        return DurableFiles.isDirectory(data.takeover());
     }
 
     /** Makes the next start of the server follow ZooKeeper. */
@@ -77,7 +77,7 @@ public record TakeoverFiles(DataDirectory data) {
     }
 
     private static Optional<Stance> read(Path file) throws IOException {
-        if (!Files.exists(file)) {
+        if (!DurableFiles.exists(file)) {
             return Optional.empty();
         }
         String text = new String(Files.readAllBytes(file), StandardCharsets.US_ASCII);

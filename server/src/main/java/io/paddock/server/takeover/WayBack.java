@@ -81,7 +81,7 @@ public final class WayBack {
     public String run(boolean withoutData) throws IOException {
         List<DirectoryLock> locks = data.lock();
         try {
-            if (!Files.exists(result())) {
+            if (!DurableFiles.exists(result())) {
                 boolean isUsed = fence.isUp()
                         || takeover.isInProgress()
                         || data.ownData().isPresent();
@@ -109,7 +109,7 @@ public final class WayBack {
 
     /** From here on, Paddock does not start. */
     private void begin() throws IOException {
-        if (!Files.exists(data.goingBack())) {
+        if (!DurableFiles.exists(data.goingBack())) {
             DurableFiles.deleteTree(data.root().resolve(KEPT));
             DurableFiles.deleteTree(data.logRoot().resolve(KEPT));
             PrivateFiles.claimFolder(data.goingBack());
@@ -121,7 +121,7 @@ public final class WayBack {
         if (!fence.isUp() && new RunningZooKeeper(config, folders).evidence().isPresent()) {
             throw new IOException("a ZooKeeper runs with this configuration, and has its own data: stop it first");
         }
-        if (!Files.exists(data.goingBack())) {
+        if (!DurableFiles.exists(data.goingBack())) {
             export.forgetKept();
         }
         begin();
@@ -144,12 +144,12 @@ public final class WayBack {
             keepVote(RaftNode.storedTerm(raft));
             return "Paddock has not served here. ZooKeeper continues with its own files.";
         }
-        Optional<String> loss = identity.loss()
-                .or(() -> hasLog ? Optional.empty() : Optional.of("its log is missing"))
-                .or(() -> Stream.of("diverged", "store-is-damaged")
-                        .filter(name -> Files.exists(data.root().resolve(name)))
-                        .map(name -> "see " + data.root().resolve(name))
-                        .findFirst());
+        Optional<String> loss = identity.loss().or(() -> hasLog ? Optional.empty() : Optional.of("its log is missing"));
+        for (String name : List.of("diverged", "store-is-damaged")) {
+            if (loss.isEmpty() && DurableFiles.exists(data.root().resolve(name))) {
+                loss = Optional.of("see " + data.root().resolve(name));
+            }
+        }
         if (loss.isPresent()) {
             throw unusable("it lacks a part of its data: " + loss.get());
         }
@@ -228,7 +228,9 @@ public final class WayBack {
             files.filter(file -> OWN.matcher(file.getFileName().toString()).matches())
                     .forEach(own::add);
         }
-        Stream.of(data.log()).filter(Files::exists).forEach(own::add);
+        if (DurableFiles.exists(data.log())) {
+            own.add(data.log());
+        }
         for (Path path : own) {
             Path kept = path.resolveSibling(KEPT);
             PrivateFiles.createFolders(kept);

@@ -28,7 +28,7 @@ final class DirectorySource {
     static SourceNode read(Path directory) {
         SourceNode root = directory(directory);
         Path directives = directory.resolve(DIRECTIVES);
-        if (Files.exists(directives)) {
+        if (!Files.notExists(directives, LinkOption.NOFOLLOW_LINKS)) {
             SourceNode extra = JsonSource.parse(directives.toString(), InputFiles.read(directives));
             extra.children().forEach((key, node) -> merge(root, key, node));
         }

@@ -61,6 +61,19 @@ public final class SimulatedFiles {
         return Disk.of(path).find(path) instanceof Directory;
     }
 
+    public static boolean notExists(Path path, LinkOption... options) throws IOException {
+        return !exists(path);
+    }
+
+    /** Reports only whether the path is a directory. */
+    public static <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options)
+            throws IOException {
+        if (!exists(path)) {
+            throw new NoSuchFileException(path.toString());
+        }
+        return type.cast(new FileKind(isDirectory(path)));
+    }
+
     public static boolean isWritable(Path path) throws IOException {
         return exists(path);
     }
@@ -226,12 +239,12 @@ public final class SimulatedFiles {
 
     /** Supports visitors that ignore the attributes and never end early. */
     public static Path walkFileTree(Path top, FileVisitor<? super Path> visitor) throws IOException {
-        BasicFileAttributes none = new NoAttributes();
+        BasicFileAttributes kind = new FileKind(isDirectory(top));
         if (!isDirectory(top)) {
-            expectToContinue(visitor.visitFile(top, none));
+            expectToContinue(visitor.visitFile(top, kind));
             return top;
         }
-        expectToContinue(visitor.preVisitDirectory(top, none));
+        expectToContinue(visitor.preVisitDirectory(top, kind));
         for (Path child : children(top)) {
             walkFileTree(child, visitor);
         }
@@ -239,7 +252,7 @@ public final class SimulatedFiles {
         return top;
     }
 
-    private record NoAttributes() implements BasicFileAttributes {
+    private record FileKind(boolean isDirectory) implements BasicFileAttributes {
         @Override
         public FileTime lastModifiedTime() {
             return FileTime.fromMillis(0);
@@ -257,11 +270,6 @@ public final class SimulatedFiles {
 
         @Override
         public boolean isRegularFile() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean isDirectory() {
             throw new UnsupportedOperationException();
         }
 

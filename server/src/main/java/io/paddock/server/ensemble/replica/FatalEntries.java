@@ -59,7 +59,7 @@ public final class FatalEntries {
     public static FatalEntries open(Path directory, List<String> wanted, long applied, ToLongFunction<Request> costs)
             throws IOException {
         Path file = directory.resolve(SKIPPED);
-        Set<String> skipped = new LinkedHashSet<>(Files.exists(file) ? read(file) : List.of());
+        Set<String> skipped = new LinkedHashSet<>(DurableFiles.exists(file) ? read(file) : List.of());
         List<String> added =
                 wanted.stream().filter(name -> !skipped.contains(name)).toList();
         for (String name : added) {

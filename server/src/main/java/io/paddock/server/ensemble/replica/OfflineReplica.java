@@ -7,6 +7,7 @@ import io.paddock.command.RestoreBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
 import io.paddock.raft.Checkpoint;
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.ReplicatedState;
@@ -16,7 +17,6 @@ import io.paddock.store.WriteBehindStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
@@ -40,7 +40,7 @@ public final class OfflineReplica implements ReplicatedState, AutoCloseable {
         this.work = new DataDirectory(work, work);
         this.opener = opener;
         Path own = data.store(data.newestStore());
-        if (Files.exists(own)) {
+        if (DurableFiles.exists(own)) {
             try (StateStore original = opener.open(own)) {
                 if (original.opened().index() >= 0) {
                     original.checkpoint(this.work.store(number));

@@ -1,5 +1,6 @@
 package io.paddock.server.storage.backup;
 
+import io.paddock.raft.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ final class BackupFolder {
 
     /** Returns the backups with this suffix after their names, the oldest first. */
     private List<Path> files(String suffix) throws IOException {
-        if (!Files.isDirectory(folder)) {
+        if (!DurableFiles.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {

@@ -32,8 +32,8 @@ public record Fence(ZooKeeperFolders folders) {
                 .toList();
     }
 
-    public boolean isUp() {
-        return Files.exists(file());
+    public boolean isUp() throws IOException {
+        return DurableFiles.exists(file());
     }
 
     /** Returns whether a file in ZooKeeper's folders belongs to the fence. */
@@ -47,7 +47,7 @@ public record Fence(ZooKeeperFolders folders) {
         Files.createDirectories(folders.snapshots());
         DurableFiles.replace(file(), TEXT.getBytes(StandardCharsets.UTF_8));
         for (Path blocker : epochBlockers()) {
-            if (!Files.isDirectory(blocker)) {
+            if (!DurableFiles.isDirectory(blocker)) {
                 Files.deleteIfExists(blocker);
             }
             // ZooKeeper deletes an empty folder when it cleans up.

@@ -1,5 +1,6 @@
 package io.paddock.server.storage.zookeeper;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.server.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ public record ZooKeeperFolders(Path snapshots, Path logs) {
 
     private static NavigableMap<Long, Path> filesByZxid(Path folder, Pattern names) throws IOException {
         NavigableMap<Long, Path> files = new TreeMap<>();
-        if (!Files.isDirectory(folder)) {
+        if (!DurableFiles.isDirectory(folder)) {
             return files;
         }
         try (Stream<Path> list = Files.list(folder)) {
@@ -73,7 +74,9 @@ public record ZooKeeperFolders(Path snapshots, Path logs) {
     long epochIn(String name) throws IOException {
         Path file = snapshots.resolve(name);
         try {
-            return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
+            return DurableFiles.exists(file)
+                    ? Long.parseLong(Files.readString(file).strip())
+                    : 0;
         } catch (NumberFormatException damaged) {
             throw new IOException(file + " does not contain a number", damaged);
         }

@@ -10,8 +10,10 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 
 /**
  * The directory with a server's log, term and vote. It replaces Ratis' class, which writes the process's name into the lock file, for which the JVM asks
@@ -73,7 +75,7 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
     /** Returns whether the directory has no log that formatting would delete. */
     boolean isCurrentEmpty() throws IOException {
         Path current = getCurrentDir().toPath();
-        if (!Files.exists(current)) {
+        if (Files.notExists(current)) {
             return true;
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(current)) {
@@ -101,7 +103,13 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
             LOG.warn("less than {} of disk space is free in {}", freeBytesMin, root);
             return StorageState.NO_SPACE;
         }
-        return isHealthy() ? StorageState.NORMAL : StorageState.NOT_FORMATTED;
+        try {
+            // Ratis would take a file that it cannot examine for a missing one, and forget term and vote.
+            Files.readAttributes(getMetaFile().toPath(), BasicFileAttributes.class);
+            return StorageState.NORMAL;
+        } catch (NoSuchFileException absent) {
+            return StorageState.NOT_FORMATTED;
+        }
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class FlushMark implements Closeable {
     /** Returns how many bytes of an open segment are known to be flushed; 0 if the mark is missing, damaged or another segment's. */
     public static long of(Path segment) throws IOException {
         Path file = segment.resolveSibling(FILE);
-        ByteBuffer stored = ByteBuffer.wrap(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
+        ByteBuffer stored = ByteBuffer.wrap(Files.notExists(file) ? new byte[0] : Files.readAllBytes(file));
         return stored.remaining() == BYTES && stored.equals(encode(segment, stored.getLong(0))) ? stored.getLong(0) : 0;
     }
 
