@@ -1,0 +1,67 @@
+package io.paddock.server.ensemble.admission;
+
+import io.paddock.raft.LogPosition;
+import java.util.Set;
+
+/**
+ * The state of the admission of one start. Only the record survives a crash.
+ *
+ * @param record as it is on disk
+ * @param phase how far the server takes part
+ * @param trusted the peers that have confirmed this start, and whose own data is not in doubt
+ * @param sponsors the peers that get the vote of a learner although their logs end before its floor
+ * @param runsRaft whether an earlier step has let Raft start
+ * @param hasServed whether the server has served since its start
+ * @param bootstrapAtMs when a new server stops waiting for the remaining ones, or 0 while too few have answered
+ */
+public record AdmissionState(
+        ServerRecord record,
+        Phase phase,
+        Set<Integer> trusted,
+        Set<Integer> sponsors,
+        boolean runsRaft,
+        boolean hasServed,
+        long bootstrapAtMs) {
+    /** Copies the sets. */
+    public AdmissionState {
+        trusted = Set.copyOf(trusted);
+        sponsors = Set.copyOf(sponsors);
+    }
+
+    /** Returns the state in which a server starts with this record on its disk. */
+    public static AdmissionState atStart(ServerRecord stored, long nowMs) {
+        Phase phase = stored.condition() == ServerRecord.Condition.FENCED ? Phase.FENCED : Phase.ASKING;
+        return new AdmissionState(
+                stored.with(stored.counters().restarted(nowMs)), phase, Set.of(), Set.of(), false, false, 0);
+    }
+
+    /** Returns the state with another record. */
+    public AdmissionState with(ServerRecord changed) {
+        return new AdmissionState(changed, phase, trusted, sponsors, runsRaft, hasServed, bootstrapAtMs);
+    }
+
+    /** Returns whether the server accepts entries and snapshots from this leader. */
+    public boolean mayFollow(int leader) {
+        return phase.takesPart() && trusted.contains(leader);
+    }
+
+    /** Returns whether Raft may consider a candidate. A learner votes as if its log had reached its floor. */
+    public boolean mayVoteFor(int candidate, LogPosition last) {
+        return mayFollow(candidate) && (!last.isBefore(record.floor()) || sponsors.contains(candidate));
+    }
+
+    /** Returns whether the server may start an election. */
+    public boolean mayCampaign() {
+        return phase == Phase.MEMBER;
+    }
+
+    /** Returns whether the server may count the vote of this peer. */
+    public boolean mayAskForVote(int voter) {
+        return mayCampaign() && trusted.contains(voter);
+    }
+
+    /** Returns whether the server may serve read-only clients while it has no leader. */
+    public boolean mayServeReads() {
+        return phase == Phase.MEMBER || (phase == Phase.ASKING && record.loss().isEmpty());
+    }
+}

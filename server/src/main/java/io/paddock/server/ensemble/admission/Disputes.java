@@ -1,0 +1,104 @@
+package io.paddock.server.ensemble.admission;
+
+import io.paddock.raft.LogPosition;
+import io.paddock.raft.Quorum;
+import io.paddock.server.ensemble.admission.ServerReport.Copy;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Weighs the evidence that this server or a peer has started from an old copy of its disk. */
+record Disputes(ServerRecord record, Survey survey) {
+    /** Returns the peers that have seen more of this server than its disk knows. */
+    Set<Integer> accusers() {
+        Set<Integer> accusers = new TreeSet<>(survey.peers().keySet());
+        accusers.removeIf(
+                peer -> survey.peers().get(peer).lastSeen() <= record.counters().announcedTo(peer));
+        return accusers;
+    }
+
+    /** Returns the old copies that have done no harm: observers, and servers that serve together with this one. */
+    Set<Integer> harmless() {
+        Set<Integer> found = servedOldCopies();
+        found.removeIf(peer -> isVoter(peer) && !servesWith(survey.report(peer)));
+        return found;
+    }
+
+    private Set<Integer> servedOldCopies() {
+        return survey.peersWhere(reply -> reply.isRolledBack() && reply.report().hasServed());
+    }
+
+    private boolean isVoter(int server) {
+        return survey.report(server).membership().hasVoter(server);
+    }
+
+    private boolean servesWith(ServerReport other) {
+        ServerReport own = survey.own();
+        return own.isServing()
+                && other.isServing()
+                && own.term() == other.term()
+                && own.membership().quorum().equals(other.membership().quorum());
+    }
+
+    /** Returns why this server must go out of service and keep its copy. */
+    Optional<String> contradiction() {
+        if (survey.own().isServing()) {
+            return secondService();
+        }
+        return survey.own().copy() == Copy.LOG ? lostInRollback().or(this::outvotedByOldCopies) : Optional.empty();
+    }
+
+    /** Of two services with one cluster ID, the one on the old copy ends. Their quorums share no server. */
+    private Optional<String> secondService() {
+        Quorum own = survey.own().membership().quorum();
+        return accusers().stream()
+                .filter(peer -> survey.report(peer).isServing() && isVoter(peer))
+                .filter(peer -> !survey.own().membership().includes(peer))
+                .filter(peer ->
+                        !survey.report(peer).membership().quorum().previous().equals(own.current()))
+                .map(peer -> "it has started from an old copy of its data, and server " + peer
+                        + " serves the same ensemble with other voters")
+                .findFirst();
+    }
+
+    private Optional<String> lostInRollback() {
+        LogPosition last = survey.own().last();
+        return survey.reports()
+                .filter(report -> !report.membership().hasVoter(survey.self()))
+                .flatMap(report -> report.rollback().stream())
+                .filter(rollback -> rollback.hasLost(last))
+                .map(rollback -> "the voters were rolled back to entry "
+                        + rollback.from().index() + ", and this server has entries up to " + last.index())
+                .findFirst();
+    }
+
+    /** The service goes on, so this server yields, unless it can form a quorum without that service. */
+    private Optional<String> outvotedByOldCopies() {
+        Set<Integer> copies = servedOldCopies();
+        copies.removeIf(peer -> !isVoter(peer));
+        Set<Integer> service = survey.peersWhere(reply -> reply.report().hasServed()
+                && copies.stream()
+                        .anyMatch(copy -> survey.report(copy)
+                                .membership()
+                                .quorum()
+                                .equals(reply.report().membership().quorum())));
+        if (copies.isEmpty() || !survey.own().membership().quorum().meetsEveryQuorum(service)) {
+            return Optional.empty();
+        }
+        return Optional.of("servers " + copies + " have served from old copies of their data, and this server has"
+                + " entries up to " + survey.own().last().index());
+    }
+
+    /** Returns whether a voter has served from an old copy. Its leader may then lack entries that this server has. */
+    boolean isServiceInDoubt(ServerReport peer) {
+        return !survey.own().isServing()
+                && survey.own().hasLog()
+                && peer.hasServed()
+                && servedOldCopies().stream()
+                        .anyMatch(copy -> isVoter(copy)
+                                && survey.report(copy)
+                                        .membership()
+                                        .quorum()
+                                        .equals(peer.membership().quorum()));
+    }
+}

@@ -1,0 +1,24 @@
+package io.paddock.server.ensemble.admission;
+
+/**
+ * The answer of a peer to a probe, which records nothing at the peer.
+ *
+ * @param report its account of itself
+ * @param lastSeen the highest number that it has seen of the asking server, or 0
+ * @param hasConfirmed whether it has recorded this start of the asking server
+ * @param isRolledBack whether it knows of less than the asking server had seen of it before the probe
+ * @param isAllowanceSpent whether the asking server is one of its {@link ServerRecord#spentAllowances}
+ * @param roster its {@code server.N} lines as in {@link io.paddock.raft.RaftMember#roster}; empty with reconfig
+ */
+public record ProbeReply(
+        ServerReport report,
+        long lastSeen,
+        boolean hasConfirmed,
+        boolean isRolledBack,
+        boolean isAllowanceSpent,
+        String roster) {
+    /** Returns the reply after the peer has recorded this start. */
+    public ProbeReply confirmed() {
+        return new ProbeReply(report, lastSeen, true, isRolledBack, isAllowanceSpent, roster);
+    }
+}

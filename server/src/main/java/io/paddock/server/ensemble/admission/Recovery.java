@@ -1,0 +1,221 @@
+package io.paddock.server.ensemble.admission;
+
+import io.paddock.raft.LogContent;
+import io.paddock.raft.LogMembership;
+import io.paddock.raft.LogPosition;
+import io.paddock.raft.Quorum;
+import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
+import io.paddock.server.ensemble.admission.ServerRecord.Condition;
+import io.paddock.server.ensemble.admission.ServerRecord.Task;
+import io.paddock.server.ensemble.admission.ServerReport.Copy;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides what replaces the promises that a server has lost. Each result is its next record. */
+record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
+    /** Returns the record with which the server takes part again, or nothing while it must wait. */
+    Optional<ServerRecord> decide() {
+        if (!survey.isComplete() || survey.own().copy() == Copy.UNREAD_LOG) {
+            return Optional.empty();
+        }
+        return fromBranch().or(this::fromWitnesses).or(this::fromBestCopy);
+    }
+
+    /** Nothing was promised under a new cluster ID before its first leader. */
+    private Optional<ServerRecord> fromBranch() {
+        return sourcesOfBranch().stream()
+                .findFirst()
+                .flatMap(source -> survey.report(source).branch())
+                .map(branch -> learner(branch.term(), new LogPosition(branch.term() + 1, 0)));
+    }
+
+    private Set<Integer> sourcesOfBranch() {
+        return survey.peersWhere(reply -> reply.report().isSourceOfBranch() && !reply.isRolledBack());
+    }
+
+    /**
+     * Loses nothing. Witnesses that meet every quorum know each term and each committed entry. A leader may still count
+     * an old acknowledgement, so it must be among them, which is certain if it answers or if all voters do.
+     */
+    private Optional<ServerRecord> fromWitnesses() {
+        Optional<ServerReport> leader = survey.leader().map(survey::report);
+        if (leader.isPresent() && (hasWitnesses() || isLossAllowed())) {
+            return Optional.of(learner(leader.get().term(), leader.get().last()));
+        }
+        if (hasWitnesses() && absentVoters().isEmpty()) {
+            return Optional.of(
+                    learner(survey.term(), survey.report(bestOf(withLogs())).last()));
+        }
+        return Optional.empty();
+    }
+
+    /** During a membership change, a leader may use the voters before it, those after it, or both. */
+    private boolean hasWitnesses() {
+        Quorum quorum = survey.membership().quorum();
+        Set<Integer> witnesses = survey.witnesses();
+        return !witnesses.isEmpty()
+                && Quorum.of(quorum.current()).meetsEveryQuorum(witnesses)
+                && Quorum.of(quorum.previous()).meetsEveryQuorum(witnesses);
+    }
+
+    /** May lose writes. No better copy can appear if all voters have logs; an empty disk may only be unmounted. */
+    private Optional<ServerRecord> fromBestCopy() {
+        Set<Integer> voters = voters();
+        if (!voters.contains(survey.self())
+                || !absentVoters().isEmpty()
+                || !absentListedVoters().isEmpty()
+                || survey.reports().anyMatch(ServerReport::leads)) {
+            return Optional.empty();
+        }
+        boolean allHaveLogs =
+                voters.stream().allMatch(voter -> survey.report(voter).hasLog());
+        if (!isLossAllowed() && (!allHaveLogs || facts.settings().isStandalone())) {
+            return Optional.empty();
+        }
+        int best = bestOf(voters);
+        LogPosition last = survey.report(best).last();
+        if (survey.report(best).hasLog()) {
+            Rollback rollback = new Rollback(last, facts.nowMs());
+            return Optional.of(learner(Math.max(survey.term(), rollback.term()), last)
+                    .edited(draft -> draft.rollback = Optional.of(rollback)));
+        }
+        return best == survey.self() ? Optional.of(source(survey.membership().servers(), last)) : Optional.empty();
+    }
+
+    private Set<Integer> voters() {
+        return survey.membership().quorum().voters();
+    }
+
+    /** Returns the voters that could be elected with their copies. */
+    private Set<Integer> withLogs() {
+        Set<Integer> found = new TreeSet<>(voters());
+        found.removeIf(
+                voter -> !survey.report(voter).hasLog() && !survey.witnesses().contains(voter));
+        return found;
+    }
+
+    /** Of equal copies, returns the one with the lowest id. */
+    private int bestOf(Set<Integer> servers) {
+        return Collections.max(
+                servers,
+                Comparator.comparing(survey::report, ServerReport.BY_COPY).thenComparing(id -> -id));
+    }
+
+    private Set<Integer> absentVoters() {
+        return absent(voters());
+    }
+
+    /** If the records are lost, the logs may be those of learners, whose memberships are long past. */
+    private Set<Integer> absentListedVoters() {
+        boolean isVouchedFor = !record.membership().isEmpty() || isLossAllowed();
+        return isVouchedFor
+                ? Set.of()
+                : absent(RaftMember.voters(facts.settings().listed()));
+    }
+
+    private Set<Integer> absent(Set<Integer> servers) {
+        Set<Integer> absent = new TreeSet<>(servers);
+        absent.remove(survey.self());
+        absent.removeAll(survey.peersWhere(reply ->
+                reply.report().phase() != Phase.ASKING && reply.report().copy() != Copy.UNREAD_LOG));
+        return absent;
+    }
+
+    /** The setting counts until the server has served with it. Peers remember that, because this disk may be empty. */
+    boolean isLossAllowed() {
+        return facts.settings().has(Option.ALLOW_WIPED)
+                && !record.spentAllowances().contains(survey.self())
+                && survey.peersWhere(ProbeReply::isAllowanceSpent).isEmpty();
+    }
+
+    /**
+     * Returns the peers that get the vote of a learner whatever its floor: the source of a branch, and a server of an
+     * earlier release that certainly has the best log but does not report its end.
+     */
+    Set<Integer> sponsors() {
+        Set<Integer> others = survey.peersWhere(reply -> reply.report().hasLog());
+        others.retainAll(voters());
+        boolean isOnlyLog = record.floor().index() == ServerReport.UNKNOWN_INDEX
+                && others.size() == 1
+                && absentVoters().isEmpty()
+                && (hasWitnesses() || isLossAllowed());
+        return isOnlyLog ? others : sourcesOfBranch();
+    }
+
+    private ServerRecord learner(long term, LogPosition floor) {
+        boolean keepsFiles = survey.own().hasLog() || record.condition() == Condition.NEW;
+        return sound(term).edited(draft -> {
+            draft.clusterId = ClusterId.isNamed(survey.clusterId()) ? survey.clusterId() : record.clusterId();
+            draft.floor = floor;
+            draft.membership = survey.known();
+            if (!keepsFiles) {
+                draft.log = LogContent.NONE;
+                draft.task = Task.SET_ASIDE_ALL;
+            }
+        });
+    }
+
+    /** Returns the record of a server from whose copy these members continue, under a new cluster ID. */
+    ServerRecord source(List<RaftMember> members, LogPosition accepted) {
+        return sound(survey.term()).edited(draft -> {
+            draft.clusterId = ClusterId.after(survey.clusterId(), facts.random());
+            draft.branch = Optional.of(new Branch(survey.clusterId(), accepted, draft.termMin));
+            draft.rollback = Optional.empty();
+            draft.floor = LogPosition.START;
+            draft.membership = LogMembership.of(members, survey.own().last());
+            draft.log = survey.own().hasLog() ? LogContent.ENTRIES : LogContent.NONE;
+            draft.task = survey.own().hasLog() ? Task.FORCE_MEMBERSHIP : Task.SET_ASIDE_LOG;
+        });
+    }
+
+    private ServerRecord sound(long term) {
+        return record.with(Condition.SOUND, "").edited(draft -> {
+            draft.counters = record.counters().above(survey.highestSeen());
+            draft.termMin = Math.max(record.termMin(), term);
+        });
+    }
+
+    /** Returns the record of a server that gives up its copy for that of this cluster. Its files stay for now. */
+    ServerRecord abandonedFor(long clusterId, String reason) {
+        return ServerRecord.EMPTY.with(Condition.ABANDONED, reason).edited(draft -> {
+            draft.clusterId = ClusterId.isNamed(clusterId) ? clusterId : ClusterId.NONE;
+            draft.counters =
+                    record.counters().forgetting(record.counters().seen().keySet());
+            draft.spentAllowances = record.spentAllowances();
+            draft.hasStartedAlone = record.hasStartedAlone();
+        });
+    }
+
+    /** Returns what the server waits for. */
+    String obstacle() {
+        Set<Integer> missing = absentVoters();
+        missing.addAll(absentListedVoters());
+        Set<Integer> lost = new TreeSet<>(voters());
+        lost.removeIf(voter -> voter == survey.self()
+                || missing.contains(voter)
+                || survey.witnesses().contains(voter));
+        List<String> causes = new ArrayList<>();
+        if (hasWitnesses()) {
+            return "they have not elected one yet";
+        }
+        if (!missing.isEmpty()) {
+            causes.add("servers " + missing + " are not taking part");
+        }
+        if (!lost.isEmpty()) {
+            causes.add("servers " + lost + " have lost their data too");
+        }
+        if (causes.isEmpty()) {
+            causes.add("it knows no other voter");
+        }
+        if (facts.settings().has(Option.ALLOW_WIPED) && !isLossAllowed()) {
+            causes.add("paddock.allowWipedServer is used up, because this server has served with it");
+        }
+        return String.join(", and ", causes);
+    }
+}
