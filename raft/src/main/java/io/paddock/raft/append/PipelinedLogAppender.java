@@ -127,6 +127,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
         this.mayWait = batched.mayWait(this, leaderId);
         this.signal = new AppenderSignal(follower.getName());
         this.link = ((SocketRpc) server.getRaftServer().getServerRpc()).takeLink(follower.getPeer());
+        link.onReceipt(follower::updateLastRpcResponseTime);
     }
 
     @Override
@@ -302,10 +303,14 @@ public final class PipelinedLogAppender extends LogAppenderBase
         return sending == Sending.NOTHING ? sendCommit() : sending;
     }
 
+    /** A connection begins with a heartbeat, without which the follower sends no receipts for a large request. */
     private boolean isProbeDue() {
-        return roundTrips.isProbeDue(System.nanoTime())
-                && failures.get() == 0
-                && getFollower().getNextIndex() < log.getNextIndex();
+        if (getFollower().getNextIndex() >= log.getNextIndex()) {
+            return false;
+        }
+        synchronized (window) {
+            return window.isUnused() || (roundTrips.isProbeDue(System.nanoTime()) && failures.get() == 0);
+        }
     }
 
     @GuardedBy("turn")
@@ -413,7 +418,10 @@ public final class PipelinedLogAppender extends LogAppenderBase
 
     private void answered(Sent request, AppendEntriesReplyProto reply) {
         boolean isFirst;
+        boolean isNewMismatch;
         synchronized (window) {
+            isNewMismatch =
+                    reply.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY && window.contains(request);
             isFirst = window.answered(request);
         }
         FollowerInfo follower = getFollower();
@@ -432,7 +440,13 @@ public final class PipelinedLogAppender extends LogAppenderBase
                     return;
                 }
             }
-            case INCONSISTENCY -> disagreed(request, reply);
+            case INCONSISTENCY -> {
+                // The requests behind a rejected one are rejected too. Their entries are on their way again already.
+                if (isNewMismatch) {
+                    disagreed(request, reply);
+                }
+                matches(early.acknowledgedBy(reply));
+            }
             case UNRECOGNIZED -> failed("unknown answer from", new IOException("result " + reply.getResultValue()));
         }
         getLeaderState().onAppendEntriesReply(this, reply);
@@ -471,7 +485,6 @@ public final class PipelinedLogAppender extends LogAppenderBase
             getFollower().setNextIndex(getNextIndexForInconsistency(request.firstIndex(), reply.getNextIndex()));
         }
         failed("log mismatch with", new IOException("its next entry is " + reply.getNextIndex()));
-        matches(early.acknowledgedBy(reply));
     }
 
     /** Marks all requests in flight as not sent. Returns false if this request is not in flight any more. */

@@ -16,7 +16,7 @@ final class RequestWindow {
 
     private static final int FEW_BYTES = 16 << 10;
     /** The follower keeps entries in memory until they are flushed. */
-    private static final long BYTES_MAX = 4 << 20;
+    private static final long BYTES_MAX = 8 << 20;
 
     private final Map<Long, Sent> sent = new LinkedHashMap<>();
     private int withEntries;
@@ -79,6 +79,11 @@ final class RequestWindow {
 
     boolean hasEntries() {
         return withEntries > 0;
+    }
+
+    /** Returns whether nothing was sent since the last failure. */
+    boolean isUnused() {
+        return !hasAnswered && sent.isEmpty();
     }
 
     boolean hasAnswered() {

@@ -10,10 +10,10 @@ public final class Frame {
 
     /** The length of the kind and the number. */
     static final int HEADER_BYTES = 1 + Long.BYTES;
-    /** The number of a message without a reply. Requests have positive numbers. */
+    /** The number of a message without a reply. Requests have positive numbers. In a reply, it marks a {@link Receipts receipt}. */
     static final long NO_ANSWER = 0;
 
-    private static final byte[] NO_BODY = {};
+    static final byte[] NO_BODY = {};
 
     private final Kind kind;
     private final long callId;

@@ -113,8 +113,19 @@ final class FrameChannel implements Closeable {
         new ProofStream(socket, buffered, ProofExchange.LIMIT_MS).conduct(exchange);
     }
 
+    /** Is notified while a frame arrives. */
+    interface Progress {
+        /** A part of the frame's body has arrived, and more is missing. */
+        void partArrived();
+    }
+
     /** Returns the next frame. */
     Frame receive() throws IOException {
+        return receive(() -> {});
+    }
+
+    /** Returns the next frame, and reports each part before its last one. */
+    Frame receive(Progress progress) throws IOException {
         int length = in.readInt() - Frame.HEADER_BYTES;
         if (length < 0 || length > bodyBytesMax) {
             throw new IOException("invalid frame length " + length + ": the limit is " + bodyBytesMax + " bytes");
@@ -122,13 +133,19 @@ final class FrameChannel implements Closeable {
         Frame.Kind kind = Frame.Kind.of(in.readByte());
         long callId = in.readLong();
         byte[] body = new byte[Math.min(length, provenBytes)];
-        int read = in.readNBytes(body, 0, body.length);
-        while (read == body.length && read < length) {
-            body = Arrays.copyOf(body, (int) Math.min(length, 2L * read));
-            read += in.readNBytes(body, read, body.length - read);
-        }
-        if (read < length) {
-            throw new EOFException("the connection ended in the middle of a frame");
+        int read = 0;
+        while (read < length) {
+            if (read > 0) {
+                progress.partArrived();
+            }
+            if (read == body.length) {
+                body = Arrays.copyOf(body, (int) Math.min(length, 2L * read));
+            }
+            int more = in.read(body, read, body.length - read);
+            if (more < 0) {
+                throw new EOFException("the connection ended in the middle of a frame");
+            }
+            read += more;
         }
         provenBytes = Math.max(provenBytes, length);
         return new Frame(kind, callId, body);

@@ -23,12 +23,13 @@ import org.slf4j.LoggerFactory;
 /**
  * The connection to one other server, which can be opened again after it broke. Thread-safe.
  *
- * <p>Each connection has its own thread, which reads replies and passes them on. If the other server does not reply
- * within the time-out, the connection closes, and threads that wait to send fail.
+ * <p>Each connection has its own thread, which reads replies and passes them on. If a request is unanswered, and
+ * neither a reply nor a {@link Receipts receipt} arrives within the timeout, the connection closes, and threads that wait to send fail.
  */
 public final class PeerLink implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
+    private static final int LOOKS_PER_TIMEOUT = 2;
     private static final int CONNECT_MS = 1_000;
     private static final long PAUSE_MS_MIN = 10;
     private static final long PAUSE_MS_MAX = 300;
@@ -49,6 +50,7 @@ public final class PeerLink implements Closeable {
     private volatile Connection current;
     private volatile boolean isClosed;
     private volatile LongSupplier history = PeerGuard.OPEN::history;
+    private volatile Runnable receiptListener = () -> {};
 
     /** Hears what became of a question: one of the two, once. Runs in the thread that reads the connection, or in one that found it broken. */
     public interface Answer {
@@ -90,6 +92,11 @@ public final class PeerLink implements Closeable {
     PeerLink sending(LongSupplier ownHistory) {
         history = ownHistory;
         return this;
+    }
+
+    /** From now on, the reading thread calls the listener when the other server has received a part of a request. */
+    public void onReceipt(Runnable listener) {
+        receiptListener = listener;
     }
 
     /** Returns whether this link is connected to {@code wanted}, and all its requests were answered. */
@@ -212,7 +219,7 @@ public final class PeerLink implements Closeable {
 
         Connection(Socket socket) throws IOException {
             // So that what is overdue is looked for now and then.
-            socket.setSoTimeout(Math.max(1, answerMs / 2));
+            socket.setSoTimeout(Math.max(1, answerMs / LOOKS_PER_TIMEOUT));
             channel = new FrameChannel(socket, bodyBytesMax);
         }
 
@@ -252,10 +259,15 @@ public final class PeerLink implements Closeable {
 
         private void read() {
             try {
+                int silentLooks = 0;
                 while (isOpen) {
                     if (channel.awaitFrame()) {
+                        silentLooks = 0;
                         take(channel.receive());
-                    } else if (isOverdue()) {
+                        continue;
+                    }
+                    silentLooks = Math.min(LOOKS_PER_TIMEOUT, silentLooks + 1);
+                    if (silentLooks == LOOKS_PER_TIMEOUT && isOverdue()) {
                         throw new IOException("no answer from " + name + " within " + answerMs + " ms");
                     }
                 }
@@ -268,6 +280,10 @@ public final class PeerLink implements Closeable {
         }
 
         private void take(Frame frame) {
+            if (frame.callId() == Frame.NO_ANSWER) {
+                receiptListener.run();
+                return;
+            }
             Waiting question = waiting.remove(frame.callId());
             if (question == null) {
                 return;

@@ -126,9 +126,10 @@ final class PeerListener implements Closeable {
             }
             authenticate(accepted, channel);
             accepted.setSoTimeout(0);
+            Receipts receipts = new Receipts(server, requests, channel);
             boolean isKnown = false;
             while (!isClosed) {
-                Frame frame = channel.receive();
+                Frame frame = channel.receive(receipts);
                 boolean isOffer = frame.kind() == Frame.Kind.SNAPSHOT_NOTICE;
                 if (!isKnown
                         && (isOffer || frame.kind() == Frame.Kind.APPEND)
@@ -139,7 +140,7 @@ final class PeerListener implements Closeable {
                     isKnown = true;
                     senders.sentBy(senderOf(frame), channel);
                 }
-                handle(channel, frame);
+                handle(channel, frame, receipts);
             }
         } catch (EOFException ended) {
             LOG.debug("{} closed its connection", accepted.getRemoteSocketAddress());
@@ -178,10 +179,10 @@ final class PeerListener implements Closeable {
         }
     }
 
-    private void handle(FrameChannel channel, Frame frame) throws IOException {
+    private void handle(FrameChannel channel, Frame frame, Receipts receipts) throws IOException {
         try {
             switch (frame.kind()) {
-                case APPEND -> append(channel, frame);
+                case APPEND -> append(channel, frame, receipts);
                 case VOTE -> answer(channel, frame, handlers.votes().answer(requests.vote(frame)));
                 case START_ELECTION -> answer(channel, frame, server.startLeaderElection(requests.transfer(frame)));
                 case SNAPSHOT_NOTICE -> answer(channel, frame, handlers.offers().answer(requests.offer(frame)));
@@ -194,9 +195,12 @@ final class PeerListener implements Closeable {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // both ends of the future are handled in it
-    private void append(FrameChannel channel, Frame frame) throws IOException {
+    private void append(FrameChannel channel, Frame frame, Receipts receipts) throws IOException {
         Frame question = frame.withoutBody();
         AppendEntriesRequestProto request = requests.append(frame);
+        if (request.getEntriesCount() == 0) {
+            receipts.heartbeatArrived(frame);
+        }
         long term = request.getLeaderTerm();
         CompletableFuture<AppendEntriesReplyProto> flushed = server.appendEntriesAsync(vouched(request));
         if (!flushed.isCompletedExceptionally()) {

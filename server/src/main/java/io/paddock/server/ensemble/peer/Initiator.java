@@ -80,7 +80,8 @@ final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof IdleStateEvent idle && idle.state() == IdleState.READER_IDLE) {
-            quiet++;
+            // The first event follows received bytes, which may be only a part of a message.
+            quiet = idle.isFirst() ? 1 : quiet + 1;
             if (quiet >= PINGS_IN_SILENCE) {
                 fail(context, ReadTimeoutException.INSTANCE);
             } else if (welcomed) {

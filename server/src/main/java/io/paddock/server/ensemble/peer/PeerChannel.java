@@ -38,7 +38,6 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
 
     private static final long STATUS_TIMEOUT_MS = 3_000;
     private static final long PROBE_TIMEOUT_MS = 4_000;
-    private static final long CHANGE_TIMEOUT_MS = 120_000;
 
     private final PeerSettings settings;
     private final IdentityMarker identity;
@@ -366,7 +365,7 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
     public CompletionStage<byte[]> requestChange(int leader, byte[] request) {
         PeerCall call = PeerCall.changeRequest(Bytes.of(request));
         dial(leader, PeerMessage.Purpose.PROBE, call);
-        return call.answer().orTimeout(CHANGE_TIMEOUT_MS, TimeUnit.MILLISECONDS).thenApply(Bytes::array);
+        return call.answer().thenApply(Bytes::array);
     }
 
     /**

@@ -110,6 +110,7 @@ final class PeerTransport {
                         addIdleDetection(channel, settings.silenceMs());
                         channel.pipeline().addLast(ProofHandler.accepting(settings.proof(), handshakes));
                         channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
+                        channel.pipeline().addLast(new SignsOfLife(new PeerMessage.Pong(), pingMs()));
                         channel.pipeline().addLast(unknown.tracker(sent -> false));
                         channel.pipeline().addLast(handler.get());
                     }
@@ -181,9 +182,10 @@ final class PeerTransport {
                                     .addLast(clientTls(settings.tls().get())
                                             .newHandler(channel.alloc(), address.host(), address.port(), handshakes));
                         }
-                        addIdleDetection(channel, settings.silenceMs() / Initiator.PINGS_IN_SILENCE);
+                        addIdleDetection(channel, pingMs());
                         proof.ifPresent(channel.pipeline()::addLast);
                         channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
+                        channel.pipeline().addLast(new SignsOfLife(new PeerMessage.Ping(), pingMs()));
                         channel.pipeline().addLast(handler);
                     }
                 })
@@ -193,6 +195,10 @@ final class PeerTransport {
                         failed.accept(done.cause());
                     }
                 });
+    }
+
+    private long pingMs() {
+        return settings.silenceMs() / Initiator.PINGS_IN_SILENCE;
     }
 
     private static void addIdleDetection(Channel channel, long idleMs) {

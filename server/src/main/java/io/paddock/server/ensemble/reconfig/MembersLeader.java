@@ -10,7 +10,6 @@ import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleText;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.peer.Presence;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +33,8 @@ import org.slf4j.LoggerFactory;
 public final class MembersLeader {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembersLeader.class);
-    /**
-     * Raft itself gives up on a new server that does not answer. This limit covers the time for bringing a server up to
-     * date.
-     */
-    private static final long STEP_TIMEOUT_MS = Duration.ofMinutes(10).toMillis();
+    /** How long a server that has lost the leadership waits for the outcome of a step. */
+    private static final long OUTCOME_MS = 10_000;
 
     private static final long QUORUM_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long BUSY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -292,13 +288,19 @@ public final class MembersLeader {
                 .toList();
     }
 
-    private static <T> T await(CompletionStage<T> stage, T otherwise) throws InterruptedException {
+    /** A new server may need any time to catch up. Raft itself gives up on one that does not answer. */
+    private <T> T await(CompletionStage<T> stage, T otherwise) throws InterruptedException {
         CompletableFuture<T> future = stage.toCompletableFuture();
-        try {
-            return future.get(STEP_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException failed) {
-            LOG.info("the outcome of a step of the membership change is unknown", failed);
-            return otherwise;
+        long term = raft.term();
+        while (true) {
+            try {
+                return future.get(OUTCOME_MS, TimeUnit.MILLISECONDS);
+            } catch (ExecutionException | TimeoutException failed) {
+                if (failed instanceof ExecutionException || !raft.isLeaderReady() || raft.term() != term) {
+                    LOG.info("the outcome of a step of the membership change is unknown", failed);
+                    return otherwise;
+                }
+            }
         }
     }
 

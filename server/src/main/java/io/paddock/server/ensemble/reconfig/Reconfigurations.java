@@ -19,7 +19,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -35,7 +34,6 @@ public final class Reconfigurations implements EnsembleChanger {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconfigurations.class);
     private static final long WAIT_TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
-    private static final long ANSWER_TIMEOUT_MS = Duration.ofMinutes(10).toMillis();
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final int self;
@@ -126,8 +124,8 @@ public final class Reconfigurations implements EnsembleChanger {
     }
 
     private ChangeAnswer askUntilFinal(ChangeRequest request) {
-        long begin = System.nanoTime();
         ChangeAnswer answer = ask(request);
+        long begin = System.nanoTime();
         while (answer == ChangeAnswer.AGAIN && mayWait(begin)) {
             LockSupport.parkNanos(PAUSE_NANOS);
             answer = ask(request);
@@ -144,14 +142,15 @@ public final class Reconfigurations implements EnsembleChanger {
             return members.change(request);
         }
         try {
+            // A new server may take long to catch up. The connection ends if the leader stops answering pings.
             byte[] answer = peers.requestChange(leader.getAsInt(), request.encode())
                     .toCompletableFuture()
-                    .get(ANSWER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+                    .get();
             return ChangeAnswer.decode(answer);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return ChangeAnswer.AGAIN;
-        } catch (ExecutionException | TimeoutException failed) {
+        } catch (ExecutionException failed) {
             LOG.info("server {} did not answer a membership change", leader.getAsInt(), failed);
             return ChangeAnswer.AGAIN;
         }

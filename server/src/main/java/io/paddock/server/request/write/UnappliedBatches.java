@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 final class UnappliedBatches {
 
     private static final long WAIT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    /** Sending so much again after each timeout does not congest a slow link. */
+    private static final int FEW_BYTES = 8 << 10;
 
     @GuardedBy("this")
     private final Deque<Unapplied> batches = new ArrayDeque<>();
@@ -139,6 +141,18 @@ final class UnappliedBatches {
         silentSinceNanos = System.nanoTime();
         isDue = false;
         return isPostponed ? List.of(batches.element()) : List.copyOf(batches);
+    }
+
+    /** Returns whether the batches are so large that they should be sent again only if they are known to be lost. */
+    synchronized boolean areLarge() {
+        return bytes > FEW_BYTES;
+    }
+
+    /** Restarts the timeout. Returns the newest batch if it has no requests. */
+    synchronized Optional<Unapplied> takeProbe() {
+        silentSinceNanos = System.nanoTime();
+        return Optional.ofNullable(batches.peekLast())
+                .filter(batch -> batch.requests().isEmpty());
     }
 
     /** Returns whether nothing was heard of the oldest batch for long. */

@@ -339,8 +339,10 @@ public final class WriteBatcher implements Runnable {
         if (isRefused.get()) {
             return false;
         }
-        if (mustSendAgain.getAndSet(false) || isOverdue()) {
+        if (mustSendAgain.getAndSet(false)) {
             resend();
+        } else if (isOverdue()) {
+            probeOrResend();
         }
         return switch (route) {
             case LOG -> propose();
@@ -550,6 +552,21 @@ public final class WriteBatcher implements Runnable {
             return false;
         }
         return unapplied.isOverdue();
+    }
+
+    /**
+     * Large batches may still be on a slow link, where copies would delay all later ones. So an empty batch follows
+     * them: if they are lost, the state machine reports a {@link #gap}.
+     */
+    private void probeOrResend() {
+        if (route == Route.LEADER && unapplied.areLarge() && !unapplied.isPostponed()) {
+            leader.send(unapplied
+                    .takeProbe()
+                    .orElseGet(() -> number(List.of(), List.of(), 0))
+                    .bytes());
+        } else {
+            resend();
+        }
     }
 
     private void resend() {

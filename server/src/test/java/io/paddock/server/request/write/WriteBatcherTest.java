@@ -92,6 +92,25 @@ class WriteBatcherTest {
     }
 
     @Test
+    void aLargeOverdueBatchIsSentAgainOnlyIfAnEmptyOneFindsAGap() {
+        follow();
+        add(ServerRequester.write(OWNER, new Command.SetData("/a", Bytes.of(new byte[100_000]), 0), outcome -> {}));
+
+        Wait.until("the timeout", () -> {
+            batcher.move();
+            return sent.size() >= 2;
+        });
+        batcher.gap();
+        batcher.move();
+
+        awaitSent(4);
+        assertThat(sent).extracting(Batch::sequence).containsExactly(1L, 2L, 1L, 2L);
+        assertThat(batcher.applied(1)).hasSize(1);
+        assertThat(batcher.applied(2)).isEmpty();
+        assertThat(batcher.outstanding()).isZero();
+    }
+
+    @Test
     void aLeaderIgnoresARefusalFromAnEarlierLeader() {
         lead();
         add(write(1));

@@ -13,6 +13,7 @@ final class Flow {
     private static final int RETRANSMISSION_MS = 200;
 
     private static final int RETRANSMISSIONS_MAX = 4;
+    private static final int PIECES_PER_SECOND = 25;
 
     private final Random random = new Random(0);
 
@@ -24,6 +25,44 @@ final class Flow {
 
     @GuardedBy("this")
     private int delayMs;
+
+    /** 0 for no limit. */
+    @GuardedBy("this")
+    private int bytesPerSecond;
+
+    /** When the data of all connections so far has passed the limit. */
+    @GuardedBy("this")
+    private long freeNanos = System.nanoTime();
+
+    @GuardedBy("this")
+    private long limitedBytes;
+
+    synchronized long limitedBytes() {
+        return limitedBytes;
+    }
+
+    synchronized void limit(int wantedBytesPerSecond) {
+        bytesPerSecond = wantedBytesPerSecond;
+    }
+
+    /** Returns how much a connection may send before the others have their turn. */
+    synchronized int pieceBytes(int bytesMax) {
+        return bytesPerSecond == 0 ? bytesMax : Math.min(bytesMax, 1 + bytesPerSecond / PIECES_PER_SECOND);
+    }
+
+    /** Waits as long as these bytes take within the limit, which all connections share. */
+    synchronized void awaitBandwidth(int bytes) throws InterruptedException {
+        if (bytesPerSecond == 0) {
+            return;
+        }
+        long now = System.nanoTime();
+        long end = now + Math.max(0, freeNanos - now) + TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond;
+        freeNanos = end;
+        limitedBytes += bytes;
+        for (long left = end - now; left > 0; left = end - System.nanoTime()) {
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+    }
 
     synchronized void block() {
         blocks++;

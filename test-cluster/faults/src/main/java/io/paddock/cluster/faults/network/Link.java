@@ -117,7 +117,10 @@ final class Link {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] chunk = new byte[CHUNK_BYTES];
-            for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
+            for (int length = in.read(chunk, 0, flow.pieceBytes(CHUNK_BYTES));
+                    length >= 0;
+                    length = in.read(chunk, 0, flow.pieceBytes(CHUNK_BYTES))) {
+                flow.awaitBandwidth(length);
                 flow.awaitPassage();
                 out.write(chunk, 0, length);
             }

@@ -160,6 +160,16 @@ public final class Network implements AutoCloseable {
         ways.forEach(way -> flow(way).addDelay(delayMs));
     }
 
+    /** Limits the bandwidth of each of these ways; 0 removes the limit. */
+    public void limit(Collection<Way> ways, int bytesPerSecond) {
+        ways.forEach(way -> flow(way).limit(bytesPerSecond));
+    }
+
+    /** Returns how many bytes this way has carried while it had a limit. */
+    public long limitedBytes(Way way) {
+        return flow(way).limitedBytes();
+    }
+
     /** Loses {@code percent} more of the packets on these ways; a negative number takes an earlier loss back. */
     public void addLoss(Collection<Way> ways, int percent) throws IOException {
         lose(ways, percent, flow -> flow.addLoss(percent));

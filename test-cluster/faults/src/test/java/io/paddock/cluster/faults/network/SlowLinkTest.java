@@ -1,0 +1,209 @@
+package io.paddock.cluster.faults.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.checker.ReplicaChecker;
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.workload.OfficialClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Real servers whose link carries 1 Mbit/s. */
+@Timeout(300)
+final class SlowLinkTest {
+    private static final int BYTES_PER_SECOND = 125_000;
+    /** Takes 8 s, longer than every timeout between the servers. */
+    private static final int LARGE_BYTES = 1_000_000;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final int SESSION_MS = 120_000;
+    private static final List<Integer> IDS = List.of(1, 2, 3);
+    /** With this syncLimit, a connection on the peer port may be silent for 2 s, less than a part of a snapshot takes. */
+    private static final EnsembleSettings SETTINGS = EnsembleSettings.of(ServerKind.PADDOCK, 3)
+            .withTickTimeMs(2_000)
+            .withConfig("syncLimit", "1")
+            .withConfig("maxSessionTimeout", String.valueOf(SESSION_MS));
+
+    private final Random random = new Random(1);
+    private LocalEnsemble ensemble;
+    private Network network;
+
+    @RegisterExtension
+    final AfterTestExecutionCallback keepsLogs =
+            test -> test.getExecutionException().ifPresent(failure -> ensemble.keepFiles());
+
+    @AfterEach
+    void close() throws IOException {
+        ensemble.close();
+        network.close();
+    }
+
+    @Test
+    void aFollowerCatchesUpFromTheLogStepByStep() throws Exception {
+        ServerProcess leader = start(SETTINGS, IDS);
+        ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
+        follower.kill9();
+        long before = applied(leader);
+        write(leader, 6, 100_000);
+        write(leader, 1, LARGE_BYTES);
+        long after = applied(leader);
+
+        throttle(follower);
+        start(follower);
+
+        Deadline.in(TIMEOUT).await("the follower has a part of the entries", () -> applied(follower) > before);
+        assertThat(applied(follower)).isLessThan(after);
+        awaitEqual();
+        assertThat(follower.log()).content().doesNotContain("has fetched a snapshot");
+    }
+
+    @Test
+    void aFollowerCatchesUpFromASnapshot() throws Exception {
+        ServerProcess leader = start(
+                SETTINGS.withConfig("paddock.snapshotLogBytes", "1M").withConfig("paddock.logEntriesKept", "0"), IDS);
+        ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
+        follower.kill9();
+        write(leader, 23, 100_000);
+
+        throttle(follower);
+        start(follower);
+
+        awaitEqual();
+        assertThat(follower.log()).content().contains("has fetched a snapshot");
+    }
+
+    @Test
+    void aLargeWriteThroughAFollowerCrossesTheLinkOnceAndCausesNoElection() throws Exception {
+        ServerProcess leader = start(SETTINGS.withTickTimeMs(4_000), IDS);
+        ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
+        long term = write(follower, 1, 1) >> Integer.SIZE;
+
+        throttle(leader);
+        write(follower, 1, LARGE_BYTES);
+        long zxid = write(follower, 1, 1);
+
+        assertThat(zxid >> Integer.SIZE).isEqualTo(term);
+        assertThat(network.limitedBytes(new Way(follower.id(), leader.id()))).isLessThan(2L * LARGE_BYTES);
+        awaitEqual();
+    }
+
+    @Test
+    void aLeaderThatDiesInTheMiddleOfALargeEntryIsReplacedBeforeTheRestArrives() throws Exception {
+        ServerProcess leader = start(SETTINGS, IDS);
+        ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
+        Way slow = new Way(leader.id(), follower.id());
+        network.limit(List.of(slow), BYTES_PER_SECOND / 10);
+        write(leader, 1, LARGE_BYTES);
+
+        leader.kill9();
+        ensemble.awaitLeader(TIMEOUT);
+
+        assertThat(network.limitedBytes(slow)).isLessThan(LARGE_BYTES);
+    }
+
+    @Test
+    void aNewVoterIsAddedOverTheLink() throws Exception {
+        ServerProcess leader = start(SETTINGS, List.of(1, 2));
+        ServerProcess added = ensemble.server(3);
+        write(leader, 1, LARGE_BYTES);
+
+        throttle(added);
+        start(added);
+        String line = Files.readAllLines(added.config()).stream()
+                .filter(one -> one.startsWith("server.3="))
+                .findFirst()
+                .orElseThrow();
+        Files.write(ensemble.server(1).config(), List.of(line), StandardOpenOption.APPEND);
+        Files.write(ensemble.server(2).config(), List.of(line), StandardOpenOption.APPEND);
+
+        added.awaitServing(Deadline.in(TIMEOUT));
+        awaitEqual();
+    }
+
+    /** Starts an ensemble of these servers, and returns its leader. */
+    private ServerProcess start(EnsembleSettings settings, List<Integer> founders) throws Exception {
+        ensemble = LocalEnsemble.prepare(settings);
+        network = new Network(ensemble.servers().stream().map(this::endpoint).toList(), ensemble.folder());
+        for (ServerProcess server : ensemble.servers()) {
+            String lines = Files.readString(server.config());
+            for (int id : IDS) {
+                boolean isListed = founders.contains(id) || id == server.id();
+                lines = lines.replace("server." + id + "=127.0.0.1", isListed ? "server." + id + "=zk" + id : "#");
+            }
+            Files.writeString(server.config(), lines);
+        }
+        for (int id : founders) {
+            start(ensemble.server(id));
+        }
+        ensemble.awaitServing();
+        return ensemble.awaitLeader(TIMEOUT);
+    }
+
+    private void start(ServerProcess server) throws IOException {
+        network.join(server.id());
+        server.startWith(List.of(network.jvmArgument(server.id())));
+    }
+
+    private Endpoint endpoint(ServerProcess server) {
+        return new Endpoint(
+                server.id(),
+                server.address().getAddress(),
+                ensemble.peerPorts(server.id()),
+                server.address().getPort());
+    }
+
+    private void throttle(ServerProcess server) {
+        network.limit(Network.between(List.of(server.id()), IDS), BYTES_PER_SECOND);
+    }
+
+    /** Returns the last zxid. */
+    private long write(ServerProcess server, int count, int bytes) throws Exception {
+        Stat stat = new Stat();
+        try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_MS)) {
+            for (int i = 0; i < count; i++) {
+                byte[] data = new byte[bytes];
+                random.nextBytes(data);
+                client.zookeeper()
+                        .create("/n", data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL, stat);
+            }
+        }
+        return stat.getCzxid();
+    }
+
+    private static long applied(ServerProcess server) {
+        try {
+            return Long.parseLong(server.words().digests().getOrDefault("applied_index", "0"));
+        } catch (IOException starting) {
+            return 0;
+        }
+    }
+
+    private void awaitEqual() throws InterruptedException {
+        long newest = ensemble.servers().stream()
+                .mapToLong(SlowLinkTest::applied)
+                .max()
+                .orElseThrow();
+        Deadline deadline = Deadline.in(TIMEOUT);
+        deadline.await(
+                "all servers have entry " + newest,
+                () -> ensemble.servers().stream().allMatch(server -> applied(server) >= newest));
+        ReplicaChecker.awaitEqual(
+                ensemble.servers().stream().map(ServerProcess::words).toList(), deadline);
+    }
+}
