@@ -35,6 +35,7 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -112,11 +113,11 @@ public final class RaftNode implements AutoCloseable {
         this.snapshotMaker = new SnapshotMaker(state, snapshots);
         this.roleWatch = new RoleMonitor(this::look, state, this.fatal);
         this.trigger = new SnapshotTrigger(this::makeSnapshot, this.fatal);
-        this.leaderChanges = new LeaderChanges(
-                settings.timeouts(), state, this::division, client, calls::incrementAndGet, reports::priorityOf);
+        this.leaderChanges =
+                new LeaderChanges(settings, state, this::division, client, calls::incrementAndGet, reports::noteOf);
         this.vote = new WithheldVote(settings.storageDirectory());
         this.installation = new SnapshotInstallation(snapshots, source, roleWatch::wake);
-        AdapterEvents events = new AdapterEvents(roleWatch, trigger, witness);
+        AdapterEvents events = new AdapterEvents(roleWatch, trigger, witness, leaderChanges.diskSpeed());
         this.runParts = new RatisRun.Parts(
                 settings, state, snapshots, volume, this.fatal, events, reports, installation, witness, vote);
     }
@@ -230,6 +231,11 @@ public final class RaftNode implements AutoCloseable {
         return current.division().getInfo().isLeader()
                 ? reports.majorityRoundTripNanos()
                 : current.following().roundTripNanos();
+    }
+
+    /** Returns the median fsync of the log, in ms, while the disk is persistently slow, and otherwise 0. */
+    public long slowFsyncMs() {
+        return leaderChanges.diskSpeed().slowMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
     /** The leader, as far as this server knows. */
@@ -422,6 +428,9 @@ public final class RaftNode implements AutoCloseable {
 
     /** Returns 0 while this server could not lead at once. */
     private int priority(RatisRun asked) {
+        if (leaderChanges.diskSpeed().isSuspect(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
+            return 0;
+        }
         return !hasPriority || vote.isWithheld() || asked.unapplied() > UNAPPLIED_MAX ? 0 : state.leaderPriority();
     }
 

@@ -15,6 +15,7 @@ import io.paddock.raft.ratis.SnapshotInstallation;
 import io.paddock.raft.ratis.SnapshotOffers;
 import io.paddock.raft.ratis.StartupCheck;
 import io.paddock.raft.ratis.StoppedLog;
+import io.paddock.raft.transport.FollowerNote;
 import io.paddock.raft.transport.Following;
 import io.paddock.raft.transport.OfferNote;
 import io.paddock.raft.transport.PeerHandlers;
@@ -81,8 +82,10 @@ final class RatisRun {
         lostLeader = new LeaderFailureDetector(
                 server, division, rpc, settings.timeouts().electionMaxMs(), parts.fatal());
         offers = new SnapshotOffers(server, division, adapter, parts.installation(), parts.witness());
-        following =
-                new Following(index -> InlineCommit.commitInFollower(division, index), () -> priority.applyAsInt(this));
+        following = new Following(
+                index -> InlineCommit.commitInFollower(division, index),
+                () -> new FollowerNote(
+                        priority.applyAsInt(this), parts.events().disk().atMostMs()));
         rpc.answerWith(new PeerHandlers(
                 lostLeader,
                 offer -> offers.answer(offer, OfferNote.in(offer).lastIndex()),

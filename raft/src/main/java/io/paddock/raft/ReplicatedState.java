@@ -88,6 +88,11 @@ public interface ReplicatedState {
      */
     void othersGoOn(String reason);
 
+    /** Returns the time above which a single fsync of the log causes a warning. Thread-safe. */
+    default long fsyncWarningMs() {
+        return Long.MAX_VALUE;
+    }
+
     /** Reports the duration of a flush of the log. Called by the log's thread. */
     default void logFlushed(long nanos) {}
 }

@@ -1,16 +1,17 @@
 package io.paddock.raft.append;
 
 import io.paddock.raft.Quorum;
+import io.paddock.raft.transport.FollowerNote;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The round trips and priorities of the followers that answer this leader, from their last heartbeats. Thread-safe. */
+/** The round trips and notes of the followers that answer this leader, from their last heartbeats. Thread-safe. */
 public final class FollowerReports {
 
     private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
     private volatile long majorityRoundTripNanos;
 
-    record Report(long roundTripNanos, int priority) {}
+    record Report(long roundTripNanos, FollowerNote note) {}
 
     void put(int follower, Report report, int leader, Quorum quorum) {
         reports.put(follower, report);
@@ -43,9 +44,9 @@ public final class FollowerReports {
         return Math.max(majorityRoundTripNanos, report == null ? 0 : report.roundTripNanos());
     }
 
-    /** Returns the follower's priority for the leadership, or 0 if it is unknown. */
-    public int priorityOf(int follower) {
+    /** Returns the follower's last note. */
+    public FollowerNote noteOf(int follower) {
         Report report = reports.get(follower);
-        return report == null ? 0 : report.priority();
+        return report == null ? FollowerNote.NONE : report.note();
     }
 }

@@ -458,8 +458,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
     /** Records the reply to a heartbeat. Returns the last entry that it acknowledges. */
     private long heartbeatAnswered(Sent heartbeat, AppendEntriesReplyProto reply) {
         long roundTrip = roundTrips.add(heartbeat.at().elapsedTime().toLong(TimeUnit.NANOSECONDS));
-        reports.put(
-                id, new FollowerReports.Report(roundTrip, FollowerNote.in(reply).priority()), leaderId, quorum());
+        reports.put(id, new FollowerReports.Report(roundTrip, FollowerNote.in(reply)), leaderId, quorum());
         return early.acknowledgedBy(reply);
     }
 

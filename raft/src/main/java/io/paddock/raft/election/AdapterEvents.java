@@ -5,10 +5,16 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.ratis.RatisAdapter;
 import io.paddock.raft.ratis.SnapshotTrigger;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Passes the adapter's events to the parts that need them. */
-public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembershipCallbacks witness)
+public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembershipCallbacks witness, DiskSpeed disk)
         implements RatisAdapter.Events {
+
+    @Override
+    public void logFlushed(long nanos) {
+        disk.flushed(TimeUnit.NANOSECONDS.toMillis(nanos), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
 
     @Override
     public void roleMayHaveChanged() {

@@ -1,10 +1,12 @@
 package io.paddock.raft.election;
 
 import io.paddock.raft.PeerState;
+import io.paddock.raft.RaftSettings;
 import io.paddock.raft.RaftTimeouts;
 import io.paddock.raft.ReplicatedState;
 import io.paddock.raft.ratis.RatisStatus;
 import io.paddock.raft.ratis.RatisTypes;
+import io.paddock.raft.transport.FollowerNote;
 import io.paddock.ratis.protocol.ClientId;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.RaftServer;
@@ -15,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -33,7 +35,10 @@ public final class LeaderChanges {
     private final Supplier<RaftServer.Division> division;
     private final ClientId client;
     private final LongSupplier callIds;
-    private final IntUnaryOperator priorities;
+    private final IntFunction<FollowerNote> notes;
+    private final DiskSpeed speed;
+    private final DiskWarnings warnings;
+    private final FasterLeader faster = new FasterLeader();
     private final StalledDiskDetector disk;
     private final PreferredLeader preferred;
     /** The last one, empty when there was none; the role thread. */
@@ -42,28 +47,36 @@ public final class LeaderChanges {
     /**
      * @param division returns the current run of Ratis
      * @param callIds returns a number that {@code client} has not used
-     * @param priorities returns the priority that a follower has reported
+     * @param notes returns what a follower has reported
      */
     public LeaderChanges(
-            RaftTimeouts timeouts,
+            RaftSettings settings,
             ReplicatedState state,
             Supplier<RaftServer.Division> division,
             ClientId client,
             LongSupplier callIds,
-            IntUnaryOperator priorities) {
-        this.timeouts = timeouts;
+            IntFunction<FollowerNote> notes) {
+        this.timeouts = settings.timeouts();
         this.state = state;
         this.division = division;
         this.client = client;
         this.callIds = callIds;
-        this.priorities = priorities;
+        this.notes = notes;
+        this.speed = new DiskSpeed();
+        this.warnings = new DiskWarnings(speed, settings.storageDirectory());
         this.preferred = new PreferredLeader(timeouts.electionMinMs());
         this.disk = new StalledDiskDetector(timeouts.electionMaxMs());
+    }
+
+    /** Returns the verdict on this server's disk. */
+    public DiskSpeed diskSpeed() {
+        return speed;
     }
 
     /** Checks whether other servers should take over. The role thread, several times per second. */
     public void look() {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        warnings.look(state.fsyncWarningMs(), nowMs);
         StalledDiskDetector.View view;
         try {
             view = StalledDiskDetector.View.of(division.get());
@@ -72,14 +85,59 @@ public final class LeaderChanges {
             return;
         }
         switch (disk.look(view, nowMs)) {
-            case TRANSFER_LEADERSHIP -> {
-                warnOfDisk(view.flushed(), "transfers the leadership");
-                // The transfer logs its outcome, and the next check of the disk repeats it if necessary.
-                CompletionStage<Boolean> unused = resign();
-            }
+            case TRANSFER_LEADERSHIP -> leaveStalledDisk(view);
             case SEND_CLIENTS_AWAY -> sendClientsAway(view.flushed());
-            case GO_ON -> lookAtPriorities(nowMs);
+            case GO_ON -> {
+                if (!leaveSlowDisk(nowMs)) {
+                    lookAtPriorities(nowMs);
+                }
+            }
         }
+    }
+
+    private void leaveStalledDisk(StalledDiskDetector.View view) {
+        List<Integer> better = view.others().get().stream()
+                .filter(peer -> peer.matchIndex() > view.flushed()
+                        && disk.isOutdoneBy(noteOf(peer).fsyncMs()))
+                .map(PeerState::id)
+                .toList();
+        if (view.quorum().get().isMetBy(better)) {
+            warnOfDisk(view.flushed(), "transfers the leadership");
+            // The transfer logs its outcome, and the next check of the disk repeats it if necessary.
+            CompletionStage<Boolean> unused = resign();
+        }
+    }
+
+    /** Returns whether a transfer has begun. */
+    private boolean leaveSlowDisk(long nowMs) {
+        RaftServer.Division current = division.get();
+        if (speed.slowMs(nowMs) == 0 || !current.getInfo().isLeaderReady()) {
+            return false;
+        }
+        long commit = current.getRaftLog().getLastCommittedIndex();
+        List<FasterLeader.Voter> voters = RatisStatus.peers(current).stream()
+                .filter(peer -> isAnsweringVoter(peer) && peer.matchIndex() >= commit)
+                .map(peer -> new FasterLeader.Voter(
+                        peer.id(), noteOf(peer).priority(), noteOf(peer).fsyncMs()))
+                .filter(voter -> voter.fsyncMs() != FollowerNote.UNKNOWN)
+                .toList();
+        long ownMs = speed.atLeastMs();
+        Optional<FasterLeader.Voter> target =
+                faster.look(ownMs, voters, RatisStatus.quorum(current.getRaftConf()), nowMs);
+        target.ifPresent(voter -> {
+            LOG.warn(
+                    "transferring the leadership to server {} because of a slow disk: an fsync takes {} ms here and {} ms there",
+                    voter.id(),
+                    ownMs,
+                    voter.fsyncMs());
+            // The transfer logs its outcome, and is repeated later if necessary.
+            CompletionStage<Boolean> unused = transfer(RatisTypes.peerId(voter.id()), timeouts.electionMaxMs());
+        });
+        return target.isPresent();
+    }
+
+    private FollowerNote noteOf(PeerState peer) {
+        return notes.apply(peer.id());
     }
 
     /** A server that was removed, is cut off or needs a snapshot flushes nothing either, although its disk works. */
@@ -99,7 +157,7 @@ public final class LeaderChanges {
         }
         List<PreferredLeader.Voter> voters = RatisStatus.peers(current).stream()
                 .filter(this::isAnsweringVoter)
-                .map(peer -> new PreferredLeader.Voter(peer.id(), priorities.applyAsInt(peer.id()), peer.matchIndex()))
+                .map(peer -> new PreferredLeader.Voter(peer.id(), noteOf(peer).priority(), peer.matchIndex()))
                 .toList();
         long commit = current.getRaftLog().getLastCommittedIndex();
         preferred
@@ -147,7 +205,7 @@ public final class LeaderChanges {
         return RatisStatus.peers(current).stream()
                 .filter(this::isAnsweringVoter)
                 .max(Comparator.comparingLong(PeerState::matchIndex)
-                        .thenComparingInt(peer -> priorities.applyAsInt(peer.id())))
+                        .thenComparingInt(peer -> noteOf(peer).priority()))
                 .map(PeerState::id);
     }
 

@@ -4,6 +4,7 @@ import io.paddock.raft.FatalHandler;
 import io.paddock.raft.ReplicatedState;
 import io.paddock.raft.ratis.RaftThreads;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
  */
 public final class RoleMonitor {
 
-    private static final long LOOK_NANOS = 100_000_000;
+    static final long LOOK_MS = 100;
 
     /** The current state. */
     public record Role(boolean isAlive, OptionalInt leader, long term, boolean isLeaderReady) {}
@@ -60,7 +61,7 @@ public final class RoleMonitor {
     /** A redundant check does no harm. */
     private boolean awaitWake() {
         if (!woken && !closed) {
-            LockSupport.parkNanos(this, LOOK_NANOS);
+            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
         }
         woken = false;
         return !closed;

@@ -97,6 +97,14 @@ public final class StalledDiskDetector {
         this.timeoutMs = Math.max(WAIT_TIMEOUT_MS_MIN, silenceMs);
     }
 
+    /**
+     * Returns whether a disk with this fsync time would have done much better in the current stall. If all disks are slow,
+     * each is behind the others at times.
+     */
+    boolean isOutdoneBy(long fsyncMs) {
+        return 2 * fsyncMs < periods * timeoutMs;
+    }
+
     /** Checks again. Call it several times per second. Returns each recommendation once per stall. */
     public Advice look(View view, long nowMs) {
         long stepMs = Math.min(STEP_MS_MAX, nowMs - lookedMs);

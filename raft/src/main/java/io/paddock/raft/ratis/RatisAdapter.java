@@ -57,6 +57,9 @@ public final class RatisAdapter extends BaseStateMachine {
         /** Enough log for a snapshot. */
         void snapshotDue();
 
+        /** An fsync of the log has taken this long. */
+        void logFlushed(long nanos);
+
         /** The members are these, from any thread and in no order. */
         void membersSeen(List<RaftMember> members);
     }
@@ -113,7 +116,10 @@ public final class RatisAdapter extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
-        FlushTimes.listen(RaftGroupMemberId.valueOf(server.getId(), group), state::logFlushed);
+        FlushTimes.listen(RaftGroupMemberId.valueOf(server.getId(), group), nanos -> {
+            state.logFlushed(nanos);
+            events.logFlushed(nanos);
+        });
         getLifeCycle().startAndTransition(() -> {});
     }
 

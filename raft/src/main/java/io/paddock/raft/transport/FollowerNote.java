@@ -7,19 +7,27 @@ import java.util.List;
  * The addition of a follower to its reply to a heartbeat.
  *
  * @param priority its priority for the leadership, 0 while it cannot lead
+ * @param fsyncMs a high estimate of an fsync of its log
  */
-public record FollowerNote(int priority) {
+public record FollowerNote(int priority, long fsyncMs) {
+
+    /** The fsync time of a follower of an earlier release. */
+    public static final long UNKNOWN = -1;
+
+    /** For a follower that has reported nothing. */
+    public static final FollowerNote NONE = new FollowerNote(0, UNKNOWN);
 
     /** Returns a copy of the reply with this note. */
     AppendEntriesReplyProto addTo(AppendEntriesReplyProto reply) {
-        return priority == 0
-                ? reply
-                : reply.toBuilder().setUnknownFields(ExtraField.of(priority)).build();
+        return reply.toBuilder()
+                .setUnknownFields(ExtraField.of(priority, fsyncMs))
+                .build();
     }
 
     /** Returns the note of a reply. */
     public static FollowerNote in(AppendEntriesReplyProto reply) {
         List<Long> numbers = ExtraField.in(reply);
-        return new FollowerNote(numbers.isEmpty() ? 0 : numbers.get(0).intValue());
+        return new FollowerNote(
+                numbers.isEmpty() ? 0 : numbers.get(0).intValue(), numbers.size() < 2 ? UNKNOWN : numbers.get(1));
     }
 }

@@ -3,8 +3,8 @@ package io.paddock.raft.transport;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.server.raftlog.RaftLog;
-import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * The follower's side of the {@link LeaderNote}s. It commits an entry as soon as it has acknowledged it and the leader
@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
 public final class Following {
 
     private final LongConsumer commit;
-    private final IntSupplier priority;
+    private final Supplier<FollowerNote> ownNote;
 
     /** The newest term with a request. The other fields belong to it. */
     @GuardedBy("this")
@@ -35,11 +35,11 @@ public final class Following {
 
     /**
      * @param commit commits this server's log up to an index
-     * @param priority returns this server's current priority for the leadership
+     * @param ownNote returns what this server currently reports to its leader
      */
-    public Following(LongConsumer commit, IntSupplier priority) {
+    public Following(LongConsumer commit, Supplier<FollowerNote> ownNote) {
         this.commit = commit;
-        this.priority = priority;
+        this.ownNote = ownNote;
     }
 
     /** Called for each request that Ratis has taken, before {@link #acknowledged}. */
@@ -86,7 +86,7 @@ public final class Following {
 
     /** Returns the reply as it is sent. */
     AppendEntriesReplyProto withNote(AppendEntriesReplyProto reply) {
-        return reply.getIsHearbeat() ? new FollowerNote(priority.getAsInt()).addTo(reply) : reply;
+        return reply.getIsHearbeat() ? ownNote.get().addTo(reply) : reply;
     }
 
     /**

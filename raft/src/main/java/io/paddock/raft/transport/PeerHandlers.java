@@ -33,7 +33,7 @@ public record PeerHandlers(
                 throw new IOException("this server does not vote yet");
             },
             PeerGuard.OPEN,
-            new Following(index -> {}, () -> 0));
+            new Following(index -> {}, () -> FollowerNote.NONE));
 
     /** Answers one kind of request. */
     public interface Handler<Q, A> {

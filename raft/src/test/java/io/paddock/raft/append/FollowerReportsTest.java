@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.raft.Quorum;
 import io.paddock.raft.append.FollowerReports.Report;
+import io.paddock.raft.transport.FollowerNote;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -13,16 +14,16 @@ final class FollowerReportsTest {
     void writesWaitForTheNearestMajorityThatAnswers() {
         Quorum quorum = Quorum.of(Set.of(1, 2, 3));
         FollowerReports reports = new FollowerReports();
-        reports.put(2, new Report(100, 0), 1, quorum);
-        reports.put(3, new Report(30_000, 0), 1, quorum);
-        reports.put(4, new Report(10, 0), 1, quorum);
+        reports.put(2, new Report(100, FollowerNote.NONE), 1, quorum);
+        reports.put(3, new Report(30_000, FollowerNote.NONE), 1, quorum);
+        reports.put(4, new Report(10, FollowerNote.NONE), 1, quorum);
 
         assertThat(reports.majorityRoundTripNanos()).isEqualTo(100);
         assertThat(reports.roundTripNanosOf(3)).isEqualTo(30_000);
         assertThat(reports.roundTripNanosOf(4)).isEqualTo(100);
 
         reports.remove(2);
-        reports.put(3, new Report(30_000, 0), 1, quorum);
+        reports.put(3, new Report(30_000, FollowerNote.NONE), 1, quorum);
 
         assertThat(reports.majorityRoundTripNanos()).isEqualTo(30_000);
     }

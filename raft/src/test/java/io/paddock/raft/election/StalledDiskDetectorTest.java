@@ -71,6 +71,17 @@ final class StalledDiskDetectorTest {
     }
 
     @Test
+    void anotherSlowDiskOutdoesAStalledOneOnlyAfterTwiceItsFsyncTime() {
+        advice(leader(7, 9, AHEAD), 1 + LOOKS);
+        assertThat(disk.isOutdoneBy(5)).isTrue();
+        assertThat(disk.isOutdoneBy(3_000)).isFalse();
+
+        advice(leader(7, 9, AHEAD), 3 * LOOKS);
+
+        assertThat(disk.isOutdoneBy(3_000)).isTrue();
+    }
+
+    @Test
     void anIdleDiskIsNotStalled() {
         assertThat(advice(leader(9, 9, AHEAD), 3 * LOOKS)).isEmpty();
         assertThat(advice(follower(9, 9), 3 * LOOKS)).isEmpty();

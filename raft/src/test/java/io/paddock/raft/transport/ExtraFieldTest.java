@@ -23,14 +23,21 @@ final class ExtraFieldTest {
 
     @Test
     void theNoteOfAFollowerHasFixedBytes() throws IOException {
-        byte[] golden = HexFormat.of().parseHex("c83e05");
+        byte[] golden = HexFormat.of().parseHex("c83e05c83e07");
 
-        assertThat(new FollowerNote(5)
+        assertThat(new FollowerNote(5, 7)
                         .addTo(AppendEntriesReplyProto.getDefaultInstance())
                         .toByteArray())
                 .isEqualTo(golden);
-        assertThat(FollowerNote.in(AppendEntriesReplyProto.parseFrom(golden)).priority())
-                .isEqualTo(5);
+        assertThat(FollowerNote.in(AppendEntriesReplyProto.parseFrom(golden))).isEqualTo(new FollowerNote(5, 7));
+    }
+
+    @Test
+    void theNoteOfAFollowerOfAnEarlierReleaseHasNoFsyncTime() throws IOException {
+        byte[] golden = HexFormat.of().parseHex("c83e05");
+
+        assertThat(FollowerNote.in(AppendEntriesReplyProto.parseFrom(golden)))
+                .isEqualTo(new FollowerNote(5, FollowerNote.UNKNOWN));
     }
 
     @Test

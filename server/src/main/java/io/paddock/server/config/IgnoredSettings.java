@@ -38,7 +38,6 @@ final class IgnoredSettings {
             new Group(
                     "every server always flushes its log before it acknowledges a write",
                     List.of("forceSync", "observer.syncEnabled", "syncEnabled")),
-            new Group("the warning about a stalled disk has no setting", List.of("fsync.warningthresholdms")),
             new Group(
                     "writes are batched without a delay, up to paddock.batchBytesMax",
                     List.of("flushDelay", "maxBatchSize", "maxWriteQueuePollTime")),

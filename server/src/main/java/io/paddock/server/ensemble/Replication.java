@@ -5,6 +5,7 @@ import io.paddock.raft.RaftNode;
 import io.paddock.raft.StartMode;
 import io.paddock.raft.SubmitOutcome;
 import io.paddock.server.config.LimitSettings;
+import io.paddock.server.config.RequestSettings;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.leader.EnsembleTime;
 import io.paddock.server.ensemble.leader.SessionDuties;
@@ -129,15 +130,22 @@ public final class Replication {
                         audit,
                         newer -> membership.stopOutdated(newer, fatal)),
                 leadership,
-                events(connections, config.requests().leaderPriority()),
+                events(connections, config.requests()),
                 changes,
                 membership.formats(),
                 fatalEntries);
         raft = newRaft(fatal);
     }
 
-    private ReplicaEvents events(ConnectedClients connections, int priority) {
-        return new ReplicaEvents(this::startLeading, membership.peers(), connections, statistics, elections, priority);
+    private ReplicaEvents events(ConnectedClients connections, RequestSettings settings) {
+        return new ReplicaEvents(
+                this::startLeading,
+                membership.peers(),
+                connections,
+                statistics,
+                elections,
+                settings.leaderPriority(),
+                settings.fsyncWarningMs());
     }
 
     private RaftNode newRaft(FatalHandler fatal) {

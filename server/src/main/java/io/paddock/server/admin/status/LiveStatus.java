@@ -376,6 +376,7 @@ public final class LiveStatus implements ServerStatus {
                 "change_feed_oldest_zxid",
                 changes.map(feed -> feed.oldest().zxid()).orElse(0L));
         metrics.put("change_feed_readers", changes.map(ChangeFeed::readers).orElse(0));
+        metrics.put("slow_fsync_ms", raft.slowFsyncMs());
         metrics.put("clock_ahead_ms", time.aheadMs());
         metrics.put("format", published.machine().format());
         metrics.put("format_supported", EnsembleFormat.CURRENT);

@@ -67,6 +67,11 @@ public final class OwnCondition {
                     found.put(Condition.DISK_BYTES, disk.getTotalSpace());
                 });
         recentFsyncMs().ifPresent(ms -> found.put(Condition.FSYNC_MS, ms));
+        // A very slow disk completes too few fsyncs for an average, and earlier quick ones outnumber them.
+        long slowMs = metrics.get("slow_fsync_ms").longValue();
+        if (slowMs > 0) {
+            found.put(Condition.FSYNC_MS, slowMs);
+        }
         measureBackups(found);
         keys.firstToExpire().ifPresent(certificate -> {
             found.put(

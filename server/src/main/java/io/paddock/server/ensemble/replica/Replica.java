@@ -75,6 +75,9 @@ public final class Replica implements ReplicatedState {
         /** This server's priority for the leadership. Any thread. */
         int leaderPriority();
 
+        /** The time above which an fsync of the log causes a warning. Any thread. */
+        long fsyncWarningMs();
+
         /** Every client's connection must end. */
         void dropClients(String reason);
     }
@@ -165,6 +168,11 @@ public final class Replica implements ReplicatedState {
     @Override
     public int leaderPriority() {
         return listener.leaderPriority();
+    }
+
+    @Override
+    public long fsyncWarningMs() {
+        return listener.fsyncWarningMs();
     }
 
     @Override

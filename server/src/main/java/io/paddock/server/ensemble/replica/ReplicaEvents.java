@@ -17,7 +17,8 @@ public record ReplicaEvents(
         ConnectedClients connections,
         ServerStatistics statistics,
         Elections elections,
-        int leaderPriority)
+        int leaderPriority,
+        long fsyncWarningMs)
         implements Replica.Listener {
 
     @Override

@@ -21,12 +21,13 @@ import java.util.stream.Stream;
  * <p>{@code machine.c} explains how it works.
  */
 public final class FaultyMachine {
-    /** The layout of the control file: three numbers of 8 bytes. */
+    /** The layout of the control file: four numbers of 8 bytes. */
     private static final int CLOCK_AT = 0;
 
     private static final int DISK_AT = 8;
     private static final int GAINED_AT = 16;
-    private static final int CONTROL_BYTES = 24;
+    private static final int FLUSH_AT = 24;
+    private static final int CONTROL_BYTES = 32;
 
     private final Path library;
     private final Path data;
@@ -84,6 +85,11 @@ public final class FaultyMachine {
     /** Sets all clocks forward for good, also those that only measure time. Many small steps make them run fast. */
     public synchronized void advanceClocks(long ms) {
         control.putLong(GAINED_AT, control.getLong(GAINED_AT) + ms);
+    }
+
+    /** Makes each fsync take this much longer. */
+    public void setFsyncDelay(long ms) {
+        control.putLong(FLUSH_AT, ms);
     }
 
     /** Changes the state of the disk. */

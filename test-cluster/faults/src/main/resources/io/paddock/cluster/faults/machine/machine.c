@@ -38,6 +38,7 @@ struct control {
     volatile long long clock_offset_ms;
     volatile long long disk;
     volatile long long gained_ms;
+    volatile long long flush_ms;
 };
 
 struct range {
@@ -272,6 +273,9 @@ int ftruncate(int fd, off_t size) {
 
 static void wait_for_disk(void) {
     struct timespec moment = {0, WAIT_NANOS};
+    long long ms = control()->flush_ms;
+    struct timespec delay = {ms / 1000, ms % 1000 * 1000000};
+    if (ms > 0) nanosleep(&delay, NULL);
     if (control()->disk == IS_SLOW)
         for (int i = 0; i < 10; i++) nanosleep(&moment, NULL);
     while (control()->disk == STALLS) nanosleep(&moment, NULL);
