@@ -5,7 +5,8 @@ package io.paddock.raft;
 public interface FatalHandler {
 
     /**
-     * Stops the process at once. Any thread may call it while holding any lock. In production it does not return.
+     * Stops the process at once. Any thread may call it while holding any lock. The caller must not continue its work:
+     * this returns in an embedded server, and if a restart within the process replaces a corrupt store.
      *
      * @param reason a sentence for the log
      * @param cause the exception

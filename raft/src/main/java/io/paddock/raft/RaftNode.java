@@ -15,6 +15,7 @@ import io.paddock.raft.ratis.SnapshotTrigger;
 import io.paddock.raft.ratis.SoleMember;
 import io.paddock.raft.ratis.StartupCheck;
 import io.paddock.raft.ratis.StoppedLog;
+import io.paddock.raft.ratis.StoredLog;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
 import io.paddock.ratis.protocol.ClientId;
 import io.paddock.ratis.protocol.Message;
@@ -165,6 +166,20 @@ public final class RaftNode implements AutoCloseable {
         }
         roleWatch.start();
         trigger.start();
+        snapshots.producedBy(new CheckpointProducer());
+    }
+
+    private final class CheckpointProducer implements SnapshotFiles.Producer {
+        @Override
+        public void requestCheckpoint() {
+            snapshotMaker.request();
+            trigger.due();
+        }
+
+        @Override
+        public Optional<byte[]> members() throws IOException {
+            return new StoredLog(settings.logDirectory()).membersToSend();
+        }
     }
 
     private boolean isDue(SoleMember sole, StartMode mode) throws IOException {
@@ -472,6 +487,7 @@ public final class RaftNode implements AutoCloseable {
         if (volume.isSnapshotDue()) {
             snapshotMaker.make(run.server(), division(), run.adapter(), client, calls.incrementAndGet());
         }
+        snapshotMaker.makeIfRequested();
     }
 
     /**

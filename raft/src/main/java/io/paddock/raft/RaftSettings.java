@@ -84,6 +84,10 @@ public record RaftSettings(
 
     /** Returns the id of the Raft group, which is the same on all servers with this cluster name. */
     public UUID groupId() {
+        return groupId(cluster);
+    }
+
+    private static UUID groupId(String cluster) {
         return cluster.equals(USUAL_CLUSTER) ? USUAL_GROUP : groupIdOf(cluster);
     }
 
@@ -103,6 +107,11 @@ public record RaftSettings(
 
     /** Returns the directory in which Ratis keeps the group's log. */
     public Path logDirectory() {
-        return storageDirectory.resolve(groupId().toString()).resolve("current");
+        return logDirectory(storageDirectory, cluster);
+    }
+
+    /** The same, before the other settings are known. */
+    public static Path logDirectory(Path storageDirectory, String cluster) {
+        return storageDirectory.resolve(groupId(cluster).toString()).resolve("current");
     }
 }

@@ -103,7 +103,10 @@ final class RatisRun {
                     new IOException("could not start replication: " + rootOf(e).getMessage(), e);
             throw StoppedLog.explain(settings, afterLeaving(failed));
         } catch (IOException e) {
-            throw StoppedLog.explain(settings, afterLeaving(e));
+            IOException failed = afterLeaving(e);
+            // The port is taken. Ratis then counts as never started, and does not close the division that runs.
+            division.close();
+            throw StoppedLog.explain(settings, failed);
         }
     }
 

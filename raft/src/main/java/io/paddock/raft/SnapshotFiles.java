@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * completely on disk, so a checkpoint with its final name is complete.
  */
 public final class SnapshotFiles {
+
+    /** The file in a snapshot from another server with a membership that is at least as new, as Ratis stores it. */
+    public static final String MEMBERS = "raft-members";
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotFiles.class);
     private static final Pattern NAME = Pattern.compile("(\\d+)_(\\d+)(\\.received)?");
@@ -52,6 +56,15 @@ public final class SnapshotFiles {
 
     @GuardedBy("this")
     private Optional<Checkpoint> received;
+
+    private volatile Optional<Producer> producer = Optional.empty();
+
+    /** The running Raft, which creates these checkpoints. */
+    interface Producer {
+        void requestCheckpoint();
+
+        Optional<byte[]> members() throws IOException;
+    }
 
     private SnapshotFiles(Path directory, List<Checkpoint> checkpoints, Optional<Checkpoint> received) {
         this.directory = directory;
@@ -91,6 +104,44 @@ public final class SnapshotFiles {
     /** Returns the newest checkpoint, if any. It may be deleted later; see {@link #pinNewest}. */
     public synchronized Optional<Checkpoint> newest() {
         return checkpoints.isEmpty() ? Optional.empty() : Optional.of(checkpoints.get(checkpoints.size() - 1));
+    }
+
+    /** Returns the last entry of the newest checkpoint, or -1. */
+    public long newestIndex() {
+        return newest().map(Checkpoint::position).orElse(LogPosition.START).index();
+    }
+
+    /** Returns all checkpoints. While Raft runs, they may be deleted later. */
+    public synchronized List<Checkpoint> newestFirst() {
+        List<Checkpoint> all = new ArrayList<>(checkpoints);
+        Collections.reverse(all);
+        return all;
+    }
+
+    /** Deletes a corrupt or superseded checkpoint, even if it is being sent. */
+    public void drop(Checkpoint checkpoint) throws IOException {
+        Path doomed = unfinished();
+        synchronized (this) {
+            if (checkpoints.remove(checkpoint) && DurableFiles.exists(checkpoint.directory())) {
+                Files.move(checkpoint.directory(), doomed, StandardCopyOption.ATOMIC_MOVE);
+            }
+        }
+        DurableFiles.forceDirectory(directory);
+        discard(doomed);
+    }
+
+    void producedBy(Producer running) {
+        producer = Optional.of(running);
+    }
+
+    /** Has Raft create a checkpoint soon, if it runs and the state is beyond the newest one. */
+    public void requestNewer() {
+        producer.ifPresent(Producer::requestCheckpoint);
+    }
+
+    /** Returns the contents of {@link #MEMBERS} for a checkpoint that is already pinned, if Raft has started. */
+    public Optional<byte[]> membersToSend() throws IOException {
+        return producer.isPresent() ? producer.get().members() : Optional.empty();
     }
 
     /** Returns the newest checkpoint, which is not deleted before the pin is closed. */

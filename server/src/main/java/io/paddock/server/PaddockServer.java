@@ -203,7 +203,7 @@ public final class PaddockServer implements AutoCloseable {
         if (startsEmpty()) {
             store.setAsideAll(membership.snapshots());
         }
-        PublishedState published = store.state(opener, membership);
+        PublishedState published = store.state(opener, membership, startupPorts(), host.run()::hasEnded);
         membership.formats().require(published.machine().format());
         return published;
     }
@@ -369,7 +369,8 @@ public final class PaddockServer implements AutoCloseable {
     private void runTimer(Replication replication, EnsembleDuties ensemble, ServerGate gate) {
         Quarantine quarantine = new Quarantine(data, replication, replicated.connections(), fatal);
         RaftNode raft = replication.raft();
-        ServiceLevel service = new ServiceLevel(config.ensemble(), replication.leadership(), raft, quarantine, gate);
+        ServiceLevel service =
+                new ServiceLevel(config.ensemble(), replication.leadership(), raft, quarantine, gate, store::isBehind);
         DivergenceDetector divergence = new DivergenceDetector(
                 membership.id(),
                 replicated.published()::digestSamples,

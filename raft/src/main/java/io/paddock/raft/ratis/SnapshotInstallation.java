@@ -36,9 +36,6 @@ public final class SnapshotInstallation {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstallation.class);
 
-    /** In the directory that was received: the members that belong to it, in the form in which Ratis reads them. */
-    private static final String MEMBERS = "raft-members";
-
     private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private enum State {
@@ -226,14 +223,18 @@ public final class SnapshotInstallation {
             }
             ready = take();
         }
-        // A later entry with members counts as part of the snapshot: Ratis would forget it with the next entry
-        // otherwise.
-        LogEntryProto offered = ready.offer().members();
-        LogEntryProto members = offered.toBuilder()
-                .setIndex(Math.min(offered.getIndex(), ready.position().index()))
-                .build();
-        DurableFiles.replace(ready.directory().resolve(MEMBERS), members.toByteArray());
+        attachMembers(
+                new Checkpoint(ready.directory(), ready.position()),
+                ready.offer().members());
         snapshots.receive(ready.directory(), ready.position());
+    }
+
+    /** A later entry with members counts as part of the snapshot: Ratis would forget it with the next entry otherwise. */
+    static void attachMembers(Checkpoint snapshot, LogEntryProto offered) throws IOException {
+        LogEntryProto members = offered.toBuilder()
+                .setIndex(Math.min(offered.getIndex(), snapshot.position().index()))
+                .build();
+        DurableFiles.replace(snapshot.directory().resolve(SnapshotFiles.MEMBERS), members.toByteArray());
     }
 
     /**
@@ -259,8 +260,8 @@ public final class SnapshotInstallation {
         }
         LOG.info("the snapshot at {} replaces the log", position);
         LogFiles.deleteAll(logDirectory);
-        Path members = received.get().directory().resolve(MEMBERS);
-        if (Files.exists(members)) {
+        Path members = received.get().directory().resolve(SnapshotFiles.MEMBERS);
+        if (DurableFiles.exists(members)) {
             Files.createDirectories(logDirectory);
             DurableFiles.replace(logDirectory.resolve(StartupCheck.MEMBERS_FILE), Files.readAllBytes(members));
             Files.delete(members);

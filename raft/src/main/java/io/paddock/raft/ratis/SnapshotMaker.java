@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,7 @@ public final class SnapshotMaker {
 
     private final ReplicatedState state;
     private final SnapshotFiles snapshots;
+    private final AtomicBoolean isRequested = new AtomicBoolean();
 
     /** Makes none yet. */
     public SnapshotMaker(ReplicatedState state, SnapshotFiles snapshots) {
@@ -53,6 +55,18 @@ public final class SnapshotMaker {
             purged = purge(server, division, request);
         } finally {
             files.release(purged);
+        }
+    }
+
+    /** Requests a checkpoint that the size of the log does not call for. Any thread. */
+    public void request() {
+        isRequested.set(true);
+    }
+
+    /** Makes the requested checkpoint, without purging the log. */
+    public void makeIfRequested() throws IOException {
+        if (isRequested.getAndSet(false) && state.applied().index() > snapshots.newestIndex()) {
+            makeCheckpoint();
         }
     }
 

@@ -2,6 +2,7 @@ package io.paddock.raft.ratis;
 
 import io.paddock.raft.Checkpoint;
 import io.paddock.raft.DamagedLogException;
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.ReplicatedState;
@@ -32,17 +33,15 @@ public final class StartupCheck {
     }
 
     public static boolean hasHistory(RaftSettings settings) throws IOException {
-        if (Files.exists(settings.logDirectory().resolve(MEMBERS_FILE))) {
-            return true;
-        }
-        return !LogFiles.segments(settings.logDirectory()).isEmpty();
+        return new StoredLog(settings.logDirectory()).exists();
     }
 
     /** Returns the position of the checkpoint that Ratis begins after. */
     public LogPosition run() throws IOException {
         SnapshotInstallation.complete(snapshots, settings.logDirectory(), state.applied());
         LogFiles.deleteSpare(settings.logDirectory());
-        checkMembers();
+        // Ratis would take the members of the configuration for a corrupt file, and those may have been replaced.
+        readMembers(settings.logDirectory());
         installNewer();
         long applied = state.applied().index();
         LogTailCheck.Extent log = new LogTailCheck(settings.logDirectory(), applied).run();
@@ -67,15 +66,16 @@ public final class StartupCheck {
         return newest;
     }
 
-    /** Ratis would use the members of the configuration instead, who may have been replaced. */
-    private void checkMembers() throws IOException {
-        Path file = settings.logDirectory().resolve(MEMBERS_FILE);
-        if (!Files.exists(file)) {
-            return;
+    /** Returns the entry in the membership file, or an empty one without that file. */
+    static LogEntryProto readMembers(Path logDirectory) throws IOException {
+        Path file = logDirectory.resolve(MEMBERS_FILE);
+        if (!DurableFiles.exists(file)) {
+            return LogEntryProto.getDefaultInstance();
         }
         try {
-            if (LogEntryProto.parseFrom(Files.readAllBytes(file)).hasConfigurationEntry()) {
-                return;
+            LogEntryProto members = LogEntryProto.parseFrom(Files.readAllBytes(file));
+            if (members.hasConfigurationEntry()) {
+                return members;
             }
         } catch (InvalidProtocolBufferException e) {
             LOG.error("{} is not readable", file, e);

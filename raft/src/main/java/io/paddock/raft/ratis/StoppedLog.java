@@ -98,9 +98,7 @@ public final class StoppedLog {
                 throw new DamagedLogException("the term of the log is missing in "
                         + settings.logDirectory().resolve(TERM_FILE));
             }
-            for (int i = 0; i + 1 < segments.size(); i++) {
-                requireWhole(segments.get(i), segments.get(i + 1).first() - 1);
-            }
+            requireWhole(segments);
         } catch (DamagedLogException damage) {
             damage.addSuppressed(failure);
             return damage;
@@ -108,6 +106,13 @@ public final class StoppedLog {
             failure.addSuppressed(unreadable);
         }
         return failure;
+    }
+
+    /** Reads all segments but the last, each of which must reach the next one. */
+    static void requireWhole(List<LogFiles.Segment> segments) throws IOException {
+        for (int i = 0; i + 1 < segments.size(); i++) {
+            requireWhole(segments.get(i), segments.get(i + 1).first() - 1);
+        }
     }
 
     private static void requireWhole(LogFiles.Segment segment, long last) throws IOException {

@@ -5,6 +5,7 @@ import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.ensemble.Quarantine;
 import io.paddock.server.ensemble.replica.Leadership;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,15 +21,22 @@ public final class ServiceLevel {
     private final RaftNode raft;
     private final Quarantine quarantine;
     private final ServerGate gate;
+    private final BooleanSupplier isStoreBehind;
 
     /** Creates the decision, which {@link #check} applies. */
     public ServiceLevel(
-            EnsembleSettings settings, Leadership leadership, RaftNode raft, Quarantine quarantine, ServerGate gate) {
+            EnsembleSettings settings,
+            Leadership leadership,
+            RaftNode raft,
+            Quarantine quarantine,
+            ServerGate gate,
+            BooleanSupplier isStoreBehind) {
         this.settings = settings;
         this.leadership = leadership;
         this.raft = raft;
         this.quarantine = quarantine;
         this.gate = gate;
+        this.isStoreBehind = isStoreBehind;
     }
 
     /** If this server has had no leader for long, asks its clients to connect to another server. */
@@ -41,7 +49,7 @@ public final class ServiceLevel {
             gate.connections().sendAllAway("this server is out of service");
         } else if (!raft.isMember()) {
             gate.connections().sendAllAway("this server is not a member of the ensemble");
-        } else if (settings.readOnlyModeEnabled()) {
+        } else if (settings.readOnlyModeEnabled() && !isStoreBehind.getAsBoolean()) {
             serveReaders(aloneMs);
         } else if (aloneMs > settings.syncLimitMs()) {
             gate.connections().sendAllAway("no leader for " + aloneMs + " ms");

@@ -45,11 +45,8 @@ public record Membership(
         StartMode mode,
         boolean hasLog) {
 
-    /** Decides whether this server starts without the data that it has. */
+    /** The facts about the data of this server that admission needs. */
     public interface OwnData {
-        /** If so, records the loss in {@code identity}. May ask the other servers. */
-        boolean givesUpData(IdentityMarker identity, PeerChannel peers) throws IOException, InterruptedException;
-
         /** Returns the last entry in the store, which is {@link LogPosition#START} for a new one. Empty if no store is sound. */
         Optional<LogPosition> soundPosition();
 
@@ -142,7 +139,7 @@ public record Membership(
         try (startupPorts) {
             OwnAddress.review(config.ensemble());
             peers.start();
-            boolean hasLog = !own.givesUpData(identity, peers) && hasHistory && !own.isLogDamaged();
+            boolean hasLog = hasHistory && !own.isLogDamaged();
             boolean mayWait = !hasLog
                     || identity.previousIncarnation() == 0
                     || identity.loss().isPresent();

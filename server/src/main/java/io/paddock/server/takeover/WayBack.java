@@ -51,7 +51,8 @@ public final class WayBack {
     /** Only these concern the replicated state. Backups and log files stay. */
     private static final Pattern OWN = Pattern.compile(
             "checkpoints|changes|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
-                    + "|diverged|store-is-damaged|log-is-damaged|" + TakeoverFiles.DECISION);
+                    + "|diverged|store-is-damaged|log-is-damaged|store-is-behind|replacement|"
+                    + TakeoverFiles.DECISION);
 
     private static final long EPOCH_STEP = 100_000;
 

@@ -395,7 +395,12 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
 
     @Override
     public CompletionStage<Optional<LogPosition>> fetch(int server, Path target) {
-        SnapshotReceiver receiver = new SnapshotReceiver(target, transport::blocking);
+        return fetch(server, target, SnapshotReview.NONE);
+    }
+
+    /** Fetches the newest snapshot of a server, if the review accepts it. */
+    public CompletionStage<Optional<LogPosition>> fetch(int server, Path target, SnapshotReview review) {
+        SnapshotReceiver receiver = new SnapshotReceiver(target, transport::blocking, review);
         dial(server, PeerMessage.Purpose.FETCH, receiver);
         return receiver.result();
     }

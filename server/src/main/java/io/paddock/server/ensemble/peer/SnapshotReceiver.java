@@ -22,6 +22,7 @@ import java.util.zip.CRC32C;
 final class SnapshotReceiver implements Conversation {
 
     private final Path target;
+    private final SnapshotReview review;
     private final SerialExecutor executor;
     private final CompletableFuture<Optional<LogPosition>> result = new CompletableFuture<>();
     private final CRC32C checksum = new CRC32C();
@@ -31,6 +32,11 @@ final class SnapshotReceiver implements Conversation {
     private long missingBytes;
 
     SnapshotReceiver(Path target, Executor blocking) {
+        this(target, blocking, SnapshotReview.NONE);
+    }
+
+    SnapshotReceiver(Path target, Executor blocking, SnapshotReview review) {
+        this.review = review;
         this.target = target;
         this.executor = new SerialExecutor(blocking);
     }
@@ -79,6 +85,11 @@ final class SnapshotReceiver implements Conversation {
         if (listing.isPresent()) {
             throw new IOException("received a second file listing for the snapshot");
         }
+        review.check(
+                new LogPosition(announced.term(), announced.index()),
+                announced.files().stream()
+                        .mapToLong(PeerMessage.SnapshotFile::length)
+                        .sum());
         listing = Optional.of(announced);
         Files.createDirectory(target);
         openNext(channel);

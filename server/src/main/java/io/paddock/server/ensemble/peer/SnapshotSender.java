@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.paddock.raft.Checkpoint;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.tree.Bytes;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -23,6 +24,8 @@ import org.slf4j.LoggerFactory;
  * that may block.
  *
  * <p>The checksum follows each file, so the file is read only once.
+ *
+ * <p>A receiver that needs a newer snapshot disconnects after the listing. This server then creates one for the next request.
  */
 final class SnapshotSender {
 
@@ -34,13 +37,14 @@ final class SnapshotSender {
     private final SnapshotFiles snapshots;
     private final Channel channel;
     private final SerialExecutor executor;
-    private final List<Path> files = new ArrayList<>();
+    private final List<Content> files = new ArrayList<>();
     private final CRC32C checksum = new CRC32C();
     private Optional<SnapshotFiles.Pin> pin = Optional.empty();
     private InputStream current;
     private int nextFile;
     private int chunksUnderway;
     private boolean stopped;
+    private boolean isAccepted;
 
     SnapshotSender(SnapshotFiles snapshots, Channel channel, Executor blocking) {
         this.snapshots = snapshots;
@@ -54,6 +58,7 @@ final class SnapshotSender {
 
     void acknowledged() {
         executor.execute(() -> guarded(() -> {
+            isAccepted = true;
             chunksUnderway--;
             pump();
         }));
@@ -64,7 +69,14 @@ final class SnapshotSender {
         executor.execute(() -> {
             stopped = true;
             guarded(this::release);
+            if (!isAccepted) {
+                snapshots.requestNewer();
+            }
         });
+    }
+
+    private interface Content {
+        InputStream open() throws IOException;
     }
 
     private interface Work {
@@ -91,13 +103,21 @@ final class SnapshotSender {
         }
         Checkpoint checkpoint = pin.get().checkpoint();
         List<PeerMessage.SnapshotFile> listing = new ArrayList<>();
+        List<Path> paths;
         try (Stream<Path> tree = Files.walk(checkpoint.directory())) {
-            tree.filter(Files::isRegularFile).sorted().forEach(files::add);
+            paths = tree.filter(file -> !Files.isDirectory(file) && !file.endsWith(SnapshotFiles.MEMBERS))
+                    .sorted()
+                    .toList();
         }
-        for (Path file : files) {
+        for (Path file : paths) {
             String name = checkpoint.directory().relativize(file).toString();
             listing.add(new PeerMessage.SnapshotFile(name, Files.size(file)));
+            files.add(() -> Files.newInputStream(file));
         }
+        snapshots.membersToSend().ifPresent(members -> {
+            listing.add(new PeerMessage.SnapshotFile(SnapshotFiles.MEMBERS, members.length));
+            files.add(() -> new ByteArrayInputStream(members));
+        });
         Connections.send(
                 channel,
                 new PeerMessage.SnapshotListing(
@@ -108,7 +128,7 @@ final class SnapshotSender {
     private void pump() throws IOException {
         while (!stopped && chunksUnderway < CHUNKS_UNDERWAY_MAX && (current != null || nextFile < files.size())) {
             if (current == null) {
-                current = Files.newInputStream(files.get(nextFile));
+                current = files.get(nextFile).open();
                 nextFile++;
                 checksum.reset();
             }

@@ -1,71 +1,232 @@
 package io.paddock.server.ensemble.repair;
 
+import io.paddock.raft.Checkpoint;
 import io.paddock.raft.DurableFiles;
+import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.PrivateFiles;
+import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The note that the store is damaged, and the folder {@code damaged} with the files of the last such store. Every step
- * can be repeated after a crash, because the note goes last.
+ * The notes of a repair, and the directory {@code damaged} with the files that the last one has set aside. Every step can be
+ * repeated after a crash. Only files that are marked as superseded are ever deleted; others may be the best copy.
+ *
+ * @param space the free space of a disk
  */
-record DamagedFiles(DataDirectory data) {
+record DamagedFiles(DataDirectory data, Space space) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(DamagedFiles.class);
     private static final String NOTE = "store-is-damaged";
     private static final String FOLDER = "damaged";
 
-    /** Returns the damage that this or an earlier start has noted. */
-    Optional<String> noted() throws IOException {
-        return Files.exists(note())
-                ? Optional.of(new String(Files.readAllBytes(note()), StandardCharsets.UTF_8).strip())
-                : Optional.empty();
+    /** Left for the log and for compactions, in addition to a store as large as the one that was set aside. */
+    private static final long SPARE_BYTES = 256L << 20;
+
+    /** Measures disks. */
+    interface Space {
+        Space REAL = directory -> Files.getFileStore(directory).getUsableSpace();
+
+        long freeBytes(Path directory) throws IOException;
     }
 
-    Path note() {
-        return data.root().resolve(NOTE);
+    /** Exists from the discovery of a corrupt store until it is replaced. It then moves into the directory, and completes it. */
+    Note storeNote() {
+        return new Note(data.root().resolve(NOTE));
     }
 
     /** Exists from the discovery of a corrupt log until it is set aside. */
-    Path logNote() {
-        return data.root().resolve("log-is-damaged");
+    Note logNote() {
+        return new Note(data.root().resolve("log-is-damaged"));
+    }
+
+    /** Exists from the replacement of the store until this server has caught up. */
+    Note behindNote() {
+        return new Note(data.root().resolve("store-is-behind"));
+    }
+
+    /** Holds the last entry of a store that was set aside with its log, until that is compared with the leader's log. */
+    Note lastEntryNote() {
+        return new Note(folder().resolve("last-entry"));
+    }
+
+    private Note supersededNote() {
+        return new Note(folder().resolve("superseded"));
     }
 
     Path folder() {
         return data.root().resolve(FOLDER);
     }
 
-    /** Notes the damage on disk unless there is a note, and deletes the files of an earlier damaged store. */
-    synchronized void note(String damage) throws IOException {
-        if (!Files.exists(note())) {
-            DurableFiles.deleteTree(folder());
-            DurableFiles.deleteTree(data.logRoot().resolve(FOLDER));
-            DurableFiles.replace(note(), (damage + "\n").getBytes(StandardCharsets.UTF_8));
+    /** Holds a snapshot of another server until the next start has made it the store. */
+    Path replacement() {
+        return data.root().resolve("replacement");
+    }
+
+    /** The one on each disk; that with the notes comes last. */
+    private List<Path> folders() {
+        return Stream.of(data.logRoot().resolve(FOLDER), folder()).distinct().toList();
+    }
+
+    /** Moves the closed store into the directory. Only with the note, and a verified replacement. */
+    void setAsideStore() throws IOException {
+        begin();
+        behindNote().write("this server has not caught up since its store was replaced");
+        setAside(data.store(data.newestStore()));
+        if (!DurableFiles.exists(folders().get(0).resolve(DataDirectory.RAFT))) {
+            markSuperseded();
         }
     }
 
-    /** Moves the closed store, its checkpoints and its log into the folder, each on its own disk. Requires the note. */
-    void setAside() throws IOException {
+    /**
+     * Moves the closed store, its checkpoints and its log into the directory, each on its own disk.
+     *
+     * @param lastEntry of the store, or -1 if it is unknown
+     */
+    void setAsideAll(long lastEntry) throws IOException {
+        begin();
+        supersededNote().delete();
+        lastEntryNote().write(Long.toString(lastEntry));
+        resume();
+    }
+
+    /** Completes a {@link #setAsideAll} that a crash has interrupted. */
+    void resume() throws IOException {
+        if (!lastEntryNote().exists() || isComplete()) {
+            return;
+        }
+        if (!storeNote().exists()) {
+            storeNote().write(logNote().read().orElse("the log of this store is lost"));
+        }
         for (Path path : List.of(data.log(), data.checkpoints(), data.store(data.newestStore()))) {
-            Path kept = path.resolveSibling(FOLDER).resolve(path.getFileName());
-            Files.createDirectories(kept.getParent());
-            if (Files.exists(kept)) {
-                // An interrupted attempt has kept the original. This is an empty replacement.
-                DurableFiles.deleteTree(path);
-            } else if (Files.exists(path)) {
-                Files.move(path, kept, StandardCopyOption.ATOMIC_MOVE);
-            }
-            DurableFiles.forceDirectory(kept.getParent());
-            DurableFiles.forceDirectory(path.getParent());
+            setAside(path);
+            PrivateFiles.claimFolder(path);
         }
         DurableFiles.deleteTree(data.changes());
-        Files.createDirectories(data.log());
-        Files.deleteIfExists(logNote());
-        Files.move(note(), folder().resolve(NOTE), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.deleteTree(replacement());
+        logNote().delete();
+        complete();
+    }
+
+    /** Ends the repair. */
+    void complete() throws IOException {
+        move(storeNote().file(), folder().resolve(NOTE));
+    }
+
+    private boolean isComplete() throws IOException {
+        return DurableFiles.exists(folder().resolve(NOTE));
+    }
+
+    private void begin() throws IOException {
+        if (isComplete() && !deleteIfSuperseded()) {
+            for (Path folder : folders()) {
+                if (DurableFiles.exists(folder)) {
+                    move(folder, unused(folder));
+                }
+            }
+        }
+        PrivateFiles.claimFolder(folder());
         DurableFiles.forceDirectory(data.root());
+    }
+
+    private static void setAside(Path path) throws IOException {
+        if (DurableFiles.exists(path)) {
+            Path folder = path.resolveSibling(FOLDER);
+            PrivateFiles.claimFolder(folder);
+            move(path, unused(folder.resolve(path.getFileName())));
+        }
+    }
+
+    private static Path unused(Path wanted) throws IOException {
+        Path name = wanted;
+        for (int number = 1; DurableFiles.exists(name); number++) {
+            name = wanted.resolveSibling(wanted.getFileName() + "." + number);
+        }
+        return name;
+    }
+
+    private static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.forceDirectory(to.getParent());
+        DurableFiles.forceDirectory(from.getParent());
+    }
+
+    /** Records that a sound copy has everything that is in the directory. */
+    void markSuperseded() throws IOException {
+        supersededNote().write("the server deletes this directory when it needs the space");
+    }
+
+    /** Deletes superseded files if a disk could not hold them a second time. */
+    void deleteIfSpaceIsShort() throws IOException {
+        for (Path folder : folders()) {
+            if (supersededNote().exists()
+                    && DurableFiles.exists(folder)
+                    && space.freeBytes(folder) < bytesIn(folder) + SPARE_BYTES) {
+                deleteIfSuperseded();
+            }
+        }
+    }
+
+    /** Returns whether so many bytes fit into the data directory, if necessary after deleting superseded files. */
+    boolean makeRoom(long bytes) throws IOException {
+        return space.freeBytes(data.root()) >= bytes || (deleteIfSuperseded() && space.freeBytes(data.root()) >= bytes);
+    }
+
+    private boolean deleteIfSuperseded() throws IOException {
+        if (!supersededNote().exists()) {
+            return false;
+        }
+        LOG.info("deleting {}, whose data a sound copy has too", folder());
+        for (Path folder : folders()) {
+            // The notes go last, so that the next start deletes the rest after a crash.
+            deleteIn(folder, Files::isDirectory);
+            lastEntryNote().delete();
+            DurableFiles.deleteTree(folder);
+        }
+        return true;
+    }
+
+    /** Deletes the files of the closed store and its checkpoints. Their names stay: one may stand for an empty log. */
+    void deleteStore(SnapshotFiles snapshots) throws IOException {
+        Files.move(data.store(data.newestStore()), data.unfinishedStore(), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.deleteTree(data.unfinishedStore());
+        PrivateFiles.claimFolder(data.store(data.newestStore()));
+        for (Checkpoint checkpoint : snapshots.newestFirst()) {
+            new Note(checkpoint.directory().resolve("CURRENT")).delete();
+            deleteIn(checkpoint.directory(), any -> true);
+        }
+    }
+
+    private static void deleteIn(Path directory, Predicate<Path> isChosen) throws IOException {
+        if (DurableFiles.exists(directory)) {
+            try (Stream<Path> files = Files.list(directory)) {
+                for (Path file : files.filter(isChosen).toList()) {
+                    DurableFiles.deleteTree(file);
+                }
+            }
+        }
+    }
+
+    /** Returns the space that {@link #deleteStore} frees at least. */
+    long storeBytes() throws IOException {
+        return bytesIn(data.store(data.newestStore()));
+    }
+
+    /** An estimate, because a compaction or an operator may be deleting files. */
+    private static long bytesIn(Path path) {
+        File[] children = path.toFile().listFiles();
+        return children == null
+                ? path.toFile().length()
+                : Stream.of(children)
+                        .mapToLong(child -> bytesIn(child.toPath()))
+                        .sum();
     }
 }

@@ -1,11 +1,14 @@
 package io.paddock.server.ensemble.repair;
 
+import io.paddock.raft.Checkpoint;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
+import io.paddock.raft.RaftSettings;
 import io.paddock.raft.SnapshotFiles;
+import io.paddock.raft.ratis.StoredLog;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.peer.IdentityMarker;
@@ -18,41 +21,43 @@ import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.NewestBackup;
 import io.paddock.store.StoreCheck;
+import io.paddock.store.StoreException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the store of this server is damaged, and what follows from that at the start. The thread that starts the server
- * calls {@link #open}, {@link #givesUpData} and {@link #state} in this order. The other methods are thread-safe.
+ * Provides the store at a start, and knows whether it is corrupt. See docs/decisions/0015-damaged-stores.md.
+ *
+ * <p>The thread that starts the server calls {@link #open}, then admission decides, perhaps for {@link #setAsideAll}, and then
+ * {@link #state} returns the store for Raft. The methods that are used afterwards are thread-safe.
  */
 public final class StoreCondition implements Membership.OwnData {
 
-    static final String LOSS = "its store is damaged";
+    static final String RESTART_REASON = "its store is damaged";
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreCondition.class);
 
     /** The tables of a usual store are checked before it serves. The scan finds damage in the rest. */
     private static final long START_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Also keeps a server that fails at each start from restarting all the time. */
-    private static final long HELPERS_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    private static final long ROUND_MS = 500;
-
     private final ServerConfig config;
     private final DataDirectory data;
     private final DamagedFiles files;
     private final RestartHandler restart;
+    private final StoredLog log;
     private final Set<Integer> voters;
     private Optional<PublishedState> opened = Optional.empty();
-    private boolean isGivenUp;
+    private boolean isLogDamaged;
+    private volatile boolean isBehind;
     private boolean isNew;
     private volatile Optional<String> damage = Optional.empty();
     private volatile boolean isRunning;
@@ -62,36 +67,113 @@ public final class StoreCondition implements Membership.OwnData {
         this.restart = restart;
         this.config = config;
         this.data = data;
-        this.files = new DamagedFiles(data);
+        this.files = new DamagedFiles(data, DamagedFiles.Space.REAL);
+        this.log = new StoredLog(
+                RaftSettings.logDirectory(data.log(), config.ensemble().clusterName()));
         this.voters = RaftMember.voters(
                 config.ensemble().members().stream().map(RaftMembers::raft).toList());
     }
 
     /**
-     * Opens the store and checks it briefly, unless a takeover from ZooKeeper has just written it.
+     * Opens the store and checks it briefly, unless a migration from ZooKeeper has just written it. Rebuilds a corrupt or
+     * missing store if this server's own files are enough.
      *
-     * @throws IOException if it cannot be opened for another reason than damage, or is damaged and no other server has it
+     * @throws IOException if it cannot be opened for another reason than corruption, or a standalone server cannot rebuild it
      */
     public void open(StateOpener opener, boolean isFounder) throws IOException {
         isNew = isFounder;
-        Optional<String> found = files.noted();
+        files.resume();
+        files.deleteIfSpaceIsShort();
+        isLogDamaged = files.logNote().exists();
+        SnapshotFiles snapshots = SnapshotFiles.open(data.checkpoints());
+        Optional<String> found = openAndCheck(opener, snapshots);
+        if (found.isPresent()) {
+            found(found.get());
+            if (!tryRebuild(opener, rebuild(snapshots))) {
+                checkAgain(snapshots);
+            }
+        }
+        if (damage.isEmpty()) {
+            DurableFiles.deleteTree(files.replacement());
+        } else if (config.ensemble().isStandalone()) {
+            throw needsBackup();
+        }
+    }
+
+    private Optional<String> openAndCheck(StateOpener opener, SnapshotFiles snapshots) throws IOException {
         try {
             opened = Optional.of(opener.open(data));
         } catch (IOException failed) {
-            found = Optional.of(StoreCheck.damageIn(failed).orElseThrow(() -> failed));
+            return Optional.of(StoreCheck.damageIn(failed).orElseThrow(() -> failed));
         }
-        if (found.isEmpty() && !isNew) {
-            long begin = System.nanoTime();
-            found = opened.orElseThrow()
-                    .store()
-                    .check(new StoreCheck(
-                            StoreCheck.Depth.TABLES, () -> System.nanoTime() - begin < START_CHECK_NANOS));
+        if (isNew || files.storeNote().exists()) {
+            return files.storeNote().read();
         }
-        if (found.isPresent()) {
-            found(found.get());
-            if (isAlone()) {
-                throw needsBackup();
-            }
+        if (!canStartRaft(snapshots)) {
+            return Optional.of("it is missing or out of date, and its newest checkpoint is missing or corrupt");
+        }
+        long begin = System.nanoTime();
+        return opened.get()
+                .store()
+                .check(new StoreCheck(StoreCheck.Depth.TABLES, () -> System.nanoTime() - begin < START_CHECK_NANOS));
+    }
+
+    /** Raft installs a checkpoint that is ahead of the store without verifying it, and cannot bridge a gap before its log. */
+    private boolean canStartRaft(SnapshotFiles snapshots) throws IOException {
+        Optional<Checkpoint> ahead = snapshots
+                .received()
+                .or(snapshots::newest)
+                .filter(checkpoint -> checkpoint.position().index() > appliedIndex());
+        long reached = ahead.map(checkpoint -> checkpoint.position().index()).orElse(appliedIndex());
+        return opened.isPresent()
+                && reached >= log.neededIndex(snapshots)
+                && ahead.stream().allMatch(StoreRebuild::isSound);
+    }
+
+    private long appliedIndex() {
+        return opened.map(state -> state.machine().position().index()).orElse(LogPosition.START.index());
+    }
+
+    /** Returns false if the files on this disk are not enough. */
+    private boolean tryRebuild(StateOpener opener, StoreRebuild rebuild) throws IOException {
+        if (isLogDamaged || !log.exists()) {
+            return false;
+        }
+        long needed;
+        try {
+            needed = log.verify(rebuild.snapshots(), appliedIndex());
+        } catch (DamagedLogException damaged) {
+            logIsDamaged(damaged);
+            return false;
+        }
+        Optional<Checkpoint> fetched = rebuild.fetched(needed).filter(StoreRebuild::isSound);
+        Optional<Checkpoint> base = fetched.or(() -> rebuild.own(needed, StoreCheck.COMPLETE));
+        if (base.isEmpty() && needed >= 0) {
+            return false;
+        }
+        if (base.isEmpty() && !log.hasSegments()) {
+            logIsDamaged(new DamagedLogException("the log is missing: " + log.directory() + " has no entry"));
+            return false;
+        }
+        close();
+        if (fetched.isPresent()) {
+            rebuild.fromFetched(fetched.get());
+        } else {
+            rebuild.fromOwn(base.map(Checkpoint::position).orElse(LogPosition.START));
+        }
+        damage = Optional.empty();
+        opened = Optional.of(opener.open(data));
+        return true;
+    }
+
+    /** An operator may have put sound files back, and 0.3.0 also wrote the note for a corrupt log or checkpoint. */
+    private void checkAgain(SnapshotFiles snapshots) throws IOException {
+        if (appliedIndex() >= 0
+                && canStartRaft(snapshots)
+                && opened.orElseThrow().store().check(StoreCheck.COMPLETE).isEmpty()) {
+            LOG.info("the store has passed a complete check, and stays in use");
+            files.storeNote().delete();
+            damage = Optional.empty();
         }
     }
 
@@ -105,28 +187,6 @@ public final class StoreCondition implements Membership.OwnData {
                 || config.ensemble().isStandalone();
     }
 
-    /** A damaged store that still opens stays in use if the others need this server's vote. */
-    @Override
-    public boolean givesUpData(IdentityMarker identity, PeerChannel peers) throws IOException, InterruptedException {
-        isGivenUp = damage.isPresent()
-                && (opened.isEmpty() || identity.loss().isPresent() || awaitHelpers(identity.server(), peers));
-        if (isGivenUp) {
-            identity.noteLoss(LOSS);
-        }
-        return isGivenUp;
-    }
-
-    private boolean awaitHelpers(int self, PeerChannel peers) throws InterruptedException {
-        long begin = System.nanoTime();
-        while (!new Helpers(self, voters, peers.reports().join()).canRepair()) {
-            if (System.nanoTime() - begin > HELPERS_NANOS) {
-                return false;
-            }
-            TimeUnit.MILLISECONDS.sleep(ROUND_MS);
-        }
-        return true;
-    }
-
     @Override
     public Optional<LogPosition> soundPosition() {
         return opened.filter(state -> damage.isEmpty())
@@ -137,7 +197,7 @@ public final class StoreCondition implements Membership.OwnData {
 
     @Override
     public boolean isLogDamaged() {
-        return Files.exists(files.logNote());
+        return isLogDamaged;
     }
 
     /**
@@ -145,27 +205,99 @@ public final class StoreCondition implements Membership.OwnData {
      * first, and call this only when a leader has all data. It may be repeated, also after a crash.
      */
     public void setAsideAll(SnapshotFiles snapshots) throws IOException {
+        long lastEntry = Math.max(appliedIndex(), snapshots.newestIndex());
         close();
-        files.note("the log of this store is lost");
-        files.setAside();
+        files.setAsideAll(lastEntry);
         snapshots.startEmpty();
         damage = Optional.empty();
-        isGivenUp = false;
+        isLogDamaged = false;
         LOG.warn(
                 "this server fetches the state from the other servers, and keeps its previous files in {}",
                 files.folder());
     }
 
-    /** Returns the state with which the admitted server starts. */
-    public PublishedState state(StateOpener opener, Membership membership) throws IOException {
-        isRunning = true;
-        if (isGivenUp) {
-            setAsideAll(membership.snapshots());
+    /**
+     * Returns the state with which the admitted server starts. A corrupt store is replaced by a snapshot of another server. If
+     * none is available, a store that still opens stays in use, so that this server votes; without one, this waits.
+     *
+     * @param probes answer while this waits
+     * @param isCancelled ends the wait with a {@link java.util.concurrent.CancellationException}
+     */
+    public PublishedState state(
+            StateOpener opener, Membership membership, Membership.ProbePorts probes, BooleanSupplier isCancelled)
+            throws IOException {
+        ReplacementFetch fetch = fetch(membership.peers(), isCancelled);
+        if (damage.isPresent()) {
+            try (probes) {
+                probes.open();
+                replace(membership, fetch);
+            }
         }
+        Optional<String> lastEntry = files.lastEntryNote().read().filter(text -> text.matches("-?[0-9]{1,18}"));
+        if (lastEntry.isPresent()) {
+            if (fetch.others(membership.id(), membership.raft().members())
+                    .haveCommitted(Long.parseLong(lastEntry.get()))) {
+                files.markSuperseded();
+            }
+            files.lastEntryNote().delete();
+            files.deleteIfSpaceIsShort();
+        }
+        isBehind = files.behindNote().exists();
+        isRunning = true;
         if (opened.isEmpty()) {
             opened = Optional.of(opener.open(data));
         }
         return opened.get();
+    }
+
+    private void replace(Membership membership, ReplacementFetch fetch) throws IOException {
+        SnapshotFiles snapshots = membership.snapshots();
+        List<RaftMember> members = log.members().isEmpty() ? membership.raft().members() : log.members();
+        if (isAlone() && members.stream().allMatch(member -> member.id() == membership.id())) {
+            throw needsBackup();
+        }
+        membership.peers().membersRemembered(log.members());
+        long needed = log.exists()
+                ? log.verify(snapshots, appliedIndex())
+                : Math.max(appliedIndex(), snapshots.newestIndex());
+        boolean isUsable = log.exists() && canStartRaft(snapshots);
+        while (true) {
+            ReplacementFetch.Outcome outcome = fetch.round(fetch.others(membership.id(), members), needed);
+            if (outcome == ReplacementFetch.Outcome.FETCHED) {
+                close();
+                StoreRebuild rebuild = rebuild(snapshots);
+                rebuild.fromFetched(rebuild.fetched(needed).orElseThrow());
+                damage = Optional.empty();
+                return;
+            }
+            if (outcome == ReplacementFetch.Outcome.NEEDS_ROOM_OF_STORE) {
+                LOG.warn("deleting the corrupt store, because its replacement needs the space");
+                close();
+                files.deleteStore(snapshots);
+                isUsable = false;
+            } else if (isUsable) {
+                return;
+            }
+            fetch.pause();
+        }
+    }
+
+    StoreRebuild rebuild(SnapshotFiles snapshots) {
+        return new StoreRebuild(files, log, snapshots);
+    }
+
+    ReplacementFetch fetch(PeerChannel peers, BooleanSupplier isCancelled) {
+        return new ReplacementFetch(files, log, peers, isCancelled);
+    }
+
+    /** Whether the store was replaced, and may still be far behind the state that this server has served before. */
+    public boolean isBehind() {
+        return isBehind;
+    }
+
+    void caughtUp() throws IOException {
+        files.behindNote().delete();
+        isBehind = false;
     }
 
     /** Closes the store if it is open. */
@@ -184,7 +316,8 @@ public final class StoreCondition implements Membership.OwnData {
             throw new IOException(damaged.getMessage() + ". " + restoreAdvice(), damaged);
         }
         LOG.error("the store of this server is damaged: {}", damaged.getMessage());
-        DurableFiles.replace(files.logNote(), (damaged.getMessage() + "\n").getBytes(StandardCharsets.UTF_8));
+        files.logNote().write(damaged.getMessage());
+        isLogDamaged = true;
     }
 
     /** Returns the damage that is known. */
@@ -196,7 +329,9 @@ public final class StoreCondition implements Membership.OwnData {
     synchronized void found(String what) throws IOException {
         if (damage.isEmpty()) {
             LOG.error("the store of this server is damaged: {}", what);
-            files.note(what);
+            if (!files.storeNote().exists()) {
+                files.storeNote().write(what);
+            }
             damage = Optional.of(what);
         }
     }
@@ -204,7 +339,7 @@ public final class StoreCondition implements Membership.OwnData {
     /** Returns the reason why a server stops whose damage no other voter can repair. */
     IOException needsBackup() throws IOException {
         return new IOException("the store is damaged, and no other server has its data: " + damage.orElseThrow() + ". "
-                + restoreAdvice() + ". If you have put sound files back instead, delete " + files.note());
+                + restoreAdvice());
     }
 
     private String restoreAdvice() throws IOException {
@@ -217,26 +352,30 @@ public final class StoreCondition implements Membership.OwnData {
                 + Launcher.shellCommand() + " snapshot restore' with that file";
     }
 
-    /** Returns a handler that starts the repair if damage is the cause of a failure, and otherwise calls {@code fatal}. */
+    /** Returns a handler that restarts the server if a corrupt store has caused a failure, and otherwise calls {@code fatal}. */
     public FatalHandler before(FatalHandler fatal) {
         return (reason, cause) -> {
-            Optional<String> found = StoreCheck.damageIn(cause);
-            try {
-                if (found.isPresent()) {
+            Optional<String> known = damage;
+            // RocksDB does not name the cause of a failed compaction.
+            Optional<String> found = StoreCheck.damageIn(cause).or(() -> known.filter(any -> isFromStore(cause)));
+            if (found.isEmpty()) {
+                fatal.halt(reason, cause);
+            } else if (isRunning || known.isEmpty()) {
+                try {
                     found(found.get());
-                    if (isAlone()) {
-                        fatal.halt(reason, needsBackup());
-                        return;
-                    }
-                    if (isRunning) {
-                        restart.requestRestart(LOSS);
-                        return;
-                    }
+                    restart.requestRestart(RESTART_REASON);
+                } catch (IOException failed) {
+                    cause.addSuppressed(failed);
+                    fatal.halt(reason, cause);
                 }
-            } catch (IOException failed) {
-                cause.addSuppressed(failed);
+            } else {
+                LOG.debug("the store has failed while this start replaces it", cause);
             }
-            fatal.halt(reason, cause);
         };
+    }
+
+    private static boolean isFromStore(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(StoreException.class::isInstance);
     }
 }

@@ -1,13 +1,16 @@
 package io.paddock.server.ensemble.repair;
 
+import io.paddock.raft.Checkpoint;
 import io.paddock.raft.SnapshotFiles;
+import io.paddock.raft.ratis.StoredLog;
+import io.paddock.server.ensemble.replica.VerifiedSnapshots;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.store.StoreCheck;
 import io.paddock.store.StoreException;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,20 +32,23 @@ final class StoreScan {
 
     private final PublishedState published;
     private final SnapshotFiles snapshots;
-    private final BooleanSupplier hasOthers;
+    private final StoredLog log;
+    private final Runnable whileIdle;
     private final CountDownLatch stop;
     private long transfersSeen;
     private long restedNanos = System.nanoTime();
     private long workNanos;
 
     /**
-     * @param hasOthers whether other servers may fetch checkpoints
+     * @param whileIdle runs once a second between the passes
      * @param stop ends the scan
      */
-    StoreScan(PublishedState published, SnapshotFiles snapshots, BooleanSupplier hasOthers, CountDownLatch stop) {
+    StoreScan(
+            PublishedState published, SnapshotFiles snapshots, StoredLog log, Runnable whileIdle, CountDownLatch stop) {
         this.published = published;
         this.snapshots = snapshots;
-        this.hasOthers = hasOthers;
+        this.log = log;
+        this.whileIdle = whileIdle;
         this.stop = stop;
     }
 
@@ -61,10 +67,11 @@ final class StoreScan {
         return Optional.empty();
     }
 
-    /** A transfer ends the pause: if the receiver refuses the snapshot, only a pass here gets it another leader. */
+    /** A transfer ends the pause: if the receiver refuses the snapshot, only a pass here gets it a sound one. */
     private boolean pause(long nanos) {
         long begin = System.nanoTime();
         while (rest(LOOK_NANOS)) {
+            whileIdle.run();
             if (System.nanoTime() - begin >= nanos || snapshots.transfers() != transfersSeen) {
                 transfersSeen = snapshots.transfers();
                 return true;
@@ -75,10 +82,19 @@ final class StoreScan {
 
     private Optional<String> pass() {
         try {
-            return checkNewestCheckpoint()
-                    .or(() -> published.read(
-                            store -> store.check(new StoreCheck(StoreCheck.Depth.RECORDS, this::stepDone))));
-        } catch (StoreException failed) {
+            Optional<Checkpoint> corrupt = corruptCheckpoint();
+            Optional<String> damage =
+                    published.read(store -> store.check(new StoreCheck(StoreCheck.Depth.RECORDS, this::stepDone)));
+            // Without entries, only the name of the checkpoint shows that the log is complete.
+            if (corrupt.isPresent() && damage.isEmpty() && stop.getCount() > 0 && log.hasSegments()) {
+                LOG.warn(
+                        "the checkpoint {} is corrupt: creating a new one from the store",
+                        corrupt.get().directory());
+                snapshots.drop(corrupt.get());
+                snapshots.requestNewer();
+            }
+            return damage;
+        } catch (IOException | StoreException failed) {
             if (stop.getCount() > 0) {
                 LOG.warn("could not check the store for damage: {}", failed.getMessage());
             }
@@ -86,15 +102,15 @@ final class StoreScan {
         }
     }
 
-    /** It may have tables that the store has replaced since. */
-    private Optional<String> checkNewestCheckpoint() {
-        Optional<SnapshotFiles.Pin> newest = hasOthers.getAsBoolean() ? snapshots.pinNewest() : Optional.empty();
+    /** Checks the newest one, which may have tables that the store has replaced since. */
+    private Optional<Checkpoint> corruptCheckpoint() {
+        Optional<SnapshotFiles.Pin> newest = snapshots.pinNewest();
         if (newest.isEmpty()) {
             return Optional.empty();
         }
         try (SnapshotFiles.Pin pin = newest.get()) {
-            return new StoreCheck(StoreCheck.Depth.TABLES, this::stepDone)
-                    .ofCheckpoint(pin.checkpoint().directory());
+            return VerifiedSnapshots.damageIn(pin.checkpoint(), new StoreCheck(StoreCheck.Depth.TABLES, this::stepDone))
+                    .map(damage -> pin.checkpoint());
         }
     }
 
@@ -108,7 +124,7 @@ final class StoreScan {
     }
 
     /** Returns false if the scan must end. */
-    boolean rest(long nanos) {
+    private boolean rest(long nanos) {
         try {
             return !stop.await(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException stopped) {

@@ -1,5 +1,5 @@
 /**
- * Finds damage in the store of this server, and replaces a damaged store with the state of the other servers. It uses
- * the healing of a server that has lost its data, see docs/decisions/0015-damaged-stores.md. It knows nothing of clients.
+ * Finds corruption in the store of this server, and replaces the store from a checkpoint, the log or another server. Log and
+ * vote stay, see docs/decisions/0015-damaged-stores.md. It knows nothing of clients, and does not decide who votes.
  */
 package io.paddock.server.ensemble.repair;

@@ -1,11 +1,13 @@
 package io.paddock.server.ensemble.replica;
 
+import io.paddock.raft.Checkpoint;
 import io.paddock.raft.CheckpointSource;
 import io.paddock.raft.LogPosition;
 import io.paddock.store.Position;
 import io.paddock.store.StoreCheck;
 import io.paddock.store.StoreException;
 import io.paddock.store.WriteBehindStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -28,15 +30,29 @@ public record VerifiedSnapshots(CheckpointSource source, ThreadFactory threads) 
     }
 
     private static LogPosition verified(Path directory, LogPosition announced) {
-        Optional<String> damage = StoreCheck.COMPLETE.ofCheckpoint(directory);
+        Optional<String> damage = damageIn(new Checkpoint(directory, announced), StoreCheck.COMPLETE);
         if (damage.isPresent()) {
             throw new StoreException("the snapshot is damaged: " + damage.get());
         }
-        Position position = WriteBehindStore.readPosition(directory);
-        if (!announced.equals(new LogPosition(position.term(), position.index()))) {
-            throw new StoreException("the snapshot is damaged: it ends at entry " + position.index() + " of term "
-                    + position.term() + " instead of " + announced);
-        }
         return announced;
+    }
+
+    /**
+     * Returns why a checkpoint must not be installed.
+     *
+     * @throws StoreException if it cannot be read for another reason than corruption
+     */
+    public static Optional<String> damageIn(Checkpoint checkpoint, StoreCheck check) {
+        Path current = checkpoint.directory().resolve("CURRENT");
+        if (Files.notExists(current)) {
+            return Optional.of(current + " is missing");
+        }
+        return check.ofCheckpoint(checkpoint.directory()).or(() -> {
+            Position position = WriteBehindStore.readPosition(checkpoint.directory());
+            return checkpoint.position().equals(new LogPosition(position.term(), position.index()))
+                    ? Optional.empty()
+                    : Optional.of("it ends at entry " + position.index() + " of term " + position.term()
+                            + " instead of " + checkpoint.position());
+        });
     }
 }

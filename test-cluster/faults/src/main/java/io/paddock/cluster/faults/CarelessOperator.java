@@ -183,12 +183,12 @@ final class CarelessOperator {
     /** Flips a bit in a table and later one in the log, and leaves the rest to the server. */
     void ignoreDamage() throws IOException, InterruptedException {
         servers.stop(id);
-        startDamaged(TableDamage.in(victim));
+        startDamaged(TableDamage.in(victim), "this server rebuilds its store");
         servers.stop(id);
-        startDamaged(LogDamage.in(victim));
+        startDamaged(LogDamage.in(victim), "it votes again");
     }
 
-    private void startDamaged(Optional<Path> file) throws IOException, InterruptedException {
+    private void startDamaged(Optional<Path> file, String repaired) throws IOException, InterruptedException {
         boolean isDamaged = file.isPresent();
         servers.diskReplaced(id);
         TimeUnit.MILLISECONDS.sleep(fault.lastingMs());
@@ -198,7 +198,7 @@ final class CarelessOperator {
             servers.add(
                     "operators", "server " + id + " did not notice damage in " + file.get() + ", see " + victim.log());
         } else if (isDamaged) {
-            Deadline.in(TIMEOUT).await(victim + " is repaired", () -> hasLogged(logged, "it votes again"));
+            Deadline.in(TIMEOUT).await(victim + " is repaired", () -> hasLogged(logged, repaired));
         }
         awaitWrite(victim);
     }

@@ -13,10 +13,12 @@ import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -27,55 +29,54 @@ final class DamagedStoreTest {
     private static final int NOT_STARTED = 1;
     private static final int ZNODES = 12;
     private static final String HEALED = "it votes again";
+    private static final String REBUILT = "this server rebuilds its store from ";
+    private static final String FETCHED = REBUILT + "the snapshot of another server";
 
     @Test
-    void aStandaloneServerWithADamagedStoreExitsAndNamesItsNewestBackup() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1))) {
+    void aStandaloneServerRebuildsItsStoreWhileItCanAndThenNamesItsNewestBackup() throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(withShortLog(1))) {
             ServerProcess server = ensemble.server(1);
+            createAt(server, "/early", data(0));
+            server.stop();
+            // As 0.3.0 leaves it.
+            Files.writeString(server.dataFolder().resolve("store-is-damaged"), "block checksum mismatch\n");
+            assertThat(TableDamage.in(server)).isPresent();
+            startUntil(server, REBUILT + "its whole log");
+            assertThat(read(server, "/early")).isEqualTo(data(0));
+
+            fill(ensemble);
+            server.stop();
+            Files.writeString(ownFile(server, "CURRENT"), "damaged");
+            startUntil(server, REBUILT + "its checkpoint");
+            assertComplete(server);
+
             server.stop();
             Path backups = Files.createDirectories(server.dataFolder().resolve("backups"));
             Files.createFile(backups.resolve("server-1-20260101T000000Z-0x1.snapshot"));
             Path newest = Files.createFile(backups.resolve("server-1-20260102T000000Z-0x2.snapshot"));
-            Path current = server.dataFolder().resolve("store-1").resolve("CURRENT");
-            assertThat(current).exists();
-            Files.writeString(current, "damaged");
-
+            destroyStoreAndCheckpoints(server);
             server.start();
 
             assertThat(server.awaitExit(soon())).isEqualTo(NOT_STARTED);
             assertThat(logOf(server))
-                    .contains("Paddock cannot start: the store is damaged", "the newest backup, " + newest)
-                    .contains("delete " + server.dataFolder().resolve("store-is-damaged"));
-            assertThat(current).hasContent("damaged");
+                    .contains("Paddock cannot start: the store is damaged", "the newest backup, " + newest);
+            assertThat(ownFile(server, "CURRENT")).hasContent("damaged");
         }
     }
 
     @Test
     void aDamagedLeaderDoesNotInfectARebuiltServerAndIsRepairedAlsoAtAStart() throws Exception {
-        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 3)
-                .withConfig("paddock.snapshotLogBytes", "1m")
-                .withConfig("paddock.logEntriesKept", "5");
-        FaultTrial.run(settings, ensemble -> {
-            for (int i = 0; i < ZNODES; i++) {
-                createAt(ensemble.server(1), "/n" + i, data(i));
-            }
+        FaultTrial.run(withShortLog(3), ensemble -> {
+            fill(ensemble);
             ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             ServerProcess rebuilt = ensemble.server(leader.id() % 3 + 1);
-            soon().await(
-                            "a checkpoint",
-                            () -> leader.dataFolder()
-                                            .resolve("checkpoints")
-                                            .toFile()
-                                            .list((folder, name) -> name.matches("\\d+_\\d+"))
-                                            .length
-                                    > 1);
             rebuilt.kill9();
             rebuilt.wipe();
 
             assertThat(TableDamage.in(leader)).isPresent();
             rebuilt.start();
 
-            awaitLog(leader, 0, HEALED);
+            awaitLog(leader, 0, REBUILT);
             assertThat(logOf(rebuilt)).doesNotContain("the store of this server is damaged");
             assertComplete(rebuilt);
             assertComplete(leader);
@@ -85,15 +86,73 @@ final class DamagedStoreTest {
             Path table = TableDamage.in(leader).orElseThrow();
             leader.start();
 
-            awaitLog(leader, logged, HEALED);
+            awaitLog(leader, logged, REBUILT);
             assertComplete(leader);
             Path kept = leader.dataFolder().resolve("damaged");
             assertThat(kept.resolve(leader.dataFolder().relativize(table))).exists();
-            try (Stream<Path> files = Files.list(kept)) {
-                assertThat(files)
-                        .as("the note, and one store with its checkpoints and log")
-                        .hasSize(4);
+            assertKeptItsVote(leader);
+            FaultTrial.assertEqualDigests(ensemble);
+        });
+    }
+
+    @Test
+    void aServerWhoseVoteIsNeededServesWithItsCorruptStoreUntilTheOthersCanSpareIt() throws Exception {
+        FaultTrial.run(withShortLog(3), ensemble -> {
+            fill(ensemble);
+            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
+            ServerProcess damaged = ensemble.server(leader.id() % 3 + 1);
+            ServerProcess absent = ensemble.server(damaged.id() % 3 + 1);
+            absent.kill9();
+
+            assertThat(TableDamage.in(damaged)).isPresent();
+
+            awaitLog(damaged, 0, "the store of this server is damaged");
+            // A compaction that meets the corrupt block forces the restart at once.
+            soon().await(
+                            "the replacement",
+                            () -> logOf(damaged).contains("when the others have a quorum without it")
+                                    || logOf(damaged).contains(REBUILT));
+            damaged.awaitServing(soon());
+            createAt(leader, "/meanwhile", new byte[] {1});
+            absent.start();
+            awaitLog(damaged, 0, REBUILT);
+            assertComplete(damaged);
+            assertKeptItsVote(damaged);
+        });
+    }
+
+    @Test
+    void aStoreIsFetchedWithoutALeaderAndServersWithoutAnySoundStoreReportThat() throws Exception {
+        FaultTrial.run(withShortLog(3), ensemble -> {
+            fill(ensemble);
+            ServerProcess sound = ensemble.server(1);
+            ServerProcess damaged = ensemble.server(2);
+            ServerProcess behind = ensemble.server(3);
+            behind.stop();
+            for (int i = 0; i < ZNODES / 2; i++) {
+                createAt(sound, "/later" + i, data(i));
             }
+            damaged.stop();
+            sound.stop();
+            destroyStoreAndCheckpoints(damaged);
+            destroyStoreAndCheckpoints(behind);
+
+            behind.start();
+            startUntil(damaged, "If the stores of all servers are corrupt, restore a backup");
+            assertThat(ownFile(damaged, "CURRENT")).hasContent("damaged");
+            // The source must first replace its own checkpoints.
+            destroyCurrentFilesIn(sound.dataFolder().resolve("checkpoints"));
+            sound.start();
+
+            for (ServerProcess server : List.of(damaged, behind)) {
+                awaitLog(server, 0, FETCHED);
+                assertComplete(server);
+                assertThat(read(server, "/later5")).isEqualTo(data(5));
+                assertKeptItsVote(server);
+            }
+            assertThat(logOf(sound))
+                    .contains("creating a new one from the store")
+                    .doesNotContain(REBUILT);
             FaultTrial.assertEqualDigests(ensemble);
         });
     }
@@ -106,7 +165,6 @@ final class DamagedStoreTest {
             Map<String, String> damages = new LinkedHashMap<>();
             damages.put("identity", "");
             damages.put("seen-servers", "paddock seen servers 1\nserver 1 17x\n");
-            damages.put("CURRENT", "MANIFEST-999999\n");
             damages.put("raft-meta.conf", "damaged");
             damages.put("raft-meta", "term=1x\nvotedFor=1\n");
             damages.put("votes-after-term", "1x");
@@ -149,12 +207,57 @@ final class DamagedStoreTest {
         });
     }
 
+    private static EnsembleSettings withShortLog(int servers) {
+        return EnsembleSettings.of(ServerKind.PADDOCK, servers)
+                .withConfig("paddock.snapshotLogBytes", "1m")
+                .withConfig("paddock.logEntriesKept", "5");
+    }
+
+    /** Writes so much that no log reaches back to the first entry. */
+    private static void fill(LocalEnsemble ensemble) throws Exception {
+        for (int i = 0; i < ZNODES; i++) {
+            createAt(ensemble.server(1), "/n" + i, data(i));
+        }
+        for (ServerProcess server : ensemble.servers()) {
+            File log = server.dataFolder().resolve("raft").toFile().listFiles(File::isDirectory)[0];
+            soon().await(
+                            "a purge",
+                            () -> new File(log, "current")
+                                            .list((folder, name) -> name.matches("log_(0-.*|inprogress_0)"))
+                                            .length
+                                    == 0);
+        }
+    }
+
+    private static void startUntil(ServerProcess server, String text) throws Exception {
+        int logged = logOf(server).length();
+        server.start();
+        awaitLog(server, logged, text);
+    }
+
+    private static void destroyStoreAndCheckpoints(ServerProcess server) throws IOException {
+        destroyCurrentFilesIn(server.dataFolder());
+    }
+
+    private static void destroyCurrentFilesIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path current : files.filter(file -> file.endsWith("CURRENT")).toList()) {
+                Files.writeString(current, "damaged");
+            }
+        }
+    }
+
+    private static void assertKeptItsVote(ServerProcess server) {
+        assertThat(logOf(server)).doesNotContain("has lost its data");
+        assertThat(server.dataFolder().resolve("damaged/raft")).doesNotExist();
+    }
+
     /** Leaves out checkpoints, and the files of an earlier repair. */
     private static Path ownFile(ServerProcess server, String name) throws IOException {
         try (Stream<Path> files = Files.walk(server.dataFolder())) {
             return files.filter(file -> file.endsWith(name))
                     .filter(file ->
-                            !server.dataFolder().relativize(file).toString().matches("(checkpoints|damaged)/.*"))
+                            !server.dataFolder().relativize(file).toString().matches("(checkpoints|damaged[.0-9]*)/.*"))
                     .findFirst()
                     .orElseThrow();
         }

@@ -1,24 +1,45 @@
 package io.paddock.ratis.server.storage;
 
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
+import io.paddock.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import io.paddock.ratis.util.AtomicFileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 
 /**
  * Stores the committed members. The log that has them may be purged next, so a failure stops Raft. Ratis only logs it, and the next start would
- * use older members.
+ * use older members. The file never returns to an earlier entry while the log is replayed, so it is as new as every checkpoint.
  */
 final class DurableMembers {
     private DurableMembers() {}
 
     static void writeRaftConfiguration(RaftStorageImpl storage, LogEntryProto members) {
+        try {
+            if (members.getIndex()
+                    >= storedIndex(storage.getStorageDir().getMetaConfFile().toPath())) {
+                write(storage, members);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("could not write the membership file", e);
+        }
+    }
+
+    private static long storedIndex(Path file) throws IOException {
+        try {
+            return LogEntryProto.parseFrom(Files.readAllBytes(file)).getIndex();
+        } catch (NoSuchFileException | InvalidProtocolBufferException useless) {
+            return -1;
+        }
+    }
+
+    private static void write(RaftStorageImpl storage, LogEntryProto members) throws IOException {
         try (OutputStream out =
                 new AtomicFileOutputStream(storage.getStorageDir().getMetaConfFile())) {
             members.writeTo(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException("could not write the membership file", e);
         }
     }
 }
