@@ -1,51 +1,43 @@
 package io.paddock.raft;
 
 /**
- * Decides with which servers this one takes part in Raft. A refused request looks like a lost one to its sender. Called
+ * Decides with which servers this one takes part in Raft. A rejected request looks like a lost one to its sender. Called
  * for every request, by any thread; must not block.
  */
 public interface PeerGuard {
-
-    /** Refuses nothing. */
+    /** Rejects nothing. */
     PeerGuard OPEN = new PeerGuard() {};
 
-    /** Returns whether this server accepts entries and snapshots from the leader of {@code term}. */
-    default boolean mayFollow(int leader, long term) {
+    /** Returns whether this server accepts entries and snapshots from this leader. */
+    default boolean mayFollow(int leader) {
         return true;
     }
 
-    /** Returns whether this server answers a candidate. */
-    default boolean mayVoteFor(int candidate) {
+    /** Returns whether this server answers a candidate whose log ends at {@code last}. */
+    default boolean mayVoteFor(int candidate, LogPosition last) {
+        return true;
+    }
+
+    /** Returns whether this server starts elections. Call {@link RaftNode#guardChanged} when the answer changes. */
+    default boolean mayCampaign() {
         return true;
     }
 
     /** Returns whether this server asks another one for its vote. */
     default boolean mayAskForVote(int voter) {
-        return true;
+        return mayCampaign();
     }
 
-    /**
-     * Returns whether this server has lost its data while the ensemble had more than two voters. Its log cannot show
-     * that: while it catches up, the log has the members of the past.
-     */
-    default boolean wasLostAmongMoreThanTwo() {
-        return false;
-    }
-
-    /** Returns the history of this server, which goes with each request and is opaque here. Negative to send none. */
-    default long history() {
+    /** Returns the cluster ID of this server, which goes with each request and is opaque here. Negative to send none. */
+    default long clusterId() {
         return -1;
     }
 
-    /**
-     * Returns whether this server answers one that has sent this {@link #history}.
-     *
-     * @param leads whether the request has entries or a snapshot for this server
-     */
-    default boolean sharesHistory(int sender, long history, boolean leads) {
+    /** Returns whether this server answers one that has sent this {@link #clusterId}. */
+    default boolean accepts(long clusterId) {
         return true;
     }
 
-    /** Called when a server that had lost its data has caught up, and that is on disk. May wait for the disk. */
-    default void caughtUp() {}
+    /** Called when the membership or {@link RaftView#isCurrent} has changed. */
+    default void raftChanged() {}
 }

@@ -2,9 +2,10 @@ package io.paddock.raft;
 
 import io.paddock.raft.append.FollowerReports;
 import io.paddock.raft.election.AdapterEvents;
+import io.paddock.raft.election.CatchUp;
 import io.paddock.raft.election.LeaderChanges;
 import io.paddock.raft.election.RoleMonitor;
-import io.paddock.raft.election.WithheldVote;
+import io.paddock.raft.ratis.ForcedMembers;
 import io.paddock.raft.ratis.LogVolume;
 import io.paddock.raft.ratis.MembersChange;
 import io.paddock.raft.ratis.RatisStatus;
@@ -12,8 +13,6 @@ import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.raft.ratis.SnapshotInstallation;
 import io.paddock.raft.ratis.SnapshotMaker;
 import io.paddock.raft.ratis.SnapshotTrigger;
-import io.paddock.raft.ratis.SoleMember;
-import io.paddock.raft.ratis.StartupCheck;
 import io.paddock.raft.ratis.StoppedLog;
 import io.paddock.raft.ratis.StoredLog;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
@@ -33,12 +32,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +66,7 @@ public final class RaftNode implements AutoCloseable {
     private final ReplicatedState state;
     private final SnapshotFiles snapshots;
     private final FatalHandler fatal;
-    private final MembershipCallbacks witness;
+    private final PeerGuard guard;
     private final LogVolume volume;
     private final RatisRun.Parts runParts;
     private final SnapshotMaker snapshotMaker;
@@ -73,7 +74,7 @@ public final class RaftNode implements AutoCloseable {
     private final RoleMonitor roleWatch;
     private final SnapshotTrigger trigger;
     private final LeaderChanges leaderChanges;
-    private final WithheldVote vote;
+    private final CatchUp catchUp = new CatchUp();
     private final RaftGroupId group;
     private final ClientId client;
     private final FollowerReports reports = new FollowerReports();
@@ -83,17 +84,21 @@ public final class RaftNode implements AutoCloseable {
     private volatile RatisRun run;
 
     private volatile RaftStatus lastStatus = RaftStatus.NONE;
-    private volatile boolean isOutside;
+    private volatile RaftView lastView = RaftView.NONE;
+    private volatile boolean isCurrent;
     private volatile boolean hasPriority = true;
     /** Since when Raft has been ending by itself, 0 when it does not; the role thread. */
     private long closingNanos;
+
+    /** The index of the membership that the guard has last heard of; the role thread. */
+    private long membersIndex = -1;
 
     /**
      * Creates the node without opening a file or socket.
      *
      * @param snapshots where checkpoints of this server are kept
      * @param source fetches the checkpoints of other servers
-     * @param witness receives the members, and finds out whether this server is one
+     * @param guard decides with which servers this one takes part
      * @param fatal stops the process; called once
      */
     public RaftNode(
@@ -101,10 +106,10 @@ public final class RaftNode implements AutoCloseable {
             ReplicatedState state,
             SnapshotFiles snapshots,
             CheckpointSource source,
-            MembershipCallbacks witness,
+            PeerGuard guard,
             FatalHandler fatal) {
         this.settings = settings;
-        this.witness = witness;
+        this.guard = guard;
         this.state = state;
         this.snapshots = snapshots;
         this.fatal = (reason, cause) -> haltOnce(fatal, reason, cause);
@@ -116,11 +121,10 @@ public final class RaftNode implements AutoCloseable {
         this.trigger = new SnapshotTrigger(this::makeSnapshot, this.fatal);
         this.leaderChanges =
                 new LeaderChanges(settings, state, this::division, client, calls::incrementAndGet, reports::noteOf);
-        this.vote = new WithheldVote(settings.storageDirectory());
         this.installation = new SnapshotInstallation(snapshots, source, roleWatch::wake);
-        AdapterEvents events = new AdapterEvents(roleWatch, trigger, witness, leaderChanges.diskSpeed());
+        AdapterEvents events = new AdapterEvents(roleWatch, trigger, leaderChanges.diskSpeed());
         this.runParts = new RatisRun.Parts(
-                settings, state, snapshots, volume, this.fatal, events, reports, installation, witness, vote);
+                settings, state, snapshots, volume, this.fatal, events, reports, installation, guard);
     }
 
     /** Another one for each run of each server: Ratis takes what has the client and the number of an earlier request for that request. */
@@ -134,9 +138,9 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    /** Whether this server has taken part in its group before: its log or its members are on disk. */
-    public static boolean hasHistory(RaftSettings settings) throws IOException {
-        return StartupCheck.hasHistory(settings);
+    /** Returns how much a server that does not run has in its log directory. */
+    public static LogContent logContent(RaftSettings settings) throws IOException {
+        return StoppedLog.contentOf(settings);
     }
 
     /** Returns the newest term that a server which does not run has seen, or 0. */
@@ -156,14 +160,8 @@ public final class RaftNode implements AutoCloseable {
      * @throws IOException when something that must be there is not, or is damaged
      */
     public void start(StartMode mode) throws IOException {
-        vote.open(mode);
         enter(mode);
-        SoleMember sole = new SoleMember(settings, state, snapshots, witness);
-        if (isDue(sole, mode)) {
-            run.leave();
-            sole.write();
-            enter(mode);
-        }
+        lastView = run.view(false);
         roleWatch.start();
         trigger.start();
         snapshots.producedBy(new CheckpointProducer());
@@ -182,17 +180,19 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    private boolean isDue(SoleMember sole, StartMode mode) throws IOException {
-        try {
-            return sole.isDue(members(), mode);
-        } catch (IOException refused) {
-            throw run.afterLeaving(refused);
-        }
+    /** Keeps this server from voting in terms up to this one, and from following earlier leaders. Before {@link #start}. */
+    public void forfeitTermsUpTo(long term) throws IOException {
+        StoppedLog.forfeitTermsUpTo(settings, term);
+    }
+
+    /** Replaces the membership without a quorum, which can lose committed entries. Before {@link #start}. */
+    public void forceMembers(List<RaftMember> members) throws IOException {
+        new ForcedMembers(settings, state, snapshots).write(members);
     }
 
     private void enter(StartMode mode) throws IOException {
         RatisRun next = new RatisRun(runParts, mode, this::priority);
-        next.pauseElections(isOutside || vote.isWithheld());
+        next.pauseElections(!guard.mayCampaign());
         next.start();
         run = next;
     }
@@ -281,7 +281,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Whether this server is one of the {@link #members}. */
     public boolean isMember() {
-        return !isOutside && members().stream().anyMatch(member -> member.id() == settings.serverId());
+        return members().stream().anyMatch(member -> member.id() == settings.serverId());
     }
 
     /** The members, unless a change of them is under way. */
@@ -311,11 +311,6 @@ public final class RaftNode implements AutoCloseable {
         return run.lostLeader().elections();
     }
 
-    /** Whether this server starts no elections, because the others have removed it. */
-    boolean isOutside() {
-        return isOutside;
-    }
-
     /** Elections that other servers wanted to begin early, and that this one refused. */
     int promptElectionsRefused() {
         return run.lostLeader().refusals();
@@ -342,22 +337,18 @@ public final class RaftNode implements AutoCloseable {
         if (wasMadeObserver(hasEnded)) {
             enterAgain("is not a voter any more: restarting as an observer");
             hasEnded = false;
-        } else if (hasEnded && wasRemoved()) {
+        } else if (hasEnded && !isMember()) {
             enterAgain("was removed from the ensemble: waiting to be added again");
             hasEnded = false;
         } else if (hasEnded && division().getInfo().isCandidate()) {
-            enterAgain("was refused as a candidate, but its removal is not confirmed: restarting replication");
+            enterAgain("was refused as a candidate: restarting replication");
             hasEnded = false;
         } else if (!hasEnded
                 && !division().getInfo().isLeader()
                 && installation.isFetched(run.offers().committed())) {
             enterAgain("has fetched a snapshot: restarting replication from it");
-            witness.membersChanged(members());
-        } else if (isOutside && division().getInfo().getLeaderId() != null) {
-            comeBack();
-        } else if (!hasEnded && vote.isWithheld()) {
-            voteAgainIfCaughtUp();
         }
+        followGuard();
         leaderChanges.look();
         DivisionInfo info = division().getInfo();
         while (true) {
@@ -396,19 +387,7 @@ public final class RaftNode implements AutoCloseable {
         return state == LifeCycle.State.CLOSED || System.nanoTime() - closingNanos > CLOSE_TIMEOUT_NANOS;
     }
 
-    /**
-     * Ratis closes itself in a server that stands for election and is no member. If the server knows that from its log, it would not stand for
-     * election when it begins again; if it was down when it was removed, it would, for ever, and is kept from it until a leader speaks to it.
-     */
-    private boolean wasRemoved() {
-        boolean isListed = members().stream().anyMatch(member -> member.id() == settings.serverId());
-        // Old voters stand for election until their log has the end of the change.
-        boolean isLeaving = division().getRaftConf().getPeer(division().getId(), RaftPeerRole.FOLLOWER) != null;
-        isOutside = (isListed || isLeaving) && witness.confirmsRemoval();
-        return !isListed || isOutside;
-    }
-
-    /** The role thread. The files on disk and {@link #isOutside} determine the new role. */
+    /** The role thread. The files on disk determine the new role. */
     private void enterAgain(String change) {
         LOG.info("server {} {}", settings.serverId(), change);
         try {
@@ -422,23 +401,59 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    private void comeBack() {
-        LOG.info("server {} has a leader again", settings.serverId());
-        isOutside = false;
-        run.pauseElections(vote.isWithheld());
+    /** The role thread. */
+    private void followGuard() {
+        run.pauseElections(!guard.mayCampaign());
+        long term = term();
+        boolean follows = leader().isPresent() && !division().getInfo().isLeader();
+        boolean hasCaughtUp = catchUp.check(
+                term,
+                follows ? run.following().leaderCommit(term) : OptionalLong.empty(),
+                run.adapter().applied(),
+                division().getRaftLog().getFlushIndex(),
+                System.nanoTime());
+        boolean isCurrentNow = hasCaughtUp || isLeaderReady();
+        long index = division().getRaftConf().getLogEntryIndex();
+        if (isCurrentNow != isCurrent || index != membersIndex) {
+            isCurrent = isCurrentNow;
+            membersIndex = index;
+            guard.raftChanged();
+        }
     }
 
-    /** Returns whether this server has regained its vote. The role thread. */
-    boolean voteAgainIfCaughtUp() {
+    /** Called when {@link PeerGuard#mayCampaign} may have changed. */
+    public void guardChanged() {
+        roleWatch.wake();
+    }
+
+    /**
+     * Returns the facts for the guard. After {@link #start}.
+     *
+     * @param addresses replaces the addresses in the log by the current ones
+     */
+    public RaftView view(UnaryOperator<List<RaftMember>> addresses) {
+        RaftView view;
         try {
-            if (vote.endIfCaughtUp(division(), run.adapter().applied(), run.following())) {
-                witness.guard().caughtUp();
-                run.pauseElections(isOutside);
-            }
-        } catch (IOException e) {
-            fatal.halt("could not record that this server votes again", e);
+            view = run.view(isCurrent || isLeaderReady());
+            lastView = view;
+        } catch (IllegalStateException closed) {
+            LOG.debug("the log is closed at the moment", closed);
+            view = lastView;
         }
-        return !vote.isWithheld();
+        LogMembership members = view.membership();
+        boolean isRunning = isRunning();
+        return new RaftView(
+                view.term(),
+                view.last(),
+                view.flushed(),
+                new LogMembership(addresses.apply(members.servers()), members.quorum(), members.at()),
+                isRunning && view.leads(),
+                isRunning && view.isCurrent());
+    }
+
+    /** Returns where the log of the leader of this term ended when this run of Raft first heard from it. */
+    public OptionalLong leaderEnd(long term) {
+        return run.following().lastIndexAtFirstContact(term);
     }
 
     /** Returns 0 while this server could not lead at once. */
@@ -446,7 +461,7 @@ public final class RaftNode implements AutoCloseable {
         if (leaderChanges.diskSpeed().isSuspect(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             return 0;
         }
-        return !hasPriority || vote.isWithheld() || asked.unapplied() > UNAPPLIED_MAX ? 0 : state.leaderPriority();
+        return !hasPriority || !guard.mayCampaign() || asked.unapplied() > UNAPPLIED_MAX ? 0 : state.leaderPriority();
     }
 
     /** From now on this server does not get the leadership for its priority, because it is stopping or damaged. */

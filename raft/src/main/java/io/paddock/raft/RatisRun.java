@@ -5,11 +5,11 @@ import io.paddock.raft.append.SocketRpcFactory;
 import io.paddock.raft.append.SocketRpcType;
 import io.paddock.raft.election.AdapterEvents;
 import io.paddock.raft.election.LeaderFailureDetector;
-import io.paddock.raft.election.WithheldVote;
 import io.paddock.raft.ratis.LogVolume;
 import io.paddock.raft.ratis.RatisAdapter;
 import io.paddock.raft.ratis.RatisSettings;
 import io.paddock.raft.ratis.RatisShutdown;
+import io.paddock.raft.ratis.RatisStatus;
 import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.raft.ratis.SnapshotInstallation;
 import io.paddock.raft.ratis.SnapshotOffers;
@@ -20,12 +20,17 @@ import io.paddock.raft.transport.Following;
 import io.paddock.raft.transport.OfferNote;
 import io.paddock.raft.transport.PeerHandlers;
 import io.paddock.raft.transport.SocketRpc;
+import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import io.paddock.ratis.protocol.RaftGroup;
 import io.paddock.ratis.protocol.RaftGroupId;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.impl.InlineCommit;
 import io.paddock.ratis.server.impl.RaftServerImpl;
 import io.paddock.ratis.server.impl.RoleInfo;
+import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.server.storage.RaftStorage;
 import java.io.IOException;
 import java.util.List;
@@ -47,8 +52,7 @@ final class RatisRun {
             AdapterEvents events,
             FollowerReports reports,
             SnapshotInstallation installation,
-            MembershipCallbacks witness,
-            WithheldVote vote) {}
+            PeerGuard guard) {}
 
     private final RaftSettings settings;
     private final RatisAdapter adapter;
@@ -81,18 +85,41 @@ final class RatisRun {
         SocketRpc rpc = (SocketRpc) server.getServerRpc();
         lostLeader = new LeaderFailureDetector(
                 server, division, rpc, settings.timeouts().electionMaxMs(), parts.fatal());
-        offers = new SnapshotOffers(server, division, adapter, parts.installation(), parts.witness());
+        offers = new SnapshotOffers(server, division, adapter, parts.installation());
         following = new Following(
                 index -> InlineCommit.commitInFollower(division, index),
                 () -> new FollowerNote(
                         priority.applyAsInt(this), parts.events().disk().atMostMs()));
-        rpc.answerWith(new PeerHandlers(
-                lostLeader,
-                offer -> offers.answer(offer, OfferNote.in(offer).lastIndex()),
-                candidate ->
-                        parts.vote().answer(server, division, parts.witness().guard(), candidate),
-                parts.witness().guard(),
-                following));
+        rpc.answerWith(new PeerHandlers(lostLeader, this::answer, this::vote, parts.guard(), following));
+    }
+
+    private InstallSnapshotReplyProto answer(InstallSnapshotRequestProto offer) throws IOException {
+        following.offered(
+                offer.getLeaderTerm(),
+                offer.getNotification().getFirstAvailableTermIndex().getIndex());
+        return offers.answer(offer, OfferNote.in(offer).lastIndex());
+    }
+
+    /** Ratis does not count the vote of a server that reports an empty log. The guard knows better whether it is safe. */
+    private RequestVoteReplyProto vote(RequestVoteRequestProto candidate) throws IOException {
+        return server.requestVote(candidate).toBuilder().clearLastEntry().build();
+    }
+
+    /** @throws IllegalStateException if the log is closed */
+    RaftView view(boolean isCurrent) {
+        TermIndex end = ((RaftServerImpl) division).getState().getLastEntry();
+        LogPosition last = end == null ? LogPosition.START : RatisTypes.position(end);
+        long flushIndex = division.getRaftLog().getFlushIndex();
+        TermIndex flushed = flushIndex < 0 ? null : division.getRaftLog().getTermIndex(flushIndex);
+        boolean isLeader = division.getInfo().isLeader();
+        long term = division.getInfo().getCurrentTerm();
+        return new RaftView(
+                term,
+                last,
+                flushed == null ? adapter.applied() : RatisTypes.position(flushed),
+                RatisStatus.membership(division.getRaftConf(), last),
+                isLeader && last.term() == term,
+                isCurrent);
     }
 
     void start() throws IOException {
@@ -113,7 +140,7 @@ final class RatisRun {
     /** Counts only where there is no history. An observer that is alone in its configuration never stands for election. */
     private static List<RaftMember> firstMembers(RaftSettings settings, StartMode mode) {
         return switch (mode) {
-            case FOUNDING, REJOINING, SUPPORTING, RESUMING, ALONE -> settings.members();
+            case FOUNDING -> settings.members();
             case JOINING -> settings.self().observer() ? List.of(settings.self()) : List.of();
         };
     }
@@ -130,6 +157,9 @@ final class RatisRun {
     void pauseElections(boolean isPaused) {
         RaftServerImpl local = (RaftServerImpl) division;
         RoleInfo role = local.getRole();
+        if (role.pauseLeaderElection.get() == isPaused) {
+            return;
+        }
         synchronized (local) {
             role.setLeaderElectionPause(isPaused);
             // A server whose time-out has passed during the pause is a candidate without an election and without a

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.raft.transport.Frame;
 import io.paddock.raft.transport.PlayedPeer;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
+import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.protocol.TermIndex;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,18 +85,16 @@ final class MembersChangeElectionTest {
     }
 
     @Test
-    void aRemovedVoterThatMissedTheEndOfTheChangeStartsNoMoreElections() throws Exception {
+    void aRemovedVoterThatMissedTheEndOfTheChangeSurvivesItsRejection() throws Exception {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
             List<RaftMember> old = ensemble.members();
             append(ensemble, membersEntry(1, 2, old.subList(0, 2), old));
-            ensemble.node().setReportedAsRemoved(true);
+            RaftServer.Division before = ensemble.node().raft().division();
 
             assertThat(ensemble.peer(1).transferLeadership(LAST)).isTrue();
             ensemble.peer(1).next(Frame.Kind.VOTE).sendAway();
 
-            Wait.until(
-                    "the server to wait until it is added again",
-                    ensemble.node().raft()::isOutside);
+            MembersTest.awaitRestartOfRaft(ensemble.node(), before);
         }
     }
 

@@ -239,11 +239,10 @@ class MembersTest {
             List<RaftMember> fewer = without(ensemble.members(), removed);
             removed.stop();
             change(ensemble, ensemble.members(), fewer);
-            removed.setReportedAsRemoved(true);
+            removed.setMayCampaign(false);
 
             removed.start(StartMode.FOUNDING);
-            Wait.until(
-                    "the removed server to be notified", () -> !removed.raft().isMember());
+
             written.addAll(RaftNodeTest.writeMany(ensemble.leading(), "y", 5));
             change(ensemble, fewer, ensemble.members());
 
@@ -256,7 +255,7 @@ class MembersTest {
 
     /** The network can fail between the leader's refusal and the question to the other servers. */
     @Test
-    void aRemovedServerKeepsRunningUntilOthersConfirmItsRemoval() throws Exception {
+    void aRemovedServerKeepsRunningAfterTheLeaderHasRejectedIt() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             ensemble.awaitEverywhere(RaftNodeTest.writeMany(ensemble.leader(), "x", 5));
             TestNode removed = ensemble.follower();
@@ -265,9 +264,7 @@ class MembersTest {
 
             removed.start(StartMode.FOUNDING);
             awaitRestartOfRaft(removed, removed.raft().division());
-            removed.setReportedAsRemoved(true);
 
-            Wait.until("the removed server to know it", () -> !removed.raft().isMember());
             assertThat(removed.halts()).isEmpty();
         }
     }
@@ -292,7 +289,7 @@ class MembersTest {
         }
     }
 
-    private static void awaitRestartOfRaft(TestNode node, RaftServer.Division before) {
+    static void awaitRestartOfRaft(TestNode node, RaftServer.Division before) {
         Wait.until(
                 "Raft to restart",
                 () -> node.raft().division() != before || !node.halts().isEmpty());

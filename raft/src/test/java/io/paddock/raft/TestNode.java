@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** One server of a {@link TestEnsemble}: a real Raft node over a {@link ListState}. */
-public final class TestNode implements MembershipCallbacks, AutoCloseable {
+public final class TestNode implements PeerGuard, AutoCloseable {
 
     private final RaftSettings settings;
     private final Path directory;
@@ -21,8 +21,8 @@ public final class TestNode implements MembershipCallbacks, AutoCloseable {
     private SnapshotFiles snapshots;
     private RaftNode raft;
     private boolean running;
-    private volatile PeerGuard guard = PeerGuard.OPEN;
-    private volatile boolean isReportedAsRemoved;
+    private volatile boolean mayCampaign = true;
+    private volatile LogPosition floor = LogPosition.START;
 
     public TestNode(RaftSettings settings, Path directory, CheckpointSource source) {
         this.settings = settings;
@@ -32,10 +32,19 @@ public final class TestNode implements MembershipCallbacks, AutoCloseable {
 
     /** Starts or restarts the server. */
     public void start(StartMode mode) throws IOException {
+        start(mode, 0, List.of());
+    }
+
+    /** Starts the server without its vote up to a term, and with these members unless the list is empty. */
+    void start(StartMode mode, long termMin, List<RaftMember> forced) throws IOException {
         state = state.reopened();
         snapshots = SnapshotFiles.open(directory.resolve("snapshots"));
         raft = new RaftNode(
                 settings, state, snapshots, source, this, (reason, cause) -> halts.add(reason + ": " + cause));
+        raft.forfeitTermsUpTo(termMin);
+        if (!forced.isEmpty()) {
+            raft.forceMembers(forced);
+        }
         raft.start(mode);
         running = true;
     }
@@ -49,34 +58,22 @@ public final class TestNode implements MembershipCallbacks, AutoCloseable {
     }
 
     @Override
-    public void membersChanged(List<RaftMember> members) {}
-
-    @Override
-    public void membersRemembered(List<RaftMember> members) {}
-
-    @Override
-    public boolean confirmsRemoval() {
-        return isReportedAsRemoved;
+    public boolean mayCampaign() {
+        return mayCampaign;
     }
 
     @Override
-    public boolean confirmsMembership() {
-        return false;
+    public boolean mayVoteFor(int candidate, LogPosition last) {
+        return !last.isBefore(floor);
     }
 
-    @Override
-    public PeerGuard guard() {
-        return guard;
+    void setMayCampaign(boolean may) {
+        mayCampaign = may;
     }
 
-    /** Sets the guard of the next start. */
-    void setGuard(PeerGuard wanted) {
-        guard = wanted;
-    }
-
-    /** Sets whether the other servers report that this one was removed. */
-    void setReportedAsRemoved(boolean isRemoved) {
-        isReportedAsRemoved = isRemoved;
+    /** Lets the guard reject candidates whose logs end before this entry. */
+    void setFloor(LogPosition entry) {
+        floor = entry;
     }
 
     /** The id of the server. */

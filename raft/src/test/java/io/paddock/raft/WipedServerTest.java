@@ -1,8 +1,8 @@
 package io.paddock.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.ratis.server.impl.RaftServerImpl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that has lost its data, possibly including entries that it had acknowledged. */
+/** The means with which a guard keeps the promises of a member that has lost its data. */
 @Timeout(300)
 class WipedServerTest {
 
@@ -22,78 +22,34 @@ class WipedServerTest {
     }
 
     @Test
-    void aWipedServerDoesNotVoteUntilItHasCaughtUp() throws IOException {
+    void aGuardSeesWhereTheLogOfACandidateEnds() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode wiped = ensemble.node(3);
-            wiped.start(StartMode.REJOINING);
-            try (PlayedLeader behind = new PlayedLeader(2, 7, WipedServerTest::termOf, wiped);
-                    PlayedLeader leader = new PlayedLeader(1, 1, WipedServerTest::termOf, wiped)) {
-                assertThat(behind.stand(5)).isFalse();
+            wiped.setMayCampaign(false);
+            wiped.setFloor(new LogPosition(1, 9));
+            wiped.start(StartMode.JOINING);
 
-                leader.append(0, 5, 9);
-                Wait.until("five entries", () -> wiped.state().entries().size() == 5);
-                assertThat(behind.stand(5)).as("a vote before entry 9").isFalse();
-
-                leader.append(6, 9, 9);
-                Wait.until("a vote after entry 9", () -> vote(behind, 9));
+            try (PlayedLeader candidate = new PlayedLeader(2, 7, WipedServerTest::termOf, wiped)) {
+                assertThatThrownBy(() -> candidate.stand(8)).hasMessageContaining("does not vote");
+                assertThat(candidate.stand(9)).isTrue();
             }
         }
     }
 
     @Test
-    void aWipedServerDoesNotVoteBeforeItHasTheEntriesThatItsLeaderHasNotCommitted() throws IOException {
+    void aServerDoesNotVoteInAForfeitedTermAfterARestartEither() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode wiped = ensemble.node(3);
-            wiped.start(StartMode.REJOINING);
-            try (PlayedLeader behind = new PlayedLeader(2, 7, WipedServerTest::termOf, wiped);
-                    PlayedLeader leader = new PlayedLeader(1, 1, WipedServerTest::termOf, wiped)) {
-                leader.note(9, 9);
-                leader.append(0, 5, 5);
-                Wait.until("five entries", () -> wiped.state().entries().size() == 5);
-                assertThat(wiped.raft().voteAgainIfCaughtUp()).isFalse();
-                assertThat(behind.stand(5)).as("a vote before entry 9").isFalse();
-
-                leader.append(6, 9, 5);
-                Wait.until("a vote after entry 9", () -> vote(behind, 9));
-            }
-        }
-    }
-
-    private static boolean vote(PlayedLeader candidate, long last) {
-        try {
-            return candidate.stand(last);
-        } catch (IOException failed) {
-            throw new AssertionError("the server did not answer", failed);
-        }
-    }
-
-    @Test
-    void aWipedServerDoesNotVoteAfterARestartEither() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
-            TestNode wiped = ensemble.node(3);
-            wiped.start(StartMode.REJOINING);
+            wiped.setMayCampaign(false);
+            wiped.start(StartMode.FOUNDING, 7, List.of());
             wiped.stop();
             wiped.start(StartMode.FOUNDING);
 
-            try (PlayedLeader candidate = new PlayedLeader(2, 7, WipedServerTest::termOf, wiped)) {
-                assertThat(candidate.stand(5)).isFalse();
+            try (PlayedLeader same = new PlayedLeader(2, 6, WipedServerTest::termOf, wiped);
+                    PlayedLeader later = new PlayedLeader(1, 7, WipedServerTest::termOf, wiped)) {
+                assertThat(same.stand(5)).isFalse();
+                assertThat(later.stand(5)).isTrue();
             }
-        }
-    }
-
-    /** Ratis starts elections as soon as a leader has added the server, which may be before it has caught up. */
-    @Test
-    void aWipedServerThatWaitsToBeAddedHasItsElectionsPaused() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
-            TestNode wiped = ensemble.node(3);
-            wiped.start(StartMode.REJOINING);
-            wiped.stop();
-
-            wiped.start(StartMode.JOINING);
-
-            assertThat(wiped.raft().isMember()).isFalse();
-            assertThat(((RaftServerImpl) wiped.raft().division()).getRole().pauseLeaderElection)
-                    .isTrue();
         }
     }
 
@@ -104,41 +60,20 @@ class WipedServerTest {
             TestNode other = ensemble.node(2);
             TestNode wiped = ensemble.node(3);
             other.start(StartMode.FOUNDING);
-            wiped.start(StartMode.REJOINING);
+            wiped.setMayCampaign(false);
+            wiped.start(StartMode.FOUNDING);
             try (PlayedLeader ofOther = new PlayedLeader(1, 1, WipedServerTest::termOf, other);
                     PlayedLeader ofWiped = new PlayedLeader(1, 1, WipedServerTest::termOf, wiped)) {
                 ofOther.append(0, 3, 3);
-                wiped.state().hold("e5");
+
                 ofWiped.append(0, 5, 5);
                 Wait.until(
                         "the time-out", () -> wiped.raft().division().getInfo().isCandidate());
 
-                wiped.state().release();
+                wiped.setMayCampaign(true);
 
                 Wait.until("the election", wiped.raft()::isLeaderReady);
             }
-        }
-    }
-
-    @Test
-    void aWipedServerCatchesUpWithARealLeaderAndLeadsLater() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
-            TestNode leader = ensemble.leader();
-            TestNode wiped = ensemble.follower();
-            leader.write("a");
-            wiped.stop();
-            wiped.loseState();
-            DurableFiles.deleteTree(wiped.settings().storageDirectory());
-            wiped.start(StartMode.REJOINING);
-            ensemble.awaitEverywhere(List.of("a"));
-
-            Wait.until("the wiped server to lead", () -> {
-                leader.raft()
-                        .transferLeadership(wiped.id())
-                        .toCompletableFuture()
-                        .join();
-                return wiped.raft().isLeaderReady();
-            });
         }
     }
 
@@ -153,7 +88,8 @@ class WipedServerTest {
             DurableFiles.deleteTree(wiped.settings().storageDirectory());
             whole.stop();
 
-            wiped.start(StartMode.REJOINING);
+            wiped.setMayCampaign(false);
+            wiped.start(StartMode.FOUNDING);
             whole.state().persist();
             whole.start(StartMode.FOUNDING);
 
@@ -163,30 +99,29 @@ class WipedServerTest {
     }
 
     @Test
-    void aWipedServerDoesNotVoteBecauseTheEnsembleOnceHadTwoVoters() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
-            TestNode wiped = ensemble.node(3);
-            wiped.setGuard(new PeerGuard() {
-                @Override
-                public boolean wasLostAmongMoreThanTwo() {
-                    return true;
-                }
-            });
-            wiped.start(StartMode.REJOINING);
-            try (PlayedLeader behind = new PlayedLeader(2, 7, WipedServerTest::termOf, wiped);
-                    PlayedLeader leader = new PlayedLeader(1, 1, WipedServerTest::termOf, wiped)) {
-                leader.note(9, 9);
-                leader.append(0, 2, 9);
-
-                leader.appendMembers(3, wiped.settings().members().subList(1, 3));
-
-                assertThat(behind.stand(5)).isFalse();
+    void forcedMembersContinueFromAStateWithoutALog() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
+            ensemble.leader().write("a");
+            ensemble.awaitEverywhere(List.of("a"));
+            for (int id = 1; id <= 3; id++) {
+                ensemble.node(id).state().persist();
+                ensemble.node(id).stop();
+                DurableFiles.deleteTree(ensemble.node(id).settings().storageDirectory());
             }
+            TestNode empty = ensemble.node(2);
+            empty.loseState();
+            empty.setMayCampaign(false);
+
+            ensemble.node(1).start(StartMode.FOUNDING, 0, ensemble.members().subList(0, 2));
+            empty.start(StartMode.FOUNDING);
+
+            Wait.until("the entry", () -> empty.state().entries().equals(List.of("a")));
+            Wait.until("the members", () -> empty.raft().members().size() == 2);
         }
     }
 
     @Test
-    void aWipedServerInSupportingModeElectsTheServerThatKeptItsData() throws IOException {
+    void aWipedServerInAMuchLaterTermElectsTheServerThatKeptItsData() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL).start()) {
             TestNode leader = ensemble.leader();
             TestNode whole = ensemble.follower();
@@ -198,7 +133,8 @@ class WipedServerTest {
             wiped.loseState();
             DurableFiles.deleteTree(wiped.settings().storageDirectory());
 
-            wiped.start(StartMode.SUPPORTING);
+            wiped.setMayCampaign(false);
+            wiped.start(StartMode.FOUNDING, 1_000, List.of());
 
             Wait.until("the entry", () -> wiped.state().entries().equals(List.of("a")));
         }

@@ -5,7 +5,6 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
-import io.paddock.raft.StartMode;
 import io.paddock.server.StartupScope.Part;
 import io.paddock.server.admin.OperatorServices;
 import io.paddock.server.admin.Overview;
@@ -30,8 +29,8 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.EnsembleDuties;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.PeerRequestHandler;
-import io.paddock.server.ensemble.Quarantine;
 import io.paddock.server.ensemble.Replication;
+import io.paddock.server.ensemble.admission.ServerRecord;
 import io.paddock.server.ensemble.reconfig.ConfigNode;
 import io.paddock.server.ensemble.reconfig.Reconfigurations;
 import io.paddock.server.ensemble.repair.StoreCondition;
@@ -63,7 +62,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +74,6 @@ import org.slf4j.LoggerFactory;
 public final class PaddockServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PaddockServer.class);
-    private static final String LOG_LOSS = "its log is damaged";
     /** How often management beans follow the role of this server. */
     private static final int BEANS_MS = 1_000;
 
@@ -191,7 +188,7 @@ public final class PaddockServer implements AutoCloseable {
         Membership joined = host.run()
                 .interruptibly(() -> Membership.join(
                         config, data, store, keys, requests, threads.loops(), fatal, host.restart(), startupPorts()));
-        scope.own(Part.PEERS, joined.peers()::close);
+        scope.own(Part.PEERS, joined::close);
         return joined;
     }
 
@@ -200,23 +197,14 @@ public final class PaddockServer implements AutoCloseable {
     }
 
     private PublishedState obtainState(StateOpener opener) throws IOException {
-        if (startsEmpty()) {
-            store.setAsideAll(membership.snapshots());
+        ServerRecord.Task task = membership.admission().state().record().task();
+        if (task == ServerRecord.Task.SET_ASIDE_ALL || task == ServerRecord.Task.SET_ASIDE_LOG) {
+            store.setAside(task, membership.snapshots());
+            membership.admission().filesAreSetAside(task);
         }
         PublishedState published = store.state(opener, membership, startupPorts(), host.run()::hasEnded);
         membership.formats().require(published.machine().format());
         return published;
-    }
-
-    /** Whether this server was admitted without its log, and has files that belong to that log. */
-    private boolean startsEmpty() {
-        boolean isStoreEmpty =
-                store.soundPosition().filter(position -> position.index() < 0).isPresent();
-        return store.isLogDamaged()
-                || (!membership.hasLog()
-                        && membership.mode() != StartMode.RESUMING
-                        && membership.identity().loss().isPresent()
-                        && !isStoreEmpty);
     }
 
     private Replicated prepareReplication(StateOpener opener, PublishedState published) throws IOException {
@@ -246,7 +234,7 @@ public final class PaddockServer implements AutoCloseable {
         ConfigNode configNode = new ConfigNode(published);
         EnsembleDuties ensemble = new EnsembleDuties(
                 config.ensemble(), membership, replication, published, configNode, threads.operations());
-        ports.operators().probes().holdBackFor(ensemble::readinessObstacle);
+        ports.operators().probes().explainWith(replication::obstacle);
         return new Replicated(published, changes, connections, replication, configNode, ensemble);
     }
 
@@ -330,8 +318,7 @@ public final class PaddockServer implements AutoCloseable {
             replicated.replication().start();
         } catch (DamagedLogException damaged) {
             store.logIsDamaged(damaged);
-            membership.identity().noteLoss(LOG_LOSS);
-            host.restart().requestRestart(LOG_LOSS);
+            membership.admission().logIsCorrupt();
             throw damaged;
         }
         scope.own(Part.LEADERSHIP, replicated.replication()::transferLeadership);
@@ -347,7 +334,6 @@ public final class PaddockServer implements AutoCloseable {
                 .figures(status, statistics, keys, listeners.gate().refusals());
         Overview overview = listeners.services().overview(status, figures, statistics.samples(), timer);
         replicated.changes().ifPresent(feed -> ports.operators().serveApi(listeners.gate(), feed, overview, published));
-        membership.peers().membersRemembered(replication.raft().members());
         peerRequests.open(new PeerRequestHandler.Parts(
                 replication.raft(),
                 replication.batcher(),
@@ -367,10 +353,9 @@ public final class PaddockServer implements AutoCloseable {
     }
 
     private void runTimer(Replication replication, EnsembleDuties ensemble, ServerGate gate) {
-        Quarantine quarantine = new Quarantine(data, replication, replicated.connections(), fatal);
         RaftNode raft = replication.raft();
-        ServiceLevel service =
-                new ServiceLevel(config.ensemble(), replication.leadership(), raft, quarantine, gate, store::isBehind);
+        ServiceLevel service = new ServiceLevel(
+                config.ensemble(), replication.leadership(), membership.admission(), gate, store::isBehind);
         DivergenceDetector divergence = new DivergenceDetector(
                 membership.id(),
                 replicated.published()::digestSamples,
@@ -378,7 +363,7 @@ public final class PaddockServer implements AutoCloseable {
                 membership.peers()::status,
                 statistics,
                 threads.loaders(),
-                quarantine::begin);
+                membership.admission()::fence);
         timer.everyTick(List.of(
                 replication::tick,
                 ensemble::run,
@@ -392,7 +377,6 @@ public final class PaddockServer implements AutoCloseable {
             timer.every(BEANS_MS, () -> threads.loaders().execute(ports.operators()::updateBeans));
         }
         timer.every(EnsembleDuties.MARKS_MS, ensemble::raiseMarks);
-        timer.every(EnsembleDuties.READINESS_MS, ensemble::checkReadiness);
         timer.every(EnsembleDuties.FILES_MS, () -> ensemble.followFiles(threads.loaders()));
         timer.every(replication.unused().periodMs(), replication.unused()::remove);
     }
@@ -410,11 +394,7 @@ public final class PaddockServer implements AutoCloseable {
             HostPort address = HostPort.of(clientAddress());
             audit.serverStarted();
             endTakeover();
-            // Another server may still prove that this one must not take part.
-            CompletionStage<Void> unused = membership
-                    .peers()
-                    .introduced()
-                    .thenRun(() -> host.listener().serving(address));
+            host.listener().serving(address);
         }
     }
 

@@ -1,14 +1,11 @@
 package io.paddock.raft.election;
 
-import io.paddock.raft.MembershipCallbacks;
-import io.paddock.raft.RaftMember;
 import io.paddock.raft.ratis.RatisAdapter;
 import io.paddock.raft.ratis.SnapshotTrigger;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Passes the adapter's events to the parts that need them. */
-public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, MembershipCallbacks witness, DiskSpeed disk)
+public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, DiskSpeed disk)
         implements RatisAdapter.Events {
 
     @Override
@@ -24,10 +21,5 @@ public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, Memb
     @Override
     public void snapshotDue() {
         trigger.due();
-    }
-
-    @Override
-    public void membersSeen(List<RaftMember> members) {
-        witness.membersChanged(members);
     }
 }

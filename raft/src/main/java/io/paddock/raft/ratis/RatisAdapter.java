@@ -59,9 +59,6 @@ public final class RatisAdapter extends BaseStateMachine {
 
         /** An fsync of the log has taken this long. */
         void logFlushed(long nanos);
-
-        /** The members are these, from any thread and in no order. */
-        void membersSeen(List<RaftMember> members);
     }
 
     private final ReplicatedState state;
@@ -149,7 +146,6 @@ public final class RatisAdapter extends BaseStateMachine {
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         List<RaftMember> members = RatisTypes.members(configuration);
         configurations.put(index, members);
-        events.membersSeen(members);
     }
 
     /** Only from the apply thread, after each entry that is not ours. */
@@ -166,6 +162,7 @@ public final class RatisAdapter extends BaseStateMachine {
             throw t;
         }
         setLastAppliedTermIndex(TermIndex.valueOf(term, index));
+        events.roleMayHaveChanged();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.paddock.raft.ratis;
 
+import io.paddock.raft.LogMembership;
+import io.paddock.raft.LogPosition;
 import io.paddock.raft.PeerState;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
@@ -17,8 +19,10 @@ import io.paddock.ratis.server.raftlog.RaftLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Reads the status of Ratis. */
@@ -46,6 +50,24 @@ public final class RatisStatus {
 
     private static Set<Integer> ids(Collection<RaftPeer> peers) {
         return peers.stream().map(peer -> RatisTypes.serverId(peer.getId())).collect(Collectors.toSet());
+    }
+
+    /** Returns the membership of a log that ends at {@code last}. The one from the settings does not count. */
+    public static LogMembership membership(RaftConfiguration configuration, LogPosition last) {
+        if (configuration.getLogEntryIndex() < 0) {
+            return LogMembership.NONE;
+        }
+        List<RaftMember> current = members(configuration);
+        List<RaftMember> previous = configuration.getPreviousPeers(RaftPeerRole.FOLLOWER).stream()
+                .map(peer -> RatisTypes.member(peer, RaftPeerRole.FOLLOWER))
+                .toList();
+        Map<Integer, RaftMember> servers = new TreeMap<>();
+        previous.forEach(member -> servers.put(member.id(), member));
+        current.forEach(member -> servers.put(member.id(), member));
+        return new LogMembership(
+                List.copyOf(servers.values()),
+                new Quorum(RaftMember.voters(current), RaftMember.voters(previous)),
+                last);
     }
 
     public static RaftStatus of(RaftServer.Division division, long snapshotIndex, long bytesSinceSnapshot) {

@@ -1,6 +1,5 @@
 package io.paddock.raft.ratis;
 
-import io.paddock.raft.MembershipCallbacks;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -24,20 +23,14 @@ public final class SnapshotOffers {
     private final RaftServer.Division division;
     private final RatisAdapter adapter;
     private final SnapshotInstallation installation;
-    private final MembershipCallbacks witness;
 
     /** For one run of Ratis. */
     public SnapshotOffers(
-            RaftServer server,
-            RaftServer.Division division,
-            RatisAdapter adapter,
-            SnapshotInstallation installation,
-            MembershipCallbacks witness) {
+            RaftServer server, RaftServer.Division division, RatisAdapter adapter, SnapshotInstallation installation) {
         this.server = server;
         this.division = division;
         this.adapter = adapter;
         this.installation = installation;
-        this.witness = witness;
     }
 
     /** Answers the offer of a leader whose log ended at {@code lastIndex}. Does not wait for the snapshot. */
@@ -50,8 +43,6 @@ public final class SnapshotOffers {
             return reply(offer, heard.getTerm(), InstallSnapshotResult.NOT_LEADER, 0);
         }
         LogEntryProto members = offer.getLastRaftConfigurationLogEntryProto();
-        // Otherwise a server that was just added cannot find the leader.
-        witness.membersRemembered(RatisTypes.members(members.getConfigurationEntry()));
         TermIndex first = TermIndex.valueOf(offer.getNotification().getFirstAvailableTermIndex());
         long held = held(first);
         return switch (installation.offered(

@@ -32,10 +32,6 @@ public final class StartupCheck {
         this.snapshots = snapshots;
     }
 
-    public static boolean hasHistory(RaftSettings settings) throws IOException {
-        return new StoredLog(settings.logDirectory()).exists();
-    }
-
     /** Returns the position of the checkpoint that Ratis begins after. */
     public LogPosition run() throws IOException {
         SnapshotInstallation.complete(snapshots, settings.logDirectory(), state.applied());

@@ -2,6 +2,7 @@ package io.paddock.raft.ratis;
 
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.DurableFiles;
+import io.paddock.raft.LogContent;
 import io.paddock.raft.LogEnd;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftSettings;
@@ -65,6 +66,35 @@ public final class StoppedLog {
             state.apply(entry.getStateMachineLogEntry().getLogData().toByteArray(), entry.getTerm(), entry.getIndex());
         }
         return RatisTypes.position(TermIndex.valueOf(entry));
+    }
+
+    /** Returns how much the log directory has. */
+    public static LogContent contentOf(RaftSettings settings) throws IOException {
+        Path directory = settings.logDirectory();
+        if (new StoredLog(directory).exists()) {
+            return LogContent.ENTRIES;
+        }
+        return DurableFiles.exists(directory.resolve(TERM_FILE)) ? LogContent.VOTE : LogContent.NONE;
+    }
+
+    /** Raises the term to at least this one, as if the server had voted for itself in it. */
+    public static void forfeitTermsUpTo(RaftSettings settings, long term) throws IOException {
+        if (term == 0 || termOf(settings) > term) {
+            return;
+        }
+        Path directory = settings.logDirectory();
+        if (!DurableFiles.exists(directory.resolve(TERM_FILE))) {
+            if (contentOf(settings) == LogContent.ENTRIES) {
+                throw new DamagedLogException("the term of the log is missing in " + directory.resolve(TERM_FILE));
+            }
+            Files.createDirectories(directory);
+            DurableFiles.forceDirectory(directory.getParent());
+            DurableFiles.forceDirectory(settings.storageDirectory());
+            DurableFiles.forceDirectory(
+                    settings.storageDirectory().toAbsolutePath().getParent());
+        }
+        String vote = "term=" + term + "\nvotedFor=" + settings.serverId() + "\n";
+        DurableFiles.replace(directory.resolve(TERM_FILE), vote.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the newest term that the server has seen, or 0. */

@@ -3,6 +3,7 @@ package io.paddock.raft.transport;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.server.raftlog.RaftLog;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -31,6 +32,9 @@ public final class Following {
     @GuardedBy("this")
     private long lastIndexAtFirstContact;
 
+    @GuardedBy("this")
+    private long leaderCommit;
+
     private volatile long roundTripNanos;
 
     /**
@@ -43,7 +47,7 @@ public final class Following {
     }
 
     /** Called for each request that Ratis has taken, before {@link #acknowledged}. */
-    void received(long leaderTerm, LeaderNote note) {
+    void received(long leaderTerm, long commitOfLeader, LeaderNote note) {
         synchronized (this) {
             if (leaderTerm < term) {
                 return;
@@ -53,8 +57,10 @@ public final class Following {
                 committable = RaftLog.INVALID_LOG_INDEX;
                 acknowledged = RaftLog.INVALID_LOG_INDEX;
                 committed = RaftLog.INVALID_LOG_INDEX;
-                lastIndexAtFirstContact = note.lastIndex();
+                leaderCommit = RaftLog.INVALID_LOG_INDEX;
+                lastIndexAtFirstContact = Math.max(note.lastIndex(), commitOfLeader);
             }
+            leaderCommit = Math.max(leaderCommit, commitOfLeader);
             committable = Math.max(committable, note.committable());
             roundTripNanos = note.roundTripNanos();
         }
@@ -89,12 +95,21 @@ public final class Following {
         return reply.getIsHearbeat() ? ownNote.get().addTo(reply) : reply;
     }
 
-    /**
-     * Returns where the log of the leader of {@code leaderTerm} ended when this run of Raft first heard from it, or an
-     * index after every entry if it has not.
-     */
-    public synchronized long lastIndexAtFirstContact(long leaderTerm) {
-        return leaderTerm == term ? lastIndexAtFirstContact : Long.MAX_VALUE;
+    /** Called for a snapshot notification: the leader has committed everything before the first entry of its log. */
+    public synchronized void offered(long leaderTerm, long firstIndex) {
+        if (leaderTerm == term) {
+            leaderCommit = Math.max(leaderCommit, firstIndex - 1);
+        }
+    }
+
+    /** Returns the highest index that the leader of {@code leaderTerm} has reported as committed. */
+    public synchronized OptionalLong leaderCommit(long leaderTerm) {
+        return leaderTerm == term ? OptionalLong.of(leaderCommit) : OptionalLong.empty();
+    }
+
+    /** Returns where the log of the leader of {@code leaderTerm} ended when this run of Raft first heard from it. */
+    public synchronized OptionalLong lastIndexAtFirstContact(long leaderTerm) {
+        return leaderTerm == term ? OptionalLong.of(lastIndexAtFirstContact) : OptionalLong.empty();
     }
 
     /** Returns the round trip of a write according to the last note. */

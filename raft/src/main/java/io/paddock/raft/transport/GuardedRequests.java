@@ -1,5 +1,6 @@
 package io.paddock.raft.transport;
 
+import io.paddock.raft.LogPosition;
 import io.paddock.raft.PeerGuard;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -15,25 +16,30 @@ record GuardedRequests(PeerGuard guard) {
 
     AppendEntriesRequestProto append(Frame frame) throws IOException {
         AppendEntriesRequestProto request = decode(AppendEntriesRequestProto.parser(), frame);
-        checkLeader(request.getServerRequest(), request.getLeaderTerm());
-        checkHistory(request.getServerRequest(), frame, true);
+        checkLeader(request.getServerRequest());
+        checkClusterId(frame);
         return request;
     }
 
     InstallSnapshotRequestProto offer(Frame frame) throws IOException {
         InstallSnapshotRequestProto request = decode(InstallSnapshotRequestProto.parser(), frame);
-        checkLeader(request.getServerRequest(), request.getLeaderTerm());
-        checkHistory(request.getServerRequest(), frame, true);
+        checkLeader(request.getServerRequest());
+        checkClusterId(frame);
         return request;
     }
 
     RequestVoteRequestProto vote(Frame frame) throws IOException {
         RequestVoteRequestProto request = decode(RequestVoteRequestProto.parser(), frame);
-        if (!guard.mayVoteFor(sender(request.getServerRequest()))) {
+        LogPosition last = request.hasCandidateLastEntry()
+                ? new LogPosition(
+                        request.getCandidateLastEntry().getTerm(),
+                        request.getCandidateLastEntry().getIndex())
+                : LogPosition.START;
+        if (!guard.mayVoteFor(sender(request.getServerRequest()), last)) {
             throw new IOException(
                     "this server does not vote until other servers have confirmed that it has not lost data");
         }
-        checkHistory(request.getServerRequest(), frame, false);
+        checkClusterId(frame);
         return request;
     }
 
@@ -42,19 +48,19 @@ record GuardedRequests(PeerGuard guard) {
         if (!guard.mayAskForVote(sender(request.getServerRequest()))) {
             throw new IOException("this server does not stand for election yet");
         }
-        checkHistory(request.getServerRequest(), frame, false);
+        checkClusterId(frame);
         return request;
     }
 
-    private void checkLeader(RaftRpcRequestProto request, long term) throws IOException {
-        if (!guard.mayFollow(sender(request), term)) {
+    private void checkLeader(RaftRpcRequestProto request) throws IOException {
+        if (!guard.mayFollow(sender(request))) {
             throw new IOException("this server does not follow that leader yet");
         }
     }
 
-    private void checkHistory(RaftRpcRequestProto request, Frame frame, boolean leads) throws IOException {
+    private void checkClusterId(Frame frame) throws IOException {
         OptionalLong history = HistoryField.in(frame.body());
-        if (history.isPresent() && !guard.sharesHistory(sender(request), history.getAsLong(), leads)) {
+        if (history.isPresent() && !guard.accepts(history.getAsLong())) {
             throw new IOException("this server has the data of another ensemble");
         }
     }

@@ -49,7 +49,7 @@ public final class PeerLink implements Closeable {
 
     private volatile Connection current;
     private volatile boolean isClosed;
-    private volatile LongSupplier history = PeerGuard.OPEN::history;
+    private volatile LongSupplier history = PeerGuard.OPEN::clusterId;
     private volatile Runnable receiptListener = () -> {};
 
     /** Hears what became of a question: one of the two, once. Runs in the thread that reads the connection, or in one that found it broken. */

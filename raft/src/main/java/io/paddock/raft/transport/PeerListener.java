@@ -133,6 +133,7 @@ final class PeerListener implements Closeable {
                 boolean isOffer = frame.kind() == Frame.Kind.SNAPSHOT_NOTICE;
                 if (!isKnown
                         && (isOffer || frame.kind() == Frame.Kind.APPEND)
+                        && handlers.guard().mayCampaign()
                         && handlers.watch().isOnlyVoter()) {
                     throw new IOException("it leads another ensemble, and must not replace this server's log");
                 }
@@ -204,7 +205,7 @@ final class PeerListener implements Closeable {
         long term = request.getLeaderTerm();
         CompletableFuture<AppendEntriesReplyProto> flushed = server.appendEntriesAsync(vouched(request));
         if (!flushed.isCompletedExceptionally()) {
-            handlers.following().received(term, LeaderNote.in(request));
+            handlers.following().received(term, request.getLeaderCommit(), LeaderNote.in(request));
         }
         flushed.whenComplete((reply, failure) -> {
             appended(channel, question, reply, failure);

@@ -114,7 +114,7 @@ public final class SocketRpc implements RaftServerRpc {
 
     private PeerLink link(RaftPeerId peer, String address) {
         return new PeerLink(peer.toString(), address, sockets, answerMs, bodyBytesMax)
-                .sending(() -> handlers.guard().history());
+                .sending(() -> handlers.guard().clusterId());
     }
 
     @Override

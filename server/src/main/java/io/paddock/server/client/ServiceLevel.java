@@ -1,8 +1,9 @@
 package io.paddock.server.client;
 
-import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
-import io.paddock.server.ensemble.Quarantine;
+import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.ensemble.admission.AdmissionState;
+import io.paddock.server.ensemble.admission.Phase;
 import io.paddock.server.ensemble.replica.Leadership;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -18,8 +19,7 @@ public final class ServiceLevel {
 
     private final EnsembleSettings settings;
     private final Leadership leadership;
-    private final RaftNode raft;
-    private final Quarantine quarantine;
+    private final Admission admission;
     private final ServerGate gate;
     private final BooleanSupplier isStoreBehind;
 
@@ -27,14 +27,12 @@ public final class ServiceLevel {
     public ServiceLevel(
             EnsembleSettings settings,
             Leadership leadership,
-            RaftNode raft,
-            Quarantine quarantine,
+            Admission admission,
             ServerGate gate,
             BooleanSupplier isStoreBehind) {
         this.settings = settings;
         this.leadership = leadership;
-        this.raft = raft;
-        this.quarantine = quarantine;
+        this.admission = admission;
         this.gate = gate;
         this.isStoreBehind = isStoreBehind;
     }
@@ -44,12 +42,16 @@ public final class ServiceLevel {
         if (leadership.standing() != Leadership.Standing.ALONE) {
             return;
         }
+        AdmissionState state = admission.state();
+        if (!state.mayServeReads() && gate.endReadOnly()) {
+            gate.connections().sendAllAway("this server has left read-only mode");
+        }
         long aloneMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - leadership.sinceNanos());
-        if (quarantine.isActive()) {
+        if (state.phase() == Phase.FENCED) {
             gate.connections().sendAllAway("this server is out of service");
-        } else if (!raft.isMember()) {
+        } else if (state.phase() == Phase.OUTSIDE) {
             gate.connections().sendAllAway("this server is not a member of the ensemble");
-        } else if (settings.readOnlyModeEnabled() && !isStoreBehind.getAsBoolean()) {
+        } else if (settings.readOnlyModeEnabled() && state.mayServeReads() && !isStoreBehind.getAsBoolean()) {
             serveReaders(aloneMs);
         } else if (aloneMs > settings.syncLimitMs()) {
             gate.connections().sendAllAway("no leader for " + aloneMs + " ms");

@@ -17,8 +17,6 @@ import io.paddock.server.ensemble.replica.FormatAgreement;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.state.PublishedState;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,9 +30,6 @@ public final class EnsembleDuties {
 
     /** How often {@link #raiseMarks} must run. */
     public static final int MARKS_MS = 5_000;
-
-    /** How often {@link #checkReadiness} must run. */
-    public static final int READINESS_MS = 200;
 
     /** How often {@link #followFiles} must run. */
     public static final int FILES_MS = 1_000;
@@ -55,7 +50,6 @@ public final class EnsembleDuties {
     private final AbsentObservers absent;
     private final ListedFile listedFile;
     private final DynamicFile dynamicFile;
-    private final Readiness readiness;
     private final StopWait stopWait;
     private final FormatAgreement formats;
     private final AtomicBoolean isReadingFiles = new AtomicBoolean();
@@ -86,7 +80,6 @@ public final class EnsembleDuties {
         this.listed = new ListedMembers(self, servers, config, mirror, peers, worker);
         this.listedFile = membership.listedFile();
         this.dynamicFile = new DynamicFile(settings, config, servers);
-        this.readiness = new Readiness(leadership, raft, peers, membership.identity());
         this.stopWait = new StopWait(self, settings.stopWaitSeconds(), raft, leadership, peers);
         this.formats = new FormatAgreement(
                 self,
@@ -107,20 +100,10 @@ public final class EnsembleDuties {
         return formats;
     }
 
-    /** Finds out whether this server has caught up. On every server. */
-    public void checkReadiness() {
-        readiness.check();
-    }
-
-    /** Returns why this server is not ready although it follows a leader. Any thread. */
-    public Optional<String> readinessObstacle() {
-        return readiness.obstacle();
-    }
-
     /** Returns whether the other servers can rely on this one. Any thread. */
     public Presence presence() {
         return new Presence(
-                readiness.isReady(),
+                leadership.standing() != Leadership.Standing.ALONE,
                 stopWait.intent(),
                 members.isBusy() || raft.settledMembers().isEmpty(),
                 raft.status().committedIndex());
@@ -131,7 +114,7 @@ public final class EnsembleDuties {
         if (!isStandalone && isReadingFiles.compareAndSet(false, true)) {
             disk.execute(() -> {
                 listedFile.follow(raft);
-                if (readiness.isReady()) {
+                if (leadership.standing() != Leadership.Standing.ALONE) {
                     dynamicFile.update();
                 }
                 isReadingFiles.set(false);
@@ -151,7 +134,7 @@ public final class EnsembleDuties {
         }
         if (published.zxid() != markedZxid) {
             markedZxid = published.zxid();
-            CompletionStage<Void> unused = peers.raiseMarks();
+            peers.raiseMarks();
         }
     }
 

@@ -2,13 +2,16 @@ package io.paddock.server.ensemble;
 
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.EntryCodec;
+import io.paddock.command.HistoryBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.RaftNode;
+import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.peer.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +40,13 @@ record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
                 batches.add(EnsembleFormat.batchTo(format));
             }
         }
-        peers.history().missingBatch().ifPresent(batches::add);
+        long clusterId = peers.clusterId();
+        if (!ClusterId.isNamed(clusterId)) {
+            batches.add(HistoryBatch.of(
+                    ClusterId.after(clusterId, ThreadLocalRandom.current().nextLong())));
+        } else if (clusterId > state.history()) {
+            batches.add(HistoryBatch.of(clusterId));
+        }
         if (!batches.isEmpty()) {
             raft.submit(
                     EntryCodec.encodeEntry(clockMs.getAsLong(), batches),

@@ -1,14 +1,17 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.machine.CoordinationMachine;
+import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.SnapshotFiles;
-import io.paddock.raft.StartMode;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.ensemble.peer.AdmissionRules;
-import io.paddock.server.ensemble.peer.IdentityMarker;
+import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.LocalFacts;
+import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.reconfig.ListedFile;
 import io.paddock.server.ensemble.reconfig.ListedServers;
@@ -31,9 +34,7 @@ import java.util.Optional;
  * @param listedFile keeps {@code listed} up to date
  * @param snapshots its checkpoints
  * @param peers the channel to the others, open
- * @param identity the file that identifies this server and this start
- * @param mode whether it founds the ensemble or joins it
- * @param hasLog whether it starts with a log
+ * @param admission decides how it takes part
  */
 public record Membership(
         RaftSettings raft,
@@ -41,19 +42,23 @@ public record Membership(
         ListedFile listedFile,
         SnapshotFiles snapshots,
         PeerChannel peers,
-        IdentityMarker identity,
-        StartMode mode,
-        boolean hasLog) {
+        Admission admission) {
+
+    /** How often a waiting server reads its lines again. */
+    private static final long LINES_MS = 200;
 
     /** The facts about the data of this server that admission needs. */
     public interface OwnData {
         /** Returns the last entry in the store, which is {@link LogPosition#START} for a new one. Empty if no store is sound. */
         Optional<LogPosition> soundPosition();
 
-        /** Whether an earlier start found the log corrupt, and it is not set aside yet. */
+        /** Whether the attempt to rebuild the store has found the log corrupt. */
         boolean isLogDamaged();
 
-        /** See {@link AdmissionRules#isKnownToBeNew}. */
+        /** Returns the cluster ID in the sound store. */
+        long clusterId();
+
+        /** Whether a migration from ZooKeeper has just written the store. */
         boolean isKnownToBeNew();
     }
 
@@ -74,18 +79,18 @@ public record Membership(
 
     /** The incarnation of this start. Joining may have raised it above the clock of this server. */
     public long incarnation() {
-        return identity.incarnation();
+        return admission.incarnation();
     }
 
     /**
-     * Stops this server because the log contains a {@code newer} incarnation of it. Joining cannot find that out if the
-     * server was removed in between, because then the others have forgotten it.
+     * Stops this server because the log contains a {@code newer} incarnation of it. Admission cannot find that out if none of
+     * the servers that have seen it is left.
      */
     void stopOutdated(long newer, FatalHandler fatal) {
         IllegalStateException cause = new IllegalStateException("an earlier start of server " + id()
                 + " ran with a clock that was ahead, at " + Instant.ofEpochMilli(newer) + "; restart this server");
         try {
-            identity.prepareStartAbove(newer);
+            admission.prepareStartAbove(newer);
         } catch (IOException failed) {
             cause.addSuppressed(failed);
         }
@@ -126,50 +131,75 @@ public record Membership(
         ListedServers listed = ListedServers.open(
                 data.root(), config.ensemble().members(), config.ensemble().reconfigEnabled());
         RaftSettings raft =
-                MembershipPlan.raft(config, IdentityMarker.serverAt(data.root()), data.log(), keys, listed.moved());
-        boolean hasHistory = RaftNode.hasHistory(raft);
-        IdentityMarker identity = IdentityMarker.open(
-                data.root(), config.ensemble().clusterName(), raft.serverId(), System.currentTimeMillis());
-        requests.begin(identity, hasHistory);
+                MembershipPlan.raft(config, RecordFile.serverAt(data.root()), data.log(), keys, listed.moved());
+        Admission admission = new Admission(
+                new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId()),
+                diskOf(raft, own),
+                new AdmissionHost(raft, AdmissionHost.options(config, own.isKnownToBeNew()), listed, fatal, restart));
+        if (own.isLogDamaged()) {
+            admission.logIsCorrupt();
+        }
+        requests.begin(admission);
         SnapshotFiles snapshots = SnapshotFiles.open(data.checkpoints());
-        PeerChannel peers = new PeerChannel(
-                MembershipPlan.peers(config, raft), identity, data.root(), snapshots, requests, loops, fatal, restart);
+        PeerChannel peers =
+                new PeerChannel(MembershipPlan.peers(config, raft), admission, snapshots, requests, loops, fatal);
         listed.takeOwnHostFrom(peers::ownHost);
         ListedFile file = new ListedFile(config.ensemble(), listed, peers::listedAre);
         try (startupPorts) {
             OwnAddress.review(config.ensemble());
             peers.start();
-            boolean hasLog = hasHistory && !own.isLogDamaged();
-            boolean mayWait = !hasLog
-                    || identity.previousIncarnation() == 0
-                    || identity.loss().isPresent();
-            if (mayWait && !config.ensemble().isStandalone()) {
+            admission.start(peers);
+            if (admission.mayWait() && !config.ensemble().isStandalone()) {
                 startupPorts.open();
             }
-            StartMode admitted = peers.admit(
-                    hasLog,
-                    new AdmissionRules(
-                            config.storage().allowsWipedServer(),
-                            config.ensemble().foundsWithAll(),
-                            own.isKnownToBeNew(),
-                            file::follow));
-            StartMode mode = config.ensemble().startsAlone() ? StartMode.ALONE : admitted;
+            while (!admission.awaitRaft(LINES_MS)) {
+                file.follow();
+            }
             return new Membership(
                     MembershipPlan.withLines(raft, listed.listed(), own.isKnownToBeNew()),
                     listed,
                     file,
                     snapshots,
                     peers,
-                    identity,
-                    mode,
-                    hasLog);
+                    admission);
         } catch (IOException | RuntimeException | Error failed) {
+            admission.close();
             peers.close();
             throw failed;
         } catch (InterruptedException stopped) {
+            admission.close();
             peers.close();
             Thread.currentThread().interrupt();
             throw new IOException("the start was interrupted while this server waited for its ensemble", stopped);
         }
+    }
+
+    private static LocalFacts.Disk diskOf(RaftSettings raft, OwnData own) throws IOException {
+        return new LocalFacts.Disk(
+                RaftNode.logContent(raft),
+                termOf(raft),
+                own.soundPosition().orElse(LogPosition.START),
+                own.clusterId());
+    }
+
+    private static long termOf(RaftSettings raft) throws IOException {
+        try {
+            return RaftNode.storedTerm(raft);
+        } catch (DamagedLogException reportedWhenRaftStarts) {
+            return 0;
+        }
+    }
+
+    /** Returns the cluster ID of a state. */
+    public static long clusterIdOf(CoordinationMachine state) {
+        // In this order: an ID that precedes the first transaction must not be missed.
+        boolean isUsed = state.position().zxid() > 0;
+        return Math.max(state.history(), isUsed ? ClusterId.UNNAMED : ClusterId.NONE);
+    }
+
+    /** Ends the admission, and closes the connections. After Raft has stopped. */
+    public void close() {
+        admission.close();
+        peers.close();
     }
 }

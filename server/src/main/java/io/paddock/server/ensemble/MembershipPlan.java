@@ -33,8 +33,6 @@ public final class MembershipPlan {
 
     private static final int STANDALONE_ID = 1;
     private static final String LOOPBACK = "127.0.0.1";
-    /** The time that a new server waits for the others after a majority confirmed that it is new. */
-    private static final long WAIT_TIMEOUT_MS = 5_000;
 
     /** Room for the session and the identities of the client, which the log stores with each request. */
     private static final int ENVELOPE_BYTES = 1 << 20;
@@ -179,7 +177,6 @@ public final class MembershipPlan {
                 isReconfigurable(config.ensemble()) ? "" : RaftMember.roster(raft.members()),
                 Math.max(PeerSettings.FRAME_BYTES_MAX, entryBytesMax(config)),
                 config.ensemble().syncLimitMs(),
-                WAIT_TIMEOUT_MS,
                 raft.tls(),
                 raft.proof(),
                 raft.moved());

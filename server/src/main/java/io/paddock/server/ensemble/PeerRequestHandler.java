@@ -1,11 +1,11 @@
 package io.paddock.server.ensemble;
 
 import io.paddock.command.EnsembleFormat;
-import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.server.ensemble.leader.SessionDuties;
-import io.paddock.server.ensemble.peer.IdentityMarker;
 import io.paddock.server.ensemble.peer.PeerHandler;
 import io.paddock.server.ensemble.peer.PeerReport;
 import io.paddock.server.ensemble.peer.PeerStatus;
@@ -58,9 +58,8 @@ public final class PeerRequestHandler implements PeerHandler {
     private final Runnable onWaiting;
     private final LeaderContact contact = new LeaderContact();
     private volatile Optional<Parts> parts = Optional.empty();
-    private volatile boolean hasHistory;
     private volatile Optional<String> damage = Optional.empty();
-    private volatile IdentityMarker identity;
+    private volatile Admission admission;
 
     /**
      * @param earlyAnswers answers the questions that need no started server, and no others
@@ -73,10 +72,9 @@ public final class PeerRequestHandler implements PeerHandler {
         this.onWaiting = onWaiting;
     }
 
-    /** Sets who this server is, and whether it has a log already. Call before other servers connect. */
-    public void begin(IdentityMarker marker, boolean isOldServer) {
-        identity = marker;
-        hasHistory = isOldServer;
+    /** Call before other servers connect. */
+    public void begin(Admission own) {
+        admission = own;
     }
 
     /** From now on, reports to the other servers that the store is damaged. */
@@ -136,14 +134,11 @@ public final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public Standing standing(int server) {
-        if (hasHistory && parts.isEmpty()) {
-            return Standing.NOT_YET;
+        ServerReport own = admission.report();
+        if (parts.isEmpty() || own.membership().isEmpty()) {
+            return own.hasLog() ? Standing.NOT_YET : Standing.UNDECIDED;
         }
-        List<RaftMember> members = parts.map(open -> open.raft().members()).orElse(List.of());
-        if (members.isEmpty()) {
-            return Standing.UNDECIDED;
-        }
-        return members.stream().anyMatch(member -> member.id() == server) ? Standing.MEMBER : Standing.STRANGER;
+        return own.membership().includes(server) ? Standing.MEMBER : Standing.STRANGER;
     }
 
     @Override
@@ -158,18 +153,21 @@ public final class PeerRequestHandler implements PeerHandler {
                 Optional.of(report()),
                 parts.map(open -> open.published().digestSamples()).orElse(List.of()),
                 parts.map(open -> open.figures().get()).orElse(Map.of()),
-                identity.marks(),
+                admission.state().record().counters().marks(),
                 OptionalLong.of(System.currentTimeMillis()),
                 parts.filter(open -> open.raft().isRunning())
                         .map(open -> open.presence().get()),
+                Optional.empty(),
                 Optional.empty());
     }
 
     private PeerReport report() {
-        return parts.map(Parts::raft)
-                .filter(RaftNode::isRunning)
-                .map(raft -> PeerReport.running(identity, raft.status(), raft.members(), damage))
-                .orElseGet(() -> PeerReport.starting(identity, hasHistory || parts.isPresent()));
+        return PeerReport.of(
+                admission,
+                parts.map(Parts::raft)
+                        .filter(RaftNode::isRunning)
+                        .map(raft -> raft.status().role()),
+                damage);
     }
 
     @Override

@@ -2,11 +2,11 @@ package io.paddock.server.ensemble;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
-import io.paddock.raft.StartMode;
 import io.paddock.raft.SubmitOutcome;
 import io.paddock.server.config.LimitSettings;
 import io.paddock.server.config.RequestSettings;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.leader.EnsembleTime;
 import io.paddock.server.ensemble.leader.SessionDuties;
 import io.paddock.server.ensemble.leader.UnusedZnodes;
@@ -36,6 +36,7 @@ import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.changes.ChangeFeed;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -66,6 +67,8 @@ public final class Replication {
     private final RestoreTrial trial;
     private final Replica replica;
     private final RaftNode raft;
+    private final ConnectedClients connections;
+    private final FatalHandler fatal;
     private volatile boolean leadsNewEnsemble;
 
     /**
@@ -94,6 +97,8 @@ public final class Replication {
         this.membership = membership;
         this.published = published;
         this.statistics = statistics;
+        this.connections = connections;
+        this.fatal = fatal;
         int tickMs = config.ensemble().tickTimeMs();
         time = new EnsembleTime(membership.id(), tickMs, membership.peers());
         batcher = new WriteBatcher(
@@ -134,7 +139,7 @@ public final class Replication {
                 changes,
                 membership.formats(),
                 fatalEntries);
-        raft = newRaft(fatal);
+        raft = newRaft();
     }
 
     private ReplicaEvents events(ConnectedClients connections, RequestSettings settings) {
@@ -148,13 +153,13 @@ public final class Replication {
                 settings.fsyncWarningMs());
     }
 
-    private RaftNode newRaft(FatalHandler fatal) {
+    private RaftNode newRaft() {
         return new RaftNode(
                 membership.raft(),
                 replica,
                 membership.snapshots(),
                 new VerifiedSnapshots(membership.peers(), new NamedThreads("snapshot-check", fatal)),
-                membership.peers(),
+                membership.admission(),
                 fatal);
     }
 
@@ -201,11 +206,52 @@ public final class Replication {
      * @throws IOException if its files are missing or damaged
      */
     public void start() throws IOException {
-        membership.peers().history().follow(published::machine);
-        if (membership.mode() == StartMode.ALONE) {
-            membership.peers().leaveEnsemble();
+        leadership.holdBack(true);
+        try {
+            membership.admission().startRaft(raft, new Admitted());
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the start was interrupted", stopped);
         }
-        raft.start(membership.mode());
+    }
+
+    private final class Admitted implements Admission.Replica {
+        @Override
+        public long clusterId() {
+            return Membership.clusterIdOf(published.machine());
+        }
+
+        @Override
+        public void serves(boolean isServing) {
+            leadership.holdBack(!isServing);
+        }
+
+        /** The process goes on, so that operators can read its metrics and other servers its digests. */
+        @Override
+        public void fence(String reason) {
+            try {
+                raft.close();
+            } catch (IOException failed) {
+                fatal.halt(reason, failed);
+            }
+            // Raft does not report its own end.
+            replica.leadershipLost();
+            replica.leaderChanged(OptionalInt.empty(), raft.term());
+            connections.sendAllAway("this server is out of service");
+            LOG.error("this server is out of service: {}", reason);
+        }
+    }
+
+    /** Returns why this server does not serve clients, if it does not. */
+    public String obstacle() {
+        return switch (membership.admission().state().phase()) {
+            case OUTSIDE -> "this server is not a member of the ensemble";
+            case FENCED -> "this server is out of service";
+            case ASKING, WAITING, LEARNING, MEMBER ->
+                leadership.leader().isPresent()
+                        ? "this server is catching up with its leader"
+                        : "this server waits for a leader";
+        };
     }
 
     /** Does the work of each tick. The timer's thread. */
@@ -303,6 +349,7 @@ public final class Replication {
     /** Stops. Returns false if Raft may still use the store. */
     public boolean stop() {
         batcher.stop();
+        membership.admission().close();
         try {
             raft.close();
             return true;

@@ -29,13 +29,6 @@ public record DataDirectory(Path root, Path logRoot) {
     /** Names the {@code dataLogDir} of the last start. */
     public static final String LOG_PLACE = "log-directory";
 
-    /** Holds the reason why this data must not be used any more. */
-    private static final String DIVERGED = "diverged";
-
-    /** The remedy for a server whose data differs from that of the majority. */
-    public static final String REPLACE_DATA =
-            "Keep a copy of this server's data, which may have writes that the others lack. Remove this server's data except myid and start it again: it fetches the state of the other servers";
-
     /** Where ZooKeeper 3.9.5 has its data. */
     public static final String ZOOKEEPER = "version-2";
 
@@ -112,12 +105,9 @@ public record DataDirectory(Path root, Path logRoot) {
     /**
      * Creates missing folders, closes them to other users, and removes the remains of a store that was being replaced.
      *
-     * @throws IOException also if the directory holds only ZooKeeper's data, or if this state differs from that of the majority
+     * @throws IOException also if the directory holds only ZooKeeper's data
      */
     public void prepare() throws IOException {
-        if (DurableFiles.exists(root.resolve(DIVERGED))) {
-            throw new IOException(Files.readString(root.resolve(DIVERGED)).strip() + ". " + REPLACE_DATA);
-        }
         refuseGoingBack();
         refuseLogElsewhere();
         if (!DurableFiles.exists(log())
@@ -147,11 +137,6 @@ public record DataDirectory(Path root, Path logRoot) {
             throw new IOException("this server is going back to ZooKeeper; if that was interrupted, run '"
                     + Launcher.migrateCommand() + " back' again");
         }
-    }
-
-    /** Makes every later start refuse this data, for this reason. */
-    public void condemn(String reason) throws IOException {
-        DurableFiles.replace(root.resolve(DIVERGED), (reason + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** After a change of dataLogDir, a server would otherwise miss its log or use an old one. */

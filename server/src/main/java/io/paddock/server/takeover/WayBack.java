@@ -4,6 +4,7 @@ import io.paddock.budget.MemoryBudget;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.FatalHandler;
+import io.paddock.raft.LogContent;
 import io.paddock.raft.LogEnd;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.RaftMember;
@@ -12,7 +13,8 @@ import io.paddock.raft.RaftSettings;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.MembershipPlan;
-import io.paddock.server.ensemble.peer.IdentityMarker;
+import io.paddock.server.ensemble.admission.RecordFile;
+import io.paddock.server.ensemble.admission.ServerRecord;
 import io.paddock.server.ensemble.replica.OfflineReplica;
 import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.metrics.ServerStatistics;
@@ -51,7 +53,7 @@ public final class WayBack {
     /** Only these concern the replicated state. Backups and log files stay. */
     private static final Pattern OWN = Pattern.compile(
             "checkpoints|changes|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
-                    + "|diverged|store-is-damaged|log-is-damaged|store-is-behind|replacement|"
+                    + "|diverged|store-is-damaged|recovery-order|store-is-behind|replacement|"
                     + TakeoverFiles.DECISION);
 
     private static final long EPOCH_STEP = 100_000;
@@ -137,9 +139,9 @@ public final class WayBack {
 
     private String convert() throws IOException {
         RaftSettings raft = MembershipPlan.raft(
-                config, IdentityMarker.serverAt(data.root()), data.log(), new KeyFiles(), MovedAddresses.NONE);
-        IdentityMarker identity = IdentityMarker.open(data.root(), raft.cluster(), raft.serverId(), 0);
-        boolean hasLog = RaftNode.hasHistory(raft);
+                config, RecordFile.serverAt(data.root()), data.log(), new KeyFiles(), MovedAddresses.NONE);
+        ServerRecord identity = new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId()).read();
+        boolean hasLog = RaftNode.logContent(raft) == LogContent.ENTRIES;
         if (!hasLog && takeover.isInProgress() && identity.loss().isEmpty()) {
             begin();
             keepVote(RaftNode.storedTerm(raft));

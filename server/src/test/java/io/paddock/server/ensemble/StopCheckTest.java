@@ -97,6 +97,7 @@ class StopCheckTest {
                 Map.of(),
                 OptionalLong.empty(),
                 isOld ? Optional.empty() : Optional.of(presence),
+                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -14,7 +14,7 @@ public final class HealthPages {
     private static final String READY = "/ready";
 
     private volatile BooleanSupplier isServing = () -> false;
-    private volatile Supplier<Optional<String>> obstacle = Optional::empty;
+    private volatile Supplier<String> obstacle = () -> "this server waits for a leader";
 
     /** Returns whether one of these pages has this path. */
     public static boolean isAt(String path) {
@@ -26,8 +26,8 @@ public final class HealthPages {
         isServing = status::isServing;
     }
 
-    /** From now on, a server that serves clients is not ready while {@code reason} returns one. */
-    public void holdBackFor(Supplier<Optional<String>> reason) {
+    /** Sets the source of the reason why the server is not ready. */
+    public void explainWith(Supplier<String> reason) {
         obstacle = reason;
     }
 
@@ -41,9 +41,8 @@ public final class HealthPages {
     }
 
     private Page ready() {
-        Optional<String> reason =
-                isServing.getAsBoolean() ? obstacle.get() : Optional.of("this server waits for a leader");
-        return reason.map(text -> new Page(503, PLAIN, "not ready: " + text + "\n"))
-                .orElseGet(() -> new Page(200, PLAIN, "ready\n"));
+        return isServing.getAsBoolean()
+                ? new Page(200, PLAIN, "ready\n")
+                : new Page(503, PLAIN, "not ready: " + obstacle.get() + "\n");
     }
 }

@@ -1,21 +1,24 @@
 package io.paddock.server.ensemble.peer;
 
 import io.paddock.raft.FatalHandler;
+import io.paddock.raft.Quorum;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.IntSupplier;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-/** Stops this server if the answers to its hellos show that it can never take part. Owned by the event loop. */
+/** Stops a starting server if the answers to its hellos show that it can never take part. Owned by the event loop. */
 final class Acceptance {
-
-    private final IntSupplier servers;
+    private final Supplier<Quorum> quorum;
+    private final BooleanSupplier hasServed;
     private final FatalHandler fatal;
     private final Set<Integer> otherReleases = new HashSet<>();
+    private final Set<Integer> withDuplicate = new HashSet<>();
     private boolean wasWelcomed;
 
-    /** @param servers returns the size of the ensemble */
-    Acceptance(IntSupplier servers, FatalHandler fatal) {
-        this.servers = servers;
+    Acceptance(Supplier<Quorum> quorum, BooleanSupplier hasServed, FatalHandler fatal) {
+        this.quorum = quorum;
+        this.hasServed = hasServed;
         this.fatal = fatal;
     }
 
@@ -25,15 +28,21 @@ final class Acceptance {
     }
 
     /**
-     * Another server has refused a connection. Servers of incompatible releases refuse each other, so only a server that
-     * is alone against a majority exits.
+     * Another server has refused a connection. A wrong line may name a server of another ensemble, so one refusal counts only
+     * if a probe has identified that server before.
      */
-    void refused(int server, RefusedException refusal) {
+    void refused(int server, PeerMessage.Purpose purpose, RefusedException refusal) {
+        if (hasServed.getAsBoolean()) {
+            return;
+        }
         if (refusal.isForSameId()) {
-            fatal.halt("two servers have the same id", refusal);
+            withDuplicate.add(server);
+            if (purpose == PeerMessage.Purpose.JOIN || quorum.get().meetsEveryQuorum(withDuplicate)) {
+                fatal.halt("two servers have the same id", refusal);
+            }
         } else if (refusal.isForVersion() && !wasWelcomed) {
             otherReleases.add(server);
-            if (otherReleases.size() > servers.getAsInt() / 2) {
+            if (quorum.get().isMetBy(otherReleases)) {
                 fatal.halt("this release is too old or too new for the ensemble", refusal);
             }
         }

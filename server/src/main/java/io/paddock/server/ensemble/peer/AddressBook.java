@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.peer;
 
 import io.paddock.raft.RaftMember;
 import io.paddock.server.config.HostPort;
+import io.paddock.server.ensemble.admission.PeerNetwork;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ final class AddressBook {
     private List<RaftMember> members = List.of();
 
     private Map<Integer, PeerAddress> addresses;
+    private List<RaftMember> further = List.of();
     private Optional<String> ownHost = Optional.empty();
 
     AddressBook(PeerSettings settings) {
@@ -42,9 +44,10 @@ final class AddressBook {
         merge();
     }
 
-    /** Replaces the members of Raft. */
-    synchronized void membersAre(List<RaftMember> current) {
+    /** See {@link PeerNetwork#locate}. */
+    synchronized void locate(List<RaftMember> current, List<RaftMember> others) {
         members = List.copyOf(current);
+        further = List.copyOf(others);
         merge();
     }
 
@@ -61,13 +64,27 @@ final class AddressBook {
 
     private PeerAddress current(RaftMember member) {
         HostPort remembered = new HostPort(member.host(), member.peerPort());
-        HostPort now = HostPort.parse(settings.moved().current(member.id(), remembered.toString()));
-        return new PeerAddress(now.host(), now.port());
+        HostPort now = member.peerPort() == RaftMember.NO_PORT
+                ? remembered
+                : HostPort.parse(settings.moved().current(member.id(), remembered.toString()));
+        PeerAddress address = new PeerAddress(now.host(), now.port());
+        return now.isAnyHost() || now.port() == RaftMember.NO_PORT
+                ? listed.getOrDefault(member.id(), address)
+                : address;
     }
 
     /** Returns the addresses of all other servers. */
     synchronized Map<Integer, PeerAddress> addresses() {
         return addresses;
+    }
+
+    /** Returns the address of a server, also of one that is no member. */
+    synchronized Optional<PeerAddress> addressOf(int server) {
+        return Optional.ofNullable(addresses.getOrDefault(server, listed.get(server)))
+                .or(() -> further.stream()
+                        .filter(member -> member.id() == server)
+                        .map(this::current)
+                        .findFirst());
     }
 
     /** Returns the voters of Raft, or at first those of the configuration. */

@@ -6,6 +6,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.LogPosition;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.process.EventLoops;
 import io.paddock.tree.Bytes;
@@ -40,7 +41,7 @@ public final class EarlyPeerChannel implements AutoCloseable {
     public EarlyPeerChannel(PeerSettings settings, EventLoops loops, FatalHandler fatal) {
         this.settings = settings;
         this.transport = new PeerTransport(settings, loops.first());
-        this.acceptance = new Acceptance(() -> settings.others().size() + 1, fatal);
+        this.acceptance = new Acceptance(() -> Quorum.of(settings.voters()), () -> false, fatal);
     }
 
     /** Starts listening, unless the server is standalone. */

@@ -6,13 +6,16 @@ import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.ensemble.admission.PeerAnswer;
+import io.paddock.server.ensemble.admission.RollbackCounters;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,15 +30,14 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
      * The parts that all connections share.
      *
      * @param refusals the refusals that were logged
-     * @param visitors gets the hello of each server that is welcomed
      */
     record Host(
-            IdentityMarker identity,
+            PeerSettings settings,
             AddressBook book,
-            SeenServers seen,
-            Rivals rivals,
+            Admission admission,
+            DuplicateIdDetector duplicates,
             Set<String> refusals,
-            Consumer<PeerMessage.Hello> visitors,
+
             SnapshotFiles snapshots,
             PeerHandler handler,
             Executor blocking,
@@ -73,11 +75,11 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     }
 
     private void greet(ChannelHandlerContext context, PeerMessage.Hello hello) {
-        if (!hello.cluster().equals(host.identity().cluster())) {
-            refuse(context, "this is the ensemble " + host.identity().cluster() + ", not " + hello.cluster());
+        if (!hello.cluster().equals(host.settings().cluster())) {
+            refuse(context, "this is the ensemble " + host.settings().cluster() + ", not " + hello.cluster());
             return;
         }
-        if (hello.server() == host.identity().server()) {
+        if (hello.server() == host.settings().serverId()) {
             refuse(context, "this is server " + hello.server() + " itself: two servers have the same id");
             return;
         }
@@ -89,17 +91,22 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     /** Runs outside the event loop, because the other server must be recorded on disk before it gets a reply. */
     private void remember(ChannelHandlerContext context, PeerMessage.Hello hello) {
         try {
-            long lastSeen = host.seen().evidence(hello.server());
-            Optional<PeerAddress> rival = host.rivals().find(hello, host.seen().last(hello.server()));
+            RollbackCounters counters = host.admission().state().record().counters();
+            long lastSeen = counters.seenOf(hello.server());
+            Optional<PeerAddress> rival =
+                    host.duplicates().find(hello, counters.starts().getOrDefault(hello.server(), 0L));
             if (rival.isPresent()) {
                 refuse(context, RefusedException.sameId(hello.server(), rival.get()));
                 return;
             }
             if (hello.purpose() == PeerMessage.Purpose.JOIN) {
-                host.seen().record(hello.server(), hello.incarnation());
-                host.rivals().joined(hello.server(), hostOf(context));
+                if (!host.admission().recordStart(hello.server(), hello.incarnation())) {
+                    Connections.close(context.channel());
+                    return;
+                }
+                host.duplicates().joined(hello.server(), hostOf(context));
             }
-            context.executor().execute(() -> welcome(context, hello, lastSeen));
+            context.executor().execute(() -> welcome(context, lastSeen));
         } catch (IOException e) {
             host.fatal().halt("could not record which servers have connected", e);
         }
@@ -111,17 +118,16 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 .getHostAddress();
     }
 
-    private void welcome(ChannelHandlerContext context, PeerMessage.Hello hello, long lastSeen) {
+    private void welcome(ChannelHandlerContext context, long lastSeen) {
         state = State.OPEN;
         Connections.send(
                 context.channel(),
                 new PeerMessage.Welcome(
-                        host.identity().server(),
-                        host.identity().incarnation(),
+                        host.settings().serverId(),
+                        host.admission().incarnation(),
                         lastSeen,
                         host.handler().standing(server),
                         host.book().roster()));
-        host.visitors().accept(hello);
     }
 
     private void refuse(ChannelHandlerContext context, String reason) {
@@ -156,6 +162,11 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             case STATUS_REQUEST ->
                 Connections.send(
                         context.channel(), new PeerMessage.StatusReply(Bytes.of(PeerStatusCodec.encode(status()))));
+            case INVITATION -> {
+                byte[] text = ((PeerMessage.Invitation) message).bytes().array();
+                host.admission().invited(PeerAnswer.decode(new String(text, StandardCharsets.UTF_8)));
+                Connections.close(context.channel());
+            }
             case QUESTION -> answer(context, (PeerMessage.Question) message);
             case CHANGE_REQUEST -> change(context, (PeerMessage.ChangeRequest) message);
             case REFUSAL -> logExit(context, ((PeerMessage.Refusal) message).reason());
@@ -184,7 +195,9 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     }
 
     private PeerStatus status() {
-        return host.handler().status().forAskerAt(host.book().hostOf(server));
+        return host.handler()
+                .status()
+                .forAskerAt(host.book().hostOf(server), host.admission().answer(server));
     }
 
     private void answer(ChannelHandlerContext context, PeerMessage.Question question) {

@@ -46,7 +46,7 @@ final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
             case REFUSAL -> {
                 RefusedException refusal = new RefusedException(
                         "server " + expectedServer + " refused: " + ((PeerMessage.Refusal) message).reason());
-                acceptance.refused(expectedServer, refusal);
+                acceptance.refused(expectedServer, hello.purpose(), refusal);
                 fail(context, refusal);
             }
             case PONG -> {

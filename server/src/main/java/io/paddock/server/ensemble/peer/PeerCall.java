@@ -36,6 +36,11 @@ final class PeerCall implements Conversation {
         return new PeerCall(Optional.of(new PeerMessage.ChangeRequest(request)));
     }
 
+    /** Sends an invitation. The other server closes the connection instead of answering. */
+    static PeerCall invitation(Bytes invitation) {
+        return new PeerCall(Optional.of(new PeerMessage.Invitation(invitation)));
+    }
+
     /** Reports why this server exits. The other server closes the connection instead of answering. */
     static PeerCall exitNotice(String reason) {
         return new PeerCall(Optional.of(new PeerMessage.Refusal(reason)));

@@ -3,16 +3,18 @@ package io.paddock.server.ensemble.peer;
 import io.paddock.raft.CheckpointSource;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.LogPosition;
-import io.paddock.raft.MembershipCallbacks;
-import io.paddock.raft.PeerGuard;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
-import io.paddock.raft.StartMode;
+import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.PeerAnswer;
+import io.paddock.server.ensemble.admission.PeerNetwork;
 import io.paddock.server.process.EventLoops;
-import io.paddock.server.process.RestartHandler;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,82 +22,64 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The connections with the other servers on the second port. It listens, keeps a connection to the current leader, and
  * opens short connections when necessary. Thread-safe.
  *
- * <p>Call {@link #start} and {@link #admit} first. Then start Raft with this object as its source of checkpoints and
- * witness of the members. Call {@link #follow} after every change of the leader, and {@link #close} after closing Raft.
+ * <p>Call {@link #start} first. Then start Raft with this object as its source of checkpoints.
+ * Call {@link #follow} after every change of the leader, and {@link #close} after closing Raft.
  */
-public final class PeerChannel implements CheckpointSource, MembershipCallbacks, AutoCloseable {
+public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerChannel.class);
 
     private static final long STATUS_TIMEOUT_MS = 3_000;
     private static final long PROBE_TIMEOUT_MS = 4_000;
 
     private final PeerSettings settings;
-    private final IdentityMarker identity;
-    private final SeenServers seen;
+    private final Admission admission;
     private final SnapshotFiles snapshots;
     private final PeerHandler handler;
     private final FatalHandler fatal;
     private final PeerTransport transport;
-    private final SerialExecutor memory;
-    private final Marks marks;
     private final LeaderLink link;
-    private final Confirmations confirmations;
-    private final Introductions introductions;
     private final LeaderWait leaderWait;
     private final Acceptance acceptance;
     private final AddressBook book;
-    private volatile boolean isAdmitted;
-    /** The servers to which this start was last introduced. Only for the event loop. */
-    private Optional<Set<Integer>> met = Optional.empty();
+
+    /** The last refusal of each server that was logged. */
+    private final Map<Integer, String> refusals = new ConcurrentHashMap<>();
 
     /**
-     * Reads the records about other servers from disk, without opening a socket.
+     * Creates the channel without opening a socket.
      *
-     * @param dataDirectory the directory of these records
      * @param loops the first of them handles the connections; not closed with this object
-     * @param restart is called if another server proves that this one has lost data
      */
     public PeerChannel(
             PeerSettings settings,
-            IdentityMarker identity,
-            Path dataDirectory,
+            Admission admission,
             SnapshotFiles snapshots,
             PeerHandler handler,
             EventLoops loops,
-            FatalHandler fatal,
-            RestartHandler restart)
+            FatalHandler fatal)
             throws IOException {
         this.settings = settings;
-        this.identity = identity;
-        this.seen = SeenServers.open(dataDirectory);
+        this.admission = admission;
         this.snapshots = snapshots;
         this.handler = handler;
         this.fatal = fatal;
         this.book = new AddressBook(settings);
-        this.acceptance = new Acceptance(() -> others().size() + 1, fatal);
+        this.acceptance = new Acceptance(
+                () -> Quorum.of(book.voters()), () -> admission.state().hasServed(), fatal);
         this.transport = new PeerTransport(settings, loops.first());
-        this.memory = new SerialExecutor(transport::blocking);
-        this.confirmations = new Confirmations(
-                identity,
-                this::testimony,
-                server -> visit(server, PeerMessage.Purpose.JOIN),
-                transport::blocking,
-                fatal,
-                restart);
-        confirmations.membersAre(others(), settings.voters());
-        this.marks = new Marks(identity, seen, confirmations, memory, fatal);
         this.link = new LeaderLink(transport.loop(), this::dialLeader, handler);
-        this.introductions = new Introductions(transport.loop(), confirmations::ask);
         this.leaderWait = new LeaderWait(
                 transport.loop(),
                 book::addresses,
@@ -108,14 +92,12 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
      * PeerHandler#onBatch}.
      */
     public void start() throws IOException {
-        Rivals rivals = new Rivals(book::addresses, this::visit);
         InboundPeer.Host host = new InboundPeer.Host(
-                identity,
+                settings,
                 book,
-                seen,
-                rivals,
+                admission,
+                new DuplicateIdDetector(book::addresses, this::visit),
                 ConcurrentHashMap.newKeySet(),
-                this::welcomed,
                 snapshots,
                 handler,
                 transport::blocking,
@@ -124,169 +106,76 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
         transport.onLoop(() -> leaderWait.hasLeader(false));
     }
 
-    /**
-     * Decides how this server takes part, and writes its incarnation to disk. A server without a log first waits until
-     * a majority of the ensemble answers, and a server that has lost data until the others have a leader.
-     *
-     * @param hasHistory whether there is a log
-     * @throws WipedServerException if it has lost data and there is no other voter
-     */
-    public StartMode admit(boolean hasHistory, AdmissionRules rules) throws IOException, InterruptedException {
-        if (seen.isDamaged()) {
-            // This server may have forgotten that another one is an old copy, so it must not vote with that one.
-            if (!others().isEmpty()) {
-                identity.noteLoss("its file seen-servers is damaged");
-            }
-            seen.rewrite();
-        }
-        Admission.Decision decision =
-                new Admission(identity, book, rules, settings.timeoutMs(), this::testimony).admit(hasHistory);
-        CompletionStage<Void> unused = introduced().thenRun(() -> confirmations.open(decision, rules.allowsWiped()));
-        isAdmitted = true;
-        transport.onLoop(this::meetKnownServers);
-        return decision.mode();
+    @Override
+    public void locate(List<RaftMember> members, List<RaftMember> further) {
+        book.locate(members, further);
     }
 
-    /** The event loop. */
-    private void welcomed(PeerMessage.Hello hello) {
-        if (hello.purpose() == PeerMessage.Purpose.JOIN) {
-            introductions.hasStarted(hello.server(), hello.incarnation());
-        }
-        introductions.hasAppeared(hello.server());
-    }
-
-    private CompletableFuture<Testimony> testimony(int server) {
+    @Override
+    public CompletionStage<PeerAnswer> probe(int peer) {
         PeerCall call = PeerCall.statusRequest();
-        dial(server, PeerMessage.Purpose.PROBE, call);
-        return call.welcome().thenCombine(call.answer(), (welcome, answer) -> {
-            PeerStatus status = PeerStatusCodec.decode(answer.array());
-            PeerReport report = status.report().orElseGet(() -> PeerReport.starting(welcome.standing()));
-            if (!history().isSharedBy(server, report.history())) {
-                throw new UncheckedIOException(
-                        new IOException("server " + server + " has the data of another ensemble"));
-            }
-            status.askerHost().ifPresent(book::ownHostIs);
-            return new Testimony(welcome.lastSeen(), welcome.standing(), report, welcome.roster());
-        });
+        dial(peer, PeerMessage.Purpose.PROBE, call);
+        return call.welcome()
+                .whenComplete((welcome, failure) -> logRefusal(peer, failure))
+                .thenCombine(call.answer(), (welcome, answer) -> {
+                    PeerStatus status = PeerStatusCodec.decode(answer.array());
+                    if (admission.accepts(status.clusterId())) {
+                        status.askerHost().ifPresent(book::ownHostIs);
+                    }
+                    return status.answer()
+                            .orElseGet(() -> new EarlierAnswers(
+                                            settings.serverId(),
+                                            admission.report(),
+                                            admission.settings().listed(),
+                                            admission::leaderEnd)
+                                    .of(welcome, status));
+                });
     }
 
-    /** Raises the {@link Marks} of this server. Only once no earlier release can return, because those cannot read them. */
-    public CompletionStage<Void> raiseMarks() {
-        return marks.raise();
-    }
-
-    /** Returns the history of this server. */
-    public History history() {
-        return confirmations.ownHistory();
-    }
-
-    /** Begins a history of its own if this server had other members, and writes that to disk. Before Raft starts. */
-    public void leaveEnsemble() {
-        if (seen.hasMembersExcept(identity.server())) {
-            history().branch();
-            confirmations.save();
+    private void logRefusal(int peer, Throwable failure) {
+        if (failure instanceof RefusedException
+                && !failure.getMessage().equals(refusals.put(peer, failure.getMessage()))) {
+            LOG.warn("{}", failure.getMessage());
         }
+    }
+
+    @Override
+    public CompletionStage<?> announce(int peer) {
+        return visit(peer, PeerMessage.Purpose.JOIN);
+    }
+
+    @Override
+    public void invite(int peer, PeerAnswer invitation) {
+        dial(
+                peer,
+                PeerMessage.Purpose.PROBE,
+                PeerCall.invitation(Bytes.of(invitation.encode().getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /** Raises the marks of this server in the background. Only once no release before 0.3.0 can return. */
+    public void raiseMarks() {
+        transport.blocking(admission::raiseMarks);
+    }
+
+    /** Returns the cluster ID of this server. */
+    public long clusterId() {
+        return admission.clusterId();
     }
 
     /** Asks all other servers about their condition. Leaves out those that do not answer within some seconds. */
     public CompletableFuture<Map<Integer, PeerReport>> reports() {
         Map<Integer, PeerReport> reports = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(others().stream()
-                        .map(server -> testimony(server)
-                                .thenAccept(answer -> reports.put(server, answer.report()))
-                                .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS))
+                        .map(server -> status(server)
+                                .thenAccept(status -> status.report().ifPresent(report -> reports.put(server, report)))
+                                .toCompletableFuture())
                         .toArray(CompletableFuture[]::new))
                 .handle((all, someFailed) -> Map.copyOf(reports));
-    }
-
-    @Override
-    public PeerGuard guard() {
-        return confirmations;
-    }
-
-    /**
-     * Returns a future that completes when every other server has recorded this start or could not be reached. Until
-     * then, one of them may prove that this server must not take part.
-     */
-    public CompletionStage<Void> introduced() {
-        return introductions.firstRound();
-    }
-
-    /** Thread-safe. */
-    @Override
-    public void membersRemembered(List<RaftMember> members) {
-        transport.onLoop(() -> learn(members));
-    }
-
-    /** Also determines which servers may return without data. */
-    @Override
-    public void membersChanged(List<RaftMember> members) {
-        Set<Integer> ids = members.stream().map(RaftMember::id).collect(Collectors.toCollection(TreeSet::new));
-        memory.execute(() -> {
-            try {
-                identity.noteHistory();
-                seen.membersAre(ids);
-            } catch (IOException e) {
-                fatal.halt("could not record the members of the ensemble", e);
-            }
-        });
-        transport.onLoop(() -> learn(members));
-    }
-
-    @Override
-    public boolean confirmsRemoval() {
-        List<Standing> answers = standings();
-        return answers.contains(Standing.STRANGER) && !answers.contains(Standing.MEMBER);
-    }
-
-    @Override
-    public boolean confirmsMembership() {
-        return standings().contains(Standing.MEMBER);
-    }
-
-    /**
-     * Returns only the answer of a leader whose members are committed, if there is one. Servers that were removed
-     * together while they were down would otherwise confirm each other for ever.
-     */
-    private List<Standing> standings() {
-        List<CompletableFuture<Optional<Greeting>>> visits = new ArrayList<>();
-        book.addresses()
-                .forEach((server, address) -> visits.add(greet(server, address).toCompletableFuture()));
-        List<Greeting> answers =
-                visits.stream().flatMap(visit -> visit.join().stream()).toList();
-        long term = answers.stream()
-                .mapToLong(answer -> answer.status().term())
-                .max()
-                .orElse(0);
-        List<Greeting> leaders = answers.stream()
-                .filter(answer -> answer.status().leads() && answer.status().term() == term)
-                .filter(answer -> !answer.status().changesMembers())
-                .toList();
-        return (leaders.isEmpty() ? answers : leaders)
-                .stream().map(Greeting::standing).toList();
-    }
-
-    private void learn(List<RaftMember> members) {
-        if (!members.isEmpty()) {
-            book.membersAre(members);
-            meetKnownServers();
-        }
     }
 
     /** Replaces the servers of the configuration, which need not include this one. */
     public void listedAre(List<RaftMember> lines) {
         book.listedAre(lines);
-        transport.onLoop(this::meetKnownServers);
-    }
-
-    /** The event loop. A server that waits for its admission must not announce its start. */
-    private void meetKnownServers() {
-        Set<Integer> known = book.addresses().keySet();
-        confirmations.membersAre(known, book.voters());
-        if (isAdmitted && !met.equals(Optional.of(known))) {
-            met = Optional.of(known);
-            introductions.toAll(known);
-        }
     }
 
     /** Returns the host at which the other servers find this one, once one of them has reported it. */
@@ -301,7 +190,7 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
 
     /** Keeps a connection to this leader from now on, or to no server if it is empty or this server. */
     public void follow(OptionalInt leader) {
-        boolean isOther = leader.isPresent() && leader.getAsInt() != identity.server();
+        boolean isOther = leader.isPresent() && leader.getAsInt() != settings.serverId();
         transport.onLoop(() -> {
             link.follow(isOther ? leader : OptionalInt.empty());
             leaderWait.hasLeader(leader.isPresent());
@@ -328,7 +217,7 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
         return link.send(new PeerMessage.Sessions(report));
     }
 
-    /** Requests the {@link PeerHandler#status} of another server, and records its {@link Marks mark}. */
+    /** Requests the {@link PeerHandler#status} of another server, and records its mark. Fails for a server of another ensemble. */
     public CompletionStage<PeerStatus> status(int server) {
         PeerCall call = PeerCall.statusRequest();
         dial(server, PeerMessage.Purpose.PROBE, call);
@@ -336,7 +225,14 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
                 .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .thenApply(status -> PeerStatusCodec.decode(status.array()))
                 .thenApply(status -> {
-                    marks.record(server, status);
+                    if (!admission.accepts(status.clusterId())) {
+                        throw new UncheckedIOException(
+                                new IOException("server " + server + " has the data of another ensemble"));
+                    }
+                    Optional.ofNullable(status.marks().get(settings.serverId()))
+                            .filter(mark ->
+                                    mark > admission.state().record().counters().seenOf(server))
+                            .ifPresent(mark -> transport.blocking(() -> admission.recordMark(server, mark)));
                     return status;
                 });
     }
@@ -381,7 +277,8 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
                         (welcome, status) -> new Greeting(
                                 welcome.standing(), welcome.roster(), PeerStatusCodec.decode(status.array())))
                 .orTimeout(PROBE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .handle((greeting, failure) -> Optional.ofNullable(greeting));
+                .handle((greeting, failure) -> Optional.ofNullable(greeting)
+                        .filter(found -> admission.accepts(found.status().clusterId())));
     }
 
     /**
@@ -418,38 +315,32 @@ public final class PeerChannel implements CheckpointSource, MembershipCallbacks,
     }
 
     private void dial(int server, PeerMessage.Purpose purpose, Conversation conversation) {
-        PeerAddress address = book.addresses().get(server);
-        if (address == null) {
+        Optional<PeerAddress> address = book.addressOf(server);
+        if (address.isEmpty()) {
             transport
                     .loop()
                     .execute(() ->
                             conversation.ended(new IOException("the address of server " + server + " is not known")));
             return;
         }
-        dial(server, address, purpose, conversation);
+        dial(server, address.get(), purpose, conversation);
     }
 
     private void dial(int server, PeerAddress address, PeerMessage.Purpose purpose, Conversation conversation) {
+        // A server with a cluster ID identifies its peer first. Its duplicate could be a server of another ensemble.
+        long previous = admission.clusterId() == ClusterId.NONE ? 0 : Long.MAX_VALUE;
         PeerMessage.Hello hello = new PeerMessage.Hello(
-                identity.cluster(), identity.server(), identity.incarnation(), identity.previousIncarnation(), purpose);
+                settings.cluster(), settings.serverId(), admission.incarnation(), previous, purpose);
         transport.connect(address, new Initiator(hello, server, conversation, acceptance), conversation::ended);
     }
 
     /** The leader gets no writes of this start before it has confirmed it. */
     private void dialLeader(int leader, Conversation conversation) {
-        if (confirmations.has(leader)) {
+        if (admission.state().trusted().contains(leader)) {
             dial(leader, PeerMessage.Purpose.JOIN, conversation);
-            return;
+        } else {
+            transport.loop().execute(() -> conversation.ended(new IOException("it has not confirmed this start")));
         }
-        CompletableFuture<Void> unused = confirmations
-                .ask(leader)
-                .whenComplete((done, failure) -> transport.onLoop(() -> {
-                    if (failure == null) {
-                        dial(leader, PeerMessage.Purpose.JOIN, conversation);
-                    } else {
-                        conversation.ended(failure.getCause());
-                    }
-                }));
     }
 
     @Override

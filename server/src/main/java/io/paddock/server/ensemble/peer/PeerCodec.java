@@ -35,6 +35,8 @@ final class PeerCodec {
             case SESSION_REPORT -> encodeReport(((PeerMessage.Sessions) message).report(), out);
             case STATUS_REPLY ->
                 out.writeBytes(((PeerMessage.StatusReply) message).bytes().array());
+            case INVITATION ->
+                out.writeBytes(((PeerMessage.Invitation) message).bytes().array());
             case QUESTION ->
                 out.writeBytes(((PeerMessage.Question) message).bytes().array());
             case CHANGE_REQUEST ->
@@ -141,6 +143,7 @@ final class PeerCodec {
             case SNAPSHOT_FILE_END ->
                 new PeerMessage.SnapshotFileEnd(need(in, Integer.BYTES).readInt());
             case SNAPSHOT_ACK -> new PeerMessage.SnapshotAck();
+            case INVITATION -> new PeerMessage.Invitation(readRest(in));
             case QUESTION -> new PeerMessage.Question(readRest(in));
             case CHANGE_REQUEST -> new PeerMessage.ChangeRequest(readRest(in));
             case CHANGE_REPLY -> new PeerMessage.ChangeReply(readRest(in));

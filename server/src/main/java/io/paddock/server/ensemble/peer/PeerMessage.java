@@ -29,7 +29,8 @@ sealed interface PeerMessage {
         SNAPSHOT_ACK(16),
         CHANGE_REQUEST(17),
         CHANGE_REPLY(18),
-        QUESTION(19);
+        QUESTION(19),
+        INVITATION(20);
 
         private final int code;
 
@@ -58,7 +59,8 @@ sealed interface PeerMessage {
      * @param cluster the name of the sender's ensemble
      * @param server the id of the sender
      * @param incarnation the incarnation of this start
-     * @param previousIncarnation the incarnation of the previous start according to its disk, or 0
+     * @param previousIncarnation below the last incarnation that the receiver has seen, it asks the receiver to look for
+     *     a running server with this id. A join always does
      * @param purpose the reason for the connection
      */
     record Hello(String cluster, int server, long incarnation, long previousIncarnation, Purpose purpose)
@@ -235,6 +237,14 @@ sealed interface PeerMessage {
         @Override
         public Kind kind() {
             return Kind.SNAPSHOT_ACK;
+        }
+    }
+
+    /** The answer that a leader would give to a probe, for a member that may not know its address. It gets no reply. */
+    record Invitation(Bytes bytes) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.INVITATION;
         }
     }
 }

@@ -1,14 +1,14 @@
 package io.paddock.server.ensemble.peer;
 
-import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftRole;
-import io.paddock.raft.RaftStatus;
-import java.util.List;
+import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.ServerReport;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The report of a server about its data and its part in Raft, as part of its {@link PeerStatus}.
+ * The summary of a server's data and its part in Raft that every release reports, as part of its {@link PeerStatus}.
  *
  * @param phase how far it takes part
  * @param isLost whether it has lost data and not caught up yet
@@ -35,29 +35,23 @@ public record PeerReport(
         voters = Set.copyOf(voters);
     }
 
-    /** Returns the report of a server that has not started Raft. */
-    public static PeerReport starting(IdentityMarker identity, boolean hasLog) {
+    /**
+     * Returns the summary of this server's own report.
+     *
+     * @param role empty unless Raft runs
+     * @param damage the corruption of its store, if any
+     */
+    public static PeerReport of(Admission admission, Optional<RaftRole> role, Optional<String> damage) {
+        ServerReport own = admission.report();
         return new PeerReport(
-                Phase.STARTING,
-                identity.loss().isPresent(),
-                false,
-                hasLog,
-                0,
-                Set.of(),
-                identity.history().get());
-    }
-
-    /** Returns the report of a server that runs Raft. */
-    public static PeerReport running(
-            IdentityMarker identity, RaftStatus status, List<RaftMember> members, Optional<String> damage) {
-        return new PeerReport(
-                status.role() == RaftRole.LEADER ? Phase.LEADING : Phase.RUNNING,
-                identity.loss().isPresent(),
+                role.map(running -> running == RaftRole.LEADER ? Phase.LEADING : Phase.RUNNING)
+                        .orElse(Phase.STARTING),
+                admission.isLost(),
                 damage.isPresent(),
-                status.lastIndex() >= 0,
-                status.term(),
-                RaftMember.voters(members),
-                identity.history().get());
+                own.hasLog(),
+                role.isPresent() ? own.term() : 0,
+                role.isPresent() ? own.membership().quorum().current() : Set.of(),
+                ClusterId.isNamed(own.clusterId()) ? own.clusterId() : ClusterId.NONE);
     }
 
     /** Returns the report of a server of an earlier release that is starting, from its answer to the hello. */

@@ -21,7 +21,6 @@ import java.util.Set;
  * @param roster who belongs to the ensemble by this server's configuration, see {@link RaftMember#roster}; empty where clients change the members
  * @param frameBytesMax the longest message
  * @param silenceMs a connection on which nothing came for so long is given up
- * @param timeoutMs how long a new server waits for the rest once a majority of the ensemble has answered
  * @param tls mutual TLS, if any
  * @param proof how servers authenticate in addition to that
  * @param moved addresses that are not as the log has them
@@ -37,7 +36,7 @@ public record PeerSettings(
         String roster,
         int frameBytesMax,
         long silenceMs,
-        long timeoutMs,
+
         Optional<PeerTls> tls,
         PeerProof proof,
         MovedAddresses moved) {

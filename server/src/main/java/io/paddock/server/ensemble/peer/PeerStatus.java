@@ -1,5 +1,7 @@
 package io.paddock.server.ensemble.peer;
 
+import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.request.state.DigestHistory.Sample;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +16,11 @@ import java.util.OptionalLong;
  * @param report its data and its part in Raft; earlier releases report none while they start
  * @param digests of its state after recent entries
  * @param figures for operators, by name. Values are {@code Long} or {@code String}
- * @param marks the {@link Marks mark} that each other server may record, by its id
+ * @param marks the mark that each other server may record, by its id
  * @param clockMs its clock, in ms since 1970
  * @param presence whether the others can rely on it; only running servers of 0.3.0 and later report that
  * @param askerHost the host at which it finds the server that asks
+ * @param answer for the admission of that server; from 0.4.0 on
  */
 public record PeerStatus(
         Optional<Release> release,
@@ -27,7 +30,8 @@ public record PeerStatus(
         Map<Integer, Long> marks,
         OptionalLong clockMs,
         Optional<Presence> presence,
-        Optional<String> askerHost) {
+        Optional<String> askerHost,
+        Optional<PeerAnswer> answer) {
 
     public PeerStatus {
         digests = List.copyOf(digests);
@@ -43,12 +47,19 @@ public record PeerStatus(
             Map<String, Object> figures,
             Map<Integer, Long> marks,
             OptionalLong clockMs) {
-        this(release, report, digests, figures, marks, clockMs, Optional.empty(), Optional.empty());
+        this(release, report, digests, figures, marks, clockMs, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Returns the server's newest term, or 0 while it starts. */
     public long term() {
         return report.map(PeerReport::term).orElse(0L);
+    }
+
+    /** Returns the server's cluster ID, see {@link ClusterId}. */
+    public long clusterId() {
+        return answer.map(found -> found.report().clusterId())
+                .or(() -> report.map(PeerReport::history))
+                .orElse(ClusterId.NONE);
     }
 
     /** Returns whether the server considers itself the leader of its term. */
@@ -73,7 +84,7 @@ public record PeerStatus(
     }
 
     /** Returns the status for a server that this one finds at {@code host}. */
-    PeerStatus forAskerAt(Optional<String> host) {
-        return new PeerStatus(release, report, digests, figures, marks, clockMs, presence, host);
+    PeerStatus forAskerAt(Optional<String> host, PeerAnswer toAsker) {
+        return new PeerStatus(release, report, digests, figures, marks, clockMs, presence, host, Optional.of(toAsker));
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.peer;
 
+import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.peer.PeerReport.Phase;
 import io.paddock.server.request.state.DigestHistory.Sample;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,7 @@ public final class PeerStatusCodec {
     private static final Pattern CLOCK = line("clock (\\d{1,18})$");
     private static final Pattern PRESENCE =
             line("ready=(\\w+) intent=(STAYING|WAITING|LEAVING) changing=(\\w+) committed=(-?\\d{1,18})");
+    private static final Pattern ANSWER = line("admission (.*)$");
     private static final Pattern ASKER_HOST = line("your-host (\\S{1,255})$");
     /** How running servers of 0.1.0 and 0.2.0 begin their status. Neither needs this line from later releases. */
     private static final Pattern EARLIER =
@@ -65,6 +67,7 @@ public final class PeerStatusCodec {
                 .ifPresent(presence -> lines.add("ready=" + presence.isReady() + " intent=" + presence.intent()
                         + " changing=" + presence.changesMembers() + " committed=" + presence.committedIndex()));
         status.askerHost().ifPresent(host -> lines.add("your-host " + host));
+        status.answer().ifPresent(answer -> answer.encode().lines().forEach(line -> lines.add("admission " + line)));
         return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -101,7 +104,11 @@ public final class PeerStatusCodec {
                 all(PRESENCE, text).map(PeerStatusCodec::presence).findFirst();
         Optional<String> askerHost =
                 all(ASKER_HOST, text).map(line -> line.group(1)).findFirst();
-        return new PeerStatus(release, report, digests, figures, marks, clockMs, presence, askerHost);
+        Optional<PeerAnswer> answer = all(ANSWER, text)
+                .map(line -> line.group(1))
+                .reduce((lines, line) -> lines + "\n" + line)
+                .map(PeerAnswer::decode);
+        return new PeerStatus(release, report, digests, figures, marks, clockMs, presence, askerHost, answer);
     }
 
     private static Presence presence(MatchResult line) {

@@ -4,6 +4,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleText;
+import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.peer.PeerChannel.Greeting;
 import io.paddock.server.ensemble.peer.Presence;
@@ -140,7 +141,7 @@ public final class ListedMembers {
     private boolean hasOwnHistory(Greeting greeting) {
         return greeting.status()
                 .report()
-                .filter(report -> peers.history().isIdentifiedBy(report.history()))
+                .filter(report -> ClusterId.isNamed(report.history()) && report.history() == peers.clusterId())
                 .isPresent();
     }
 

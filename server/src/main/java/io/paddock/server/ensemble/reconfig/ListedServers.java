@@ -162,7 +162,7 @@ public final class ListedServers {
     }
 
     /** Returns the members with their current addresses. */
-    List<RaftMember> current(List<RaftMember> remembered) {
+    public List<RaftMember> current(List<RaftMember> remembered) {
         return remembered.stream().map(this::current).toList();
     }
 

@@ -43,11 +43,6 @@ record DamagedFiles(DataDirectory data, Space space) {
         return new Note(data.root().resolve(NOTE));
     }
 
-    /** Exists from the discovery of a corrupt log until it is set aside. */
-    Note logNote() {
-        return new Note(data.root().resolve("log-is-damaged"));
-    }
-
     /** Exists from the replacement of the store until this server has caught up. */
     Note behindNote() {
         return new Note(data.root().resolve("store-is-behind"));
@@ -98,13 +93,22 @@ record DamagedFiles(DataDirectory data, Space space) {
         resume();
     }
 
+    /** Moves only the log into the directory. It may have entries that the store lacks, so it is never superseded. */
+    void setAsideLog() throws IOException {
+        begin();
+        supersededNote().delete();
+        setAside(data.log());
+        PrivateFiles.claimFolder(data.log());
+        new Note(folder().resolve(NOTE)).write("the store has continued without this log");
+    }
+
     /** Completes a {@link #setAsideAll} that a crash has interrupted. */
     void resume() throws IOException {
         if (!lastEntryNote().exists() || isComplete()) {
             return;
         }
         if (!storeNote().exists()) {
-            storeNote().write(logNote().read().orElse("the log of this store is lost"));
+            storeNote().write("the log of this store is lost");
         }
         for (Path path : List.of(data.log(), data.checkpoints(), data.store(data.newestStore()))) {
             setAside(path);
@@ -112,7 +116,6 @@ record DamagedFiles(DataDirectory data, Space space) {
         }
         DurableFiles.deleteTree(data.changes());
         DurableFiles.deleteTree(replacement());
-        logNote().delete();
         complete();
     }
 

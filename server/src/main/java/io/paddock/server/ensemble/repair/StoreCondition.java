@@ -11,7 +11,9 @@ import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.ratis.StoredLog;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Membership;
-import io.paddock.server.ensemble.peer.IdentityMarker;
+import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.RecordFile;
+import io.paddock.server.ensemble.admission.ServerRecord;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.reconfig.RaftMembers;
 import io.paddock.server.ensemble.replica.StateOpener;
@@ -37,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Provides the store at a start, and knows whether it is corrupt. See docs/decisions/0015-damaged-stores.md.
  *
- * <p>The thread that starts the server calls {@link #open}, then admission decides, perhaps for {@link #setAsideAll}, and then
+ * <p>The thread that starts the server calls {@link #open}, then admission decides, perhaps for {@link #setAside}, and then
  * {@link #state} returns the store for Raft. The methods that are used afterwards are thread-safe.
  */
 public final class StoreCondition implements Membership.OwnData {
@@ -84,7 +86,6 @@ public final class StoreCondition implements Membership.OwnData {
         isNew = isFounder;
         files.resume();
         files.deleteIfSpaceIsShort();
-        isLogDamaged = files.logNote().exists();
         SnapshotFiles snapshots = SnapshotFiles.open(data.checkpoints());
         Optional<String> found = openAndCheck(opener, snapshots);
         if (found.isPresent()) {
@@ -136,7 +137,7 @@ public final class StoreCondition implements Membership.OwnData {
 
     /** Returns false if the files on this disk are not enough. */
     private boolean tryRebuild(StateOpener opener, StoreRebuild rebuild) throws IOException {
-        if (isLogDamaged || !log.exists()) {
+        if (!log.exists()) {
             return false;
         }
         long needed;
@@ -196,15 +197,26 @@ public final class StoreCondition implements Membership.OwnData {
     }
 
     @Override
+    public long clusterId() {
+        return opened.map(state -> Membership.clusterIdOf(state.machine())).orElse(ClusterId.NONE);
+    }
+
+    @Override
     public boolean isLogDamaged() {
         return isLogDamaged;
     }
 
-    /**
-     * Sets aside log, checkpoints and store, so that {@link #state} is empty. Term and vote go with the log: record the loss
-     * first, and call this only when a leader has all data. It may be repeated, also after a crash.
-     */
-    public void setAsideAll(SnapshotFiles snapshots) throws IOException {
+    /** Moves the files that a task of the admission names out of the way. It may be repeated, also after a crash. */
+    public void setAside(ServerRecord.Task task, SnapshotFiles snapshots) throws IOException {
+        boolean hasStore = damage.isPresent() || Math.max(appliedIndex(), snapshots.newestIndex()) >= 0;
+        if (damage.isPresent() || (task == ServerRecord.Task.SET_ASIDE_ALL && (hasStore || log.exists()))) {
+            setAsideAll(snapshots);
+        } else if (DurableFiles.exists(log.directory())) {
+            files.setAsideLog();
+        }
+    }
+
+    private void setAsideAll(SnapshotFiles snapshots) throws IOException {
         long lastEntry = Math.max(appliedIndex(), snapshots.newestIndex());
         close();
         files.setAsideAll(lastEntry);
@@ -256,7 +268,6 @@ public final class StoreCondition implements Membership.OwnData {
         if (isAlone() && members.stream().allMatch(member -> member.id() == membership.id())) {
             throw needsBackup();
         }
-        membership.peers().membersRemembered(log.members());
         long needed = log.exists()
                 ? log.verify(snapshots, appliedIndex())
                 : Math.max(appliedIndex(), snapshots.newestIndex());
@@ -307,7 +318,7 @@ public final class StoreCondition implements Membership.OwnData {
     }
 
     /**
-     * Notes for the next start that the log is corrupt, see {@link #isLogDamaged}.
+     * Reports that the log is corrupt, see {@link #isLogDamaged}.
      *
      * @throws IOException if no other server has its data
      */
@@ -316,7 +327,6 @@ public final class StoreCondition implements Membership.OwnData {
             throw new IOException(damaged.getMessage() + ". " + restoreAdvice(), damaged);
         }
         LOG.error("the store of this server is damaged: {}", damaged.getMessage());
-        files.logNote().write(damaged.getMessage());
         isLogDamaged = true;
     }
 
@@ -344,8 +354,7 @@ public final class StoreCondition implements Membership.OwnData {
 
     private String restoreAdvice() throws IOException {
         Path folder = config.backups().folder();
-        String backup = NewestBackup.in(
-                        folder, IdentityMarker.serverAt(data.root()).orElse(1))
+        String backup = NewestBackup.in(folder, RecordFile.serverAt(data.root()).orElse(1))
                 .map(newest -> "the newest backup, " + newest + ", to a safe place")
                 .orElse("a backup of your own to this machine; there is none in " + folder);
         return "Copy " + backup + ". Then move dataDir and dataLogDir away, start this server, and run '"

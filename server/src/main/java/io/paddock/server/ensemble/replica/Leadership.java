@@ -21,7 +21,7 @@ public final class Leadership {
 
     /** A server's role, as clients see it. */
     public enum Standing {
-        /** This server knows no leader, or cannot reach it. */
+        /** This server knows no leader, cannot reach it, or is held back. */
         ALONE,
         /** Another server leads, and can be reached. */
         FOLLOWING,
@@ -42,6 +42,9 @@ public final class Leadership {
 
     @GuardedBy("this")
     private boolean isReady;
+
+    @GuardedBy("this")
+    private boolean isHeldBack;
 
     private volatile Standing standing = Standing.ALONE;
     private volatile long sinceNanos = System.nanoTime();
@@ -85,6 +88,14 @@ public final class Leadership {
     public synchronized void ready() {
         isReady = true;
         update();
+    }
+
+    /** Sets whether admission keeps this server from serving as a follower: it is no member, or has not caught up. */
+    public synchronized void holdBack(boolean isHeld) {
+        if (isHeld != isHeldBack) {
+            isHeldBack = isHeld;
+            update();
+        }
     }
 
     synchronized void lost() {
@@ -144,6 +155,6 @@ public final class Leadership {
         if (leader.getAsInt() == self) {
             return isReady ? Standing.LEADING : Standing.ALONE;
         }
-        return leader.equals(reached) ? Standing.FOLLOWING : Standing.ALONE;
+        return leader.equals(reached) && !isHeldBack ? Standing.FOLLOWING : Standing.ALONE;
     }
 }

@@ -3,7 +3,6 @@ package io.paddock.server.admin.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.config.ConfigException;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HealthPagesTest {
@@ -24,13 +23,13 @@ class HealthPagesTest {
     }
 
     @Test
-    void aServerThatServesIsNotReadyWhileItCatchesUp() throws ConfigException {
+    void aServerThatIsNotReadyNamesTheReason() {
         HealthPages pages = new HealthPages();
-        pages.serve(new ObservedServer(ObservedServer.STANDALONE));
 
-        pages.holdBackFor(() -> Optional.of("this server is catching up"));
+        pages.explainWith(() -> "this server is catching up");
 
-        assertThat(status(pages, "/ready")).isEqualTo(503);
+        assertThat(pages.page("/ready"))
+                .contains(new Page(503, "text/plain;charset=utf-8", "not ready: this server is catching up\n"));
     }
 
     @Test

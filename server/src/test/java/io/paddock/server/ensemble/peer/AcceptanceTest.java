@@ -2,23 +2,29 @@ package io.paddock.server.ensemble.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.raft.Quorum;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AcceptanceTest {
 
     private final RefusedException refusal = new RefusedException(new OtherVersionException(2).getMessage());
     private final List<String> halts = new ArrayList<>();
-    private final Acceptance acceptance = new Acceptance(() -> 3, (reason, cause) -> halts.add(reason));
+    private final RefusedException sameId =
+            new RefusedException(RefusedException.sameId(1, new PeerAddress("zk1", 3888)));
+    private boolean hasServed;
+    private final Acceptance acceptance =
+            new Acceptance(() -> Quorum.of(Set.of(1, 2, 3)), () -> hasServed, (reason, cause) -> halts.add(reason));
 
     @Test
     void aServerExitsOnceAMajorityHasRefusedItsRelease() {
-        acceptance.refused(2, refusal);
-        acceptance.refused(2, refusal);
+        acceptance.refused(2, PeerMessage.Purpose.PROBE, refusal);
+        acceptance.refused(2, PeerMessage.Purpose.PROBE, refusal);
         assertThat(halts).isEmpty();
 
-        acceptance.refused(3, refusal);
+        acceptance.refused(3, PeerMessage.Purpose.PROBE, refusal);
 
         assertThat(halts).containsExactly("this release is too old or too new for the ensemble");
     }
@@ -27,8 +33,27 @@ class AcceptanceTest {
     void serversOfAnotherReleaseDoNotStopAnActiveMember() {
         acceptance.welcomed();
 
-        acceptance.refused(2, refusal);
-        acceptance.refused(3, refusal);
+        acceptance.refused(2, PeerMessage.Purpose.PROBE, refusal);
+        acceptance.refused(3, PeerMessage.Purpose.PROBE, refusal);
+
+        assertThat(halts).isEmpty();
+    }
+
+    @Test
+    void oneUnidentifiedServerCannotStopAStartingOne() {
+        acceptance.refused(2, PeerMessage.Purpose.PROBE, sameId);
+        assertThat(halts).isEmpty();
+
+        acceptance.refused(2, PeerMessage.Purpose.JOIN, sameId);
+        assertThat(halts).containsExactly("two servers have the same id");
+    }
+
+    @Test
+    void noRefusalStopsAServerThatHasServed() {
+        hasServed = true;
+
+        acceptance.refused(2, PeerMessage.Purpose.JOIN, sameId);
+        acceptance.refused(3, PeerMessage.Purpose.JOIN, sameId);
 
         assertThat(halts).isEmpty();
     }

@@ -94,7 +94,7 @@ class PeerAuthenticationTest {
     }
 
     private TestPeer start(int id, PeerProof proof) throws IOException {
-        return TestPeer.start(TestPeer.settings(id, "test", addresses, proof), folder, System.currentTimeMillis());
+        return TestPeer.start(TestPeer.settings(id, "test", addresses, proof), folder);
     }
 
     private static PeerProof proof(PeerAuthSettings settings) throws IOException {

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.raft.Wait;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +30,7 @@ class PeerChannelTest {
     @Test
     void batchesArriveInTheOrderInWhichTheyWereSent() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
-                TestPeer follower = TestPeer.start(2, all, directory)) {
+                TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
             follow(follower, 1);
 
             List<String> expected = new ArrayList<>();
@@ -45,7 +47,7 @@ class PeerChannelTest {
     @Test
     void aLargeBatchArrives() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
-                TestPeer follower = TestPeer.start(2, all, directory)) {
+                TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
             follow(follower, 1);
             String large = "x".repeat(20_000_000);
 
@@ -59,7 +61,7 @@ class PeerChannelTest {
     @Test
     void theSenderIsNotifiedWhenABatchReachesAServerThatDoesNotLead() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
-                TestPeer follower = TestPeer.start(2, all, directory)) {
+                TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
             leader.leads(false);
             follow(follower, 1);
 
@@ -71,14 +73,14 @@ class PeerChannelTest {
 
     @Test
     void withoutALeaderNothingIsSent() throws IOException {
-        try (TestPeer follower = TestPeer.start(2, all, directory)) {
+        try (TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
             assertThat(follower.channel().send(bytes("a"))).isFalse();
         }
     }
 
     @Test
     void theChannelReconnectsWhenTheLeaderReturns() throws IOException {
-        try (TestPeer follower = TestPeer.start(2, all, directory)) {
+        try (TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
             try (TestPeer leader = TestPeer.start(1, all, directory)) {
                 follow(follower, 1);
                 assertThat(leader.halts()).isEmpty();
@@ -98,7 +100,7 @@ class PeerChannelTest {
         try (TestPeer one = TestPeer.start(1, all, directory);
                 TestPeer two = TestPeer.start(2, all, directory);
                 TestPeer three = TestPeer.start(3, all, directory)) {
-            follow(two, 1);
+            follow(two.admitted(), 1);
 
             follow(two, 3);
             two.channel().send(bytes("a"));
@@ -112,7 +114,7 @@ class PeerChannelTest {
     @Test
     void sessionReportsAndStatusRequestsArrive() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
-                TestPeer follower = TestPeer.start(2, all, directory)) {
+                TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
             follow(follower, 1);
             SessionReport report = new SessionReport(4, List.of(new SessionReport.Heard(17, 1)));
 
@@ -120,7 +122,9 @@ class PeerChannelTest {
 
             Wait.until("the report", () -> leader.events().contains("report 2 " + report));
             assertThat(follower.channel().status(1).toCompletableFuture().join())
-                    .isEqualTo(leader.status().forAskerAt(Optional.of("127.0.0.1")));
+                    .isEqualTo(leader.status()
+                            .forAskerAt(
+                                    Optional.of("127.0.0.1"), leader.admission().answer(2)));
             assertThat(follower.channel()
                             .ask(1, bytes("why"))
                             .toCompletableFuture()
@@ -132,7 +136,7 @@ class PeerChannelTest {
     @Test
     void aRequestToChangeMembersIsAnswered() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
-                TestPeer follower = TestPeer.start(2, all, directory)) {
+                TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
             byte[] answer = follower.channel()
                     .requestChange(1, bytes("please"))
                     .toCompletableFuture()
@@ -162,25 +166,64 @@ class PeerChannelTest {
                 .isPresent();
     }
 
+    /** A copy of a machine has its record too. */
     @Test
-    void aServerCountsAsRemovedWhenTheOthersReportThat() throws IOException {
-        try (TestPeer one = TestPeer.start(1, all, directory);
-                TestPeer two = TestPeer.start(2, all, directory);
-                TestPeer three = TestPeer.start(3, all, directory)) {
-            assertThat(three.channel().confirmsRemoval()).isFalse();
-            one.standing(Standing.STRANGER);
-            assertThat(three.channel().confirmsRemoval()).isTrue();
-            assertThat(three.channel().confirmsMembership()).isFalse();
-            two.standing(Standing.MEMBER);
-            assertThat(three.channel().confirmsMembership()).isTrue();
-            assertThat(three.channel().confirmsRemoval()).isFalse();
+    void aCopyOfARunningServerStopsAndTheOriginalKeepsRunning() throws IOException {
+        try (TestPeer one = TestPeer.start(1, all, directory).admitted();
+                TestPeer two = TestPeer.start(2, all, directory).admitted();
+                TestPeer three = TestPeer.start(3, all, directory).admitted()) {
+            Wait.until(
+                    "the confirmations", () -> two.admission().state().trusted().size() == 2);
+            Path copy = Files.createDirectories(directory.resolve("copy/server2"));
+            Files.copy(directory.resolve("server2/identity"), copy.resolve("identity"));
+            Map<Integer, PeerAddress> others = new HashMap<>(all);
+            others.put(2, TestPeer.addresses(1).get(1));
+
+            try (TestPeer second =
+                    TestPeer.start(2, others, directory.resolve("copy")).admitted()) {
+                Wait.until("the stop", () -> !second.halts().isEmpty());
+
+                assertThat(second.halts().get(0))
+                        .contains("another server with id 2 runs at 127.0.0.1:"
+                                + all.get(2).port());
+            }
+            assertThat(List.of(one.halts(), two.halts(), three.halts())).allMatch(List::isEmpty);
+        }
+    }
+
+    @Test
+    void aCopyFromEarlierInAStartIsRecognisedByItsMark() throws IOException {
+        Path record = directory.resolve("server2/identity");
+        try (TestPeer one = TestPeer.start(1, all, directory).admitted()) {
+            byte[] copy;
+            try (TestPeer two = TestPeer.start(2, all, directory).admitted()) {
+                Wait.until(
+                        "the confirmations",
+                        () -> two.admission().state().trusted().contains(1)
+                                && one.admission().state().trusted().contains(2));
+                copy = Files.readAllBytes(record);
+                two.admission().raiseMarks();
+                one.channel().status(2).toCompletableFuture().join();
+                Wait.until(
+                        "the mark",
+                        () -> one.admission().state().record().counters().seenOf(2)
+                                > two.admission().incarnation());
+            }
+            Files.write(record, copy);
+
+            try (TestPeer restored = TestPeer.start(2, all, directory).admitted()) {
+                Wait.until("the loss", () -> restored.admission().isLost());
+
+                assertThat(restored.admission().state().record().loss())
+                        .contains("server 1 has seen a later start of it");
+            }
         }
     }
 
     @Test
     void aServerOfAnotherEnsembleIsRefused() throws IOException {
         try (TestPeer one = TestPeer.start(1, all, directory);
-                TestPeer stranger = TestPeer.start(TestPeer.settings(2, "other", all), directory, 1)) {
+                TestPeer stranger = TestPeer.start(TestPeer.settings(2, "other", all), directory)) {
             assertThatThrownBy(() ->
                             stranger.channel().status(1).toCompletableFuture().join())
                     .hasMessageContaining("this is the ensemble test, not other");
@@ -192,7 +235,7 @@ class PeerChannelTest {
     void aServerAtTheAddressOfAnotherIsReportedAndNotUsed() throws IOException {
         Map<Integer, PeerAddress> mixedUp = Map.of(1, all.get(3), 2, all.get(2), 3, all.get(1));
         try (TestPeer three = TestPeer.start(3, all, directory);
-                TestPeer two = TestPeer.start(TestPeer.settings(2, "test", mixedUp), directory, 1)) {
+                TestPeer two = TestPeer.start(TestPeer.settings(2, "test", mixedUp), directory)) {
             assertThatThrownBy(
                             () -> two.channel().status(1).toCompletableFuture().join())
                     .hasMessageContaining("expected server 1 but found server 3");
@@ -219,7 +262,9 @@ class PeerChannelTest {
             }
 
             assertThat(two.channel().status(1).toCompletableFuture().join())
-                    .isEqualTo(one.status().forAskerAt(Optional.of("127.0.0.1")));
+                    .isEqualTo(one.status()
+                            .forAskerAt(
+                                    Optional.of("127.0.0.1"), one.admission().answer(2)));
 
             // The first one is closed already, not after the time-out for silence.
             silent.get(0).setSoTimeout(1_000);

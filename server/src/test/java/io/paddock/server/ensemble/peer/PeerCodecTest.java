@@ -46,7 +46,8 @@ class PeerCodecTest {
             new PeerMessage.SnapshotAck(),
             new PeerMessage.ChangeRequest(Bytes.of(new byte[] {7, 8})),
             new PeerMessage.ChangeReply(Bytes.of(new byte[] {9})),
-            new PeerMessage.Question(Bytes.of(new byte[] {10})));
+            new PeerMessage.Question(Bytes.of(new byte[] {10})),
+            new PeerMessage.Invitation(Bytes.of(new byte[] {11})));
 
     @Test
     void everyKindIsCovered() {

@@ -24,7 +24,8 @@ final class PeerStatusCodecTest {
             Map.of(2, 1798113500007L),
             OptionalLong.of(1798113600000L),
             Optional.of(new Presence(true, Presence.Intent.WAITING, false, 12)),
-            Optional.of("zk2.example.org"));
+            Optional.of("zk2.example.org"),
+            Optional.empty());
 
     private static final String GOLDEN = """
             release=0.3.0 format=4

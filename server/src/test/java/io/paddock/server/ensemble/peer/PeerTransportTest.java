@@ -133,7 +133,6 @@ class PeerTransportTest {
                 "",
                 PeerSettings.FRAME_BYTES_MAX,
                 10_000,
-                500,
                 Optional.of(tls),
                 PeerProof.NONE,
                 MovedAddresses.NONE);

@@ -5,12 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerProof;
+import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
-import io.paddock.raft.StartMode;
+import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.ensemble.admission.AdmissionSettings;
+import io.paddock.server.ensemble.admission.LocalFacts;
+import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.process.EventLoops;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A real peer channel on a free port, whose handler writes down what comes. */
-final class TestPeer implements PeerHandler, AutoCloseable {
+final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
 
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final List<String> halts = new CopyOnWriteArrayList<>();
@@ -29,23 +34,44 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     private final SnapshotFiles snapshots;
     private final EventLoops loops = EventLoops.start(1);
     private final PeerChannel channel;
-    private final IdentityMarker identity;
-    private volatile Optional<PeerReport> report = Optional.empty();
+    private final Admission admission;
+    private final AdmissionSettings admissionSettings;
     private volatile boolean leads = true;
     private volatile Standing standing = Standing.UNDECIDED;
 
-    private TestPeer(PeerSettings settings, Path directory, SnapshotFiles snapshots, long nowMs) throws IOException {
+    private TestPeer(PeerSettings settings, Path directory, SnapshotFiles snapshots) throws IOException {
         this.snapshots = snapshots;
-        identity = IdentityMarker.open(directory, settings.cluster(), settings.serverId(), nowMs);
-        channel = new PeerChannel(
-                settings,
-                identity,
-                directory,
-                snapshots,
-                this,
-                loops,
-                (reason, cause) -> halts.add(reason + ": " + cause),
-                reason -> halts.add("restart: " + reason));
+        List<RaftMember> lines = new ArrayList<>();
+        settings.others()
+                .forEach((id, address) -> lines.add(new RaftMember(id, address.host(), 1, address.port(), false, "")));
+        lines.add(new RaftMember(settings.serverId(), "127.0.0.1", 1, settings.port(), false, ""));
+        admissionSettings =
+                new AdmissionSettings(settings.serverId(), lines, Set.of(AdmissionSettings.Option.MIGRATED));
+        admission = new Admission(
+                new RecordFile(directory, directory, settings.cluster(), settings.serverId()),
+                LocalFacts.Disk.EMPTY,
+                this);
+        channel = new PeerChannel(settings, admission, snapshots, this, loops, this::halt);
+    }
+
+    @Override
+    public AdmissionSettings settings() {
+        return admissionSettings;
+    }
+
+    @Override
+    public List<RaftMember> current(List<RaftMember> members) {
+        return members;
+    }
+
+    @Override
+    public void restart(String reason) {
+        halts.add("restart: " + reason);
+    }
+
+    @Override
+    public void halt(String reason, Throwable cause) {
+        halts.add(reason + ": " + cause);
     }
 
     /** Where the servers 1 to {@code count} are. */
@@ -80,32 +106,30 @@ final class TestPeer implements PeerHandler, AutoCloseable {
                 "",
                 PeerSettings.FRAME_BYTES_MAX,
                 10_000,
-                500,
                 Optional.empty(),
                 proof,
                 MovedAddresses.NONE);
     }
 
     static TestPeer start(int id, Map<Integer, PeerAddress> all, Path directory) throws IOException {
-        return start(settings(id, "test", all), directory, System.currentTimeMillis());
+        return start(settings(id, "test", all), directory);
     }
 
-    static TestPeer start(PeerSettings settings, Path directory, long nowMs) throws IOException {
+    static TestPeer start(PeerSettings settings, Path directory) throws IOException {
         Path own = directory.resolve("server" + settings.serverId());
         Files.createDirectories(own);
-        return start(settings, own, SnapshotFiles.open(own.resolve("snapshots")), nowMs);
+        return open(settings, own, SnapshotFiles.open(own.resolve("snapshots")));
     }
 
     /** One that serves the snapshots of somebody else. */
     static TestPeer start(PeerSettings settings, Path directory, SnapshotFiles snapshots) throws IOException {
         Path own = directory.resolve("server" + settings.serverId());
         Files.createDirectories(own);
-        return start(settings, own, snapshots, System.currentTimeMillis());
+        return open(settings, own, snapshots);
     }
 
-    private static TestPeer start(PeerSettings settings, Path own, SnapshotFiles snapshots, long nowMs)
-            throws IOException {
-        TestPeer peer = new TestPeer(settings, own, snapshots, nowMs);
+    private static TestPeer open(PeerSettings settings, Path own, SnapshotFiles snapshots) throws IOException {
+        TestPeer peer = new TestPeer(settings, own, snapshots);
         peer.channel.start();
         return peer;
     }
@@ -114,8 +138,10 @@ final class TestPeer implements PeerHandler, AutoCloseable {
         return channel;
     }
 
-    StartMode admit(boolean hasHistory, boolean allowsWiped) throws IOException, InterruptedException {
-        return channel.admit(hasHistory, new AdmissionRules(allowsWiped, false, false, () -> {}));
+    /** Begins to probe the others, and to announce this start to them. */
+    TestPeer admitted() {
+        admission.start(channel);
+        return this;
     }
 
     SnapshotFiles snapshots() {
@@ -134,19 +160,8 @@ final class TestPeer implements PeerHandler, AutoCloseable {
         leads = does;
     }
 
-    /** From now on it reports that it runs Raft with entries, in an ensemble that lists the server that asks. */
-    void runs(PeerReport.Phase phase, long term) {
-        runs(phase, term, Set.of());
-    }
-
-    /** The same, with the voters that it reports. */
-    void runs(PeerReport.Phase phase, long term, Set<Integer> voters) {
-        standing = Standing.MEMBER;
-        report = Optional.of(new PeerReport(phase, false, false, true, term, voters, 0));
-    }
-
-    IdentityMarker identity() {
-        return identity;
+    Admission admission() {
+        return admission;
     }
 
     void standing(Standing known) {
@@ -204,10 +219,10 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     public PeerStatus status() {
         return new PeerStatus(
                 Optional.empty(),
-                report.or(() -> Optional.of(PeerReport.starting(identity, false))),
+                Optional.of(PeerReport.of(admission, Optional.empty(), Optional.empty())),
                 List.of(),
                 Map.of("health", "fine"),
-                identity.marks(),
+                admission.state().record().counters().marks(),
                 OptionalLong.empty());
     }
 
@@ -218,6 +233,7 @@ final class TestPeer implements PeerHandler, AutoCloseable {
 
     @Override
     public void close() {
+        admission.close();
         channel.close();
         loops.close();
     }

@@ -55,7 +55,6 @@ final class DamagedFilesTest {
 
     @Test
     void theNextStartCompletesAnInterruptedSettingAside() throws IOException {
-        files.logNote().write("corrupt");
         Path obstacle = Files.createFile(data.logRoot().resolve("damaged"));
         assertThatThrownBy(() -> files.setAsideAll(7)).isInstanceOf(IOException.class);
         Files.delete(obstacle);
@@ -65,7 +64,6 @@ final class DamagedFilesTest {
         assertThat(List.of(data.log(), data.checkpoints(), data.store(1)))
                 .allSatisfy(path -> assertThat(path).isEmptyDirectory());
         assertThat(files.folder().resolve("store-1/original")).exists();
-        assertThat(files.logNote().file()).doesNotExist();
         assertThat(files.storeNote().file()).doesNotExist();
     }
 

@@ -80,9 +80,9 @@ final class CarelessOperator {
         long incarnation = Long.parseLong(
                 read(victim.dataFolder().resolve("identity")).replaceAll("(?s).*incarnation=(\\d+).*", "$1"));
         // A running server raises its number, and the others record that as a mark.
-        Pattern line = Pattern.compile("(?m)^(?:server|mark) " + id + " (\\d+)");
+        Pattern line = Pattern.compile("(?m)^seen\\." + id + "=(\\d+)");
         for (int witness : witnesses) {
-            Path seen = server(witness).dataFolder().resolve("seen-servers");
+            Path seen = server(witness).dataFolder().resolve("identity");
             Deadline.in(TIMEOUT)
                     .await(
                             seen + " has this start",

@@ -164,10 +164,8 @@ final class DamagedStoreTest {
                     ensemble.server(ensemble.awaitLeader(FaultTrial.TIMEOUT).id() % 3 + 1);
             Map<String, String> damages = new LinkedHashMap<>();
             damages.put("identity", "");
-            damages.put("seen-servers", "paddock seen servers 1\nserver 1 17x\n");
             damages.put("raft-meta.conf", "damaged");
             damages.put("raft-meta", "term=1x\nvotedFor=1\n");
-            damages.put("votes-after-term", "1x");
             for (Map.Entry<String, String> damage : damages.entrySet()) {
                 createAt(server, "/" + damage.getKey(), data(0));
                 server.stop();

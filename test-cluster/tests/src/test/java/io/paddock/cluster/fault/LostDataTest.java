@@ -80,4 +80,23 @@ final class LostDataTest {
         two.start();
         two.awaitServing(FaultTrial.soon());
     }
+
+    @Test
+    void theNextServerCanBeReplacedAsSoonAsOneReportsItsMode() throws Exception {
+        byte[] large = new byte[500_000];
+        ServerProcess leader = SERVERS.ensemble().awaitLeader(FaultTrial.TIMEOUT);
+        for (int i = 0; i < 30; i++) {
+            createAt(leader, "/large-" + i, large);
+        }
+        SERVERS.ensemble().awaitServing();
+
+        for (ServerProcess server : List.of(SERVERS.ensemble().server(leader.id() % 3 + 1), leader)) {
+            server.kill9();
+            server.wipe();
+            server.start();
+            server.awaitServing(FaultTrial.soon());
+        }
+
+        assertThat(read(leader, "/large-29")).isEqualTo(large);
+    }
 }

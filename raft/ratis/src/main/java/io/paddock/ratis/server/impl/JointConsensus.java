@@ -92,16 +92,13 @@ final class JointConsensus {
     }
 
     /**
-     * The candidate, also if this voter does not know it as a member: the entry that made it one may not be here yet. Its log decides. A server that is no
-     * member itself knows nothing of the members, and refuses strangers.
+     * The candidate, also if this server knows neither it nor itself as a voter: the entries that made them voters may not
+     * be here yet. The candidate's log decides.
      */
     static RaftPeer checkConf(VoteContext vote) {
-        RaftConfigurationImpl members = vote.conf;
-        boolean isStranger = !containsInConf(members, vote.candidateId);
-        if (isStranger && containsInConf(members, vote.impl.getId())) {
-            return RaftPeer.newBuilder().setId(vote.candidateId).build();
-        }
-        return isStranger ? vote.checkConf$ratis() : members.getPeer(vote.candidateId);
+        return containsInConf(vote.conf, vote.candidateId)
+                ? vote.conf.getPeer(vote.candidateId)
+                : RaftPeer.newBuilder().setId(vote.candidateId).build();
     }
 
     /**
@@ -127,11 +124,9 @@ final class JointConsensus {
         return server.requestVote$ratis(phase, candidate, group, term, last, callId);
     }
 
-    /** Whether a leader has begun to send this server its log. One without entries may have lost them, and must not vote. */
+    /** Whether this server has started without being a member. Paddock's guard decides whether it may vote. */
     private static boolean isBeingAdded(RaftServerImpl server) {
-        return server.startComplete.get()
-                && server.lifeCycle.getCurrentState() == LifeCycle.State.STARTING
-                && server.getState().getLastEntry() != null;
+        return server.startComplete.get() && server.lifeCycle.getCurrentState() == LifeCycle.State.STARTING;
     }
 
     private static RequestVoteReplyProto voteWhileAdded(

@@ -170,15 +170,25 @@ public enum PlantedBug {
     ERASED_EVIDENCE(
             "a server with an old copy of its data is accepted at its second start",
             "old-copy",
-            new Edit(Paths.SERVER + "ensemble/peer/IdentityMarker.java", "stored.getProperty(\"loss\", \"\")", "\"\""),
             new Edit(
-                    Paths.SERVER + "ensemble/peer/IdentityMarker.java",
-                    "lastSeen > announced.getOrDefault(other, announcedToAll)",
-                    "lastSeen > previousIncarnation && lastSeen != incarnation")),
+                    Paths.SERVER + "ensemble/admission/RecordFile.java",
+                    "Condition.valueOf(fields.string(\"condition\"))",
+                    "Condition.valueOf(fields.string(\"condition\").replace(\"OUTDATED\", \"SOUND\"))"),
+            new Edit(
+                    Paths.SERVER + "ensemble/admission/RecordFile.java",
+                    "fields.has(\"announced\") ? fields.number(\"announced\") : incarnation",
+                    "incarnation"),
+            new Edit(
+                    Paths.SERVER + "ensemble/admission/RecordFile.java",
+                    "fields.numbers(\"announced\")",
+                    "java.util.Map.of()")),
     MIXED_HISTORIES(
             "servers of different histories join",
             "foreign-data",
-            new Edit(Paths.SERVER + "ensemble/peer/History.java", "if (!differ(own, other)) {", "if (true) {")),
+            new Edit(
+                    Paths.SERVER + "ensemble/admission/ClusterId.java",
+                    "public static long after(long id, long random) {",
+                    "public static long after(long id, long ignored) { long random = 0;")),
     HIDDEN_DAMAGE(
             "a server does not check its store",
             "unread-damage",

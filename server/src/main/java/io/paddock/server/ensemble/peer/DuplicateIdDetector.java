@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  *
  * <p>Thread-safe; may block.
  */
-final class Rivals {
+final class DuplicateIdDetector {
 
     private static final long ANSWER_MS = 2_000;
 
@@ -33,7 +33,7 @@ final class Rivals {
     /** Servers that are being contacted. They contact this server too, and must get a reply at once. */
     private final Set<Integer> sought = ConcurrentHashMap.newKeySet();
 
-    Rivals(Supplier<Map<Integer, PeerAddress>> addresses, Visits visits) {
+    DuplicateIdDetector(Supplier<Map<Integer, PeerAddress>> addresses, Visits visits) {
         this.addresses = addresses;
         this.visits = visits;
     }

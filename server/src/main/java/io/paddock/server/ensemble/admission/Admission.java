@@ -1,0 +1,455 @@
+package io.paddock.server.ensemble.admission;
+
+import io.paddock.raft.LogContent;
+import io.paddock.raft.LogPosition;
+import io.paddock.raft.PeerGuard;
+import io.paddock.raft.PeerState;
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.RaftNode;
+import io.paddock.raft.StartMode;
+import io.paddock.server.ensemble.admission.ServerRecord.Condition;
+import io.paddock.server.ensemble.admission.Step.Action;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Runs {@link AdmissionRule} for one start of a server: gathers facts and answers, stores each record, and then acts. It
+ * has no rules of its own.
+ *
+ * <p>The thread that starts the server calls {@link #start}, {@link #awaitRaft}, {@link #filesAreSetAside} and {@link
+ * #startRaft} in this order. The other methods are thread-safe. Changes of the record are guarded by this and wait for the
+ * disk; readers take no lock.
+ */
+public final class Admission implements PeerGuard, AutoCloseable {
+    /** A leader looks for a member that has not answered for so long. */
+    private static final long MISSING_MS = 1_500;
+
+    private final RecordFile file;
+    private final Host host;
+    private final AdmissionLog log = new AdmissionLog();
+    private final Thread thread = new Thread(this::run, "admission");
+    private final Semaphore wakeups = new Semaphore(0);
+    private final long startMs = System.currentTimeMillis();
+    private final long startNanos = System.nanoTime();
+    private volatile AdmissionState state;
+    private volatile LocalFacts.Disk disk;
+    private volatile Optional<Running> running = Optional.empty();
+    private volatile Optional<Calls> calls = Optional.empty();
+    private volatile Map<Integer, Long> foreign = Map.of();
+    private volatile boolean hasEnded;
+    private ServerRecord stored;
+    private boolean isFenced;
+    private String endReason = "the start was cancelled";
+
+    /** The server around the admission. */
+    public interface Host {
+        /** Returns the current settings. Any thread; must not block. */
+        AdmissionSettings settings();
+
+        /** Returns members of the log with the addresses that they have now. Any thread; must not block. */
+        List<RaftMember> current(List<RaftMember> members);
+
+        /** Starts the server again. Must not block. */
+        void restart(String reason);
+
+        /** Stops the process. */
+        void halt(String reason, Throwable cause);
+    }
+
+    /** The replicated state around a running Raft node. */
+    public interface Replica {
+        /** Returns the cluster ID in the state. Any thread; must not block. */
+        long clusterId();
+
+        /** Called after each step, with whether this server is a member that leads or has caught up. */
+        void serves(boolean isServing);
+
+        /** Stops Raft for good. Called once. */
+        void fence(String reason);
+    }
+
+    private record Running(RaftNode raft, Replica replica) {}
+
+    private record Calls(Probes probes, Contacts contacts) {}
+
+    /**
+     * Reads the record without changing it.
+     *
+     * @throws IOException also if the directory belongs to another server
+     */
+    public Admission(RecordFile file, LocalFacts.Disk disk, Host host) throws IOException {
+        this.file = file;
+        this.disk = disk;
+        this.host = host;
+        stored = file.read();
+        state = AdmissionState.atStart(stored, startMs);
+    }
+
+    /** Begins to ask the other servers. */
+    public void start(PeerNetwork network) {
+        Probes probes = new Probes(network, this::nowMs, wakeups::release);
+        calls = Optional.of(new Calls(probes, new Contacts(network, probes)));
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Returns whether {@link #awaitRaft} may have to wait for other servers. */
+    public boolean mayWait() {
+        return !report().hasLog();
+    }
+
+    /**
+     * Waits until Raft may start, and returns whether it may. The {@link ServerRecord#task} is due then.
+     *
+     * @throws IOException if the server must not start, or has requested a restart
+     */
+    public synchronized boolean awaitRaft(long timeoutMs) throws IOException, InterruptedException {
+        long endMs = nowMs() + timeoutMs;
+        while (!hasEnded && !state.runsRaft() && nowMs() < endMs) {
+            wait(Math.max(1, endMs - nowMs()));
+        }
+        requireActive();
+        return state.runsRaft();
+    }
+
+    private void requireActive() throws IOException {
+        if (hasEnded) {
+            throw new IOException(endReason);
+        }
+    }
+
+    /** Records that the files which this task names are out of the way. */
+    public synchronized void filesAreSetAside(ServerRecord.Task task) throws IOException {
+        requireActive();
+        disk = task == ServerRecord.Task.SET_ASIDE_ALL
+                ? LocalFacts.Disk.EMPTY
+                : new LocalFacts.Disk(LogContent.NONE, 0, disk.store(), disk.clusterId());
+        change(ServerRecord::afterSettingAside);
+    }
+
+    /**
+     * Starts a Raft node that has this object as its guard. If the configuration or the log is that of a standalone server,
+     * also waits for the decision, which takes some seconds at most.
+     *
+     * @throws IOException if Raft or the server cannot start, or it has requested a restart
+     */
+    public void startRaft(RaftNode raft, Replica replica) throws IOException, InterruptedException {
+        ServerRecord record;
+        synchronized (this) {
+            requireActive();
+            record = state.record();
+        }
+        raft.forfeitTermsUpTo(record.termMin());
+        if (record.task() == ServerRecord.Task.FORCE_MEMBERSHIP) {
+            raft.forceMembers(record.membership().servers());
+        }
+        boolean isMember = record.membership().isEmpty() || record.membership().includes(file.server());
+        raft.start(isMember ? StartMode.FOUNDING : StartMode.JOINING);
+        running = Optional.of(new Running(raft, replica));
+        wakeups.release();
+        synchronized (this) {
+            while (!hasEnded && mayRefuse()) {
+                wait();
+            }
+            requireActive();
+        }
+    }
+
+    private boolean mayRefuse() {
+        ServerReport own = report();
+        return host.settings().isStandalone()
+                ? !own.phase().takesPart()
+                : own.phase() == Phase.ASKING
+                        && own.hasLog()
+                        && !state.record().isLearning()
+                        && AdmissionSettings.isStandalone(own.membership().servers());
+    }
+
+    private void run() {
+        try {
+            log.started(state, facts(Optional.empty()));
+            while (!hasEnded) {
+                long pauseMs = round();
+                if (wakeups.tryAcquire(pauseMs, TimeUnit.MILLISECONDS)) {
+                    wakeups.drainPermits();
+                }
+            }
+        } catch (IOException failed) {
+            fail("could not write the identity file of this server", failed);
+        } catch (InterruptedException | RuntimeException | Error failed) {
+            fail("could not decide how this server takes part", failed);
+        }
+    }
+
+    /** A failure before Raft runs is one of the start. */
+    private void fail(String reason, Throwable cause) {
+        if (!hasEnded && (running.isPresent() || !(cause instanceof IOException))) {
+            host.halt(reason, cause);
+        }
+        end(reason + ": " + cause.getMessage());
+    }
+
+    /** Makes one step, and returns the pause before the next. */
+    private long round() throws IOException {
+        Probes.Results results = calls.orElseThrow().probes().results();
+        Optional<RecoveryOrder> order = new OrderFile(file.dataDirectory()).take();
+        AdmissionState before;
+        LocalFacts facts;
+        Step step;
+        synchronized (this) {
+            if (hasEnded) {
+                return 0;
+            }
+            before = state;
+            facts = facts(order);
+            step = AdmissionRule.next(before, facts, results.replies(), results.unreachable());
+            if (step.action() == Action.REFUSE) {
+                end(step.notice());
+                return 0;
+            }
+            commit(step.state());
+            log.stepped(before, step, facts, results.replies());
+            if (step.action() == Action.RESTART) {
+                restart(state.record().loss().orElse("its membership is replaced"));
+            }
+        }
+        foreign = step.foreign().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        peer -> peer,
+                        peer -> results.replies().get(peer).report().clusterId()));
+        boolean isServing = ServerReport.of(step.state(), facts).isServing();
+        running.ifPresent(parts -> act(parts, before, step, isServing));
+        if (step.action() == Action.WAIT || step.action() == Action.RUN) {
+            calls.orElseThrow().contacts().follow(step, facts, results.replies(), missingMembers());
+        }
+        if (!step.state().equals(before)) {
+            return 0;
+        }
+        return isServing ? Contacts.LONG_PAUSE_MS : Contacts.SHORT_PAUSE_MS / 2;
+    }
+
+    private void act(Running parts, AdmissionState before, Step step, boolean isServing) {
+        parts.replica().serves(isServing);
+        if (step.state().phase() != before.phase()) {
+            parts.raft().guardChanged();
+        }
+        if (step.action() == Action.FENCE && !isFenced) {
+            isFenced = true;
+            parts.replica().fence(step.notice());
+        }
+    }
+
+    private Set<Integer> missingMembers() {
+        return running.stream()
+                .flatMap(parts -> parts.raft().status().peers().stream())
+                .filter(peer -> peer.silentMs() > MISSING_MS)
+                .map(PeerState::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private LocalFacts facts(Optional<RecoveryOrder> order) {
+        Optional<Running> parts = running;
+        return new LocalFacts(
+                host.settings(),
+                disk,
+                parts.map(found -> found.replica().clusterId()).orElse(disk.clusterId()),
+                parts.map(found -> found.raft().view(host::current)),
+                order,
+                nowMs(),
+                ThreadLocalRandom.current().nextLong());
+    }
+
+    private long nowMs() {
+        return startMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    /** A new server leaves no file until it has something to remember. */
+    private synchronized void commit(AdmissionState next) throws IOException {
+        ServerRecord record = next.record();
+        boolean isBlank =
+                record.condition() == Condition.NEW && record.counters().seen().isEmpty();
+        if (!record.equals(stored) && !isBlank) {
+            file.write(record);
+            stored = record;
+        }
+        state = next;
+        notifyAll();
+    }
+
+    private synchronized void change(UnaryOperator<ServerRecord> change) throws IOException {
+        if (!hasEnded) {
+            commit(state.with(change.apply(state.record())));
+        }
+    }
+
+    private void changeOrHalt(UnaryOperator<ServerRecord> change) {
+        try {
+            change(change);
+        } catch (IOException failed) {
+            fail("could not write the identity file of this server", failed);
+        }
+    }
+
+    private void restart(String reason) {
+        host.restart(reason);
+        end(reason);
+    }
+
+    private synchronized void end(String reason) {
+        endReason = hasEnded ? endReason : reason;
+        hasEnded = true;
+        notifyAll();
+        wakeups.release();
+    }
+
+    /** Returns the current settings. */
+    public AdmissionSettings settings() {
+        return host.settings();
+    }
+
+    /** Returns the current state. */
+    public AdmissionState state() {
+        return state;
+    }
+
+    /** Returns whether this server may lack entries that it has acknowledged, or has yet to join. */
+    public boolean isLost() {
+        AdmissionState now = state;
+        return now.phase() == Phase.WAITING || now.record().loss().isPresent();
+    }
+
+    /** Returns the incarnation of this start. It does not change once Raft may start. */
+    public long incarnation() {
+        return state.record().counters().incarnation();
+    }
+
+    /** Returns the account that this server gives of itself now. */
+    public ServerReport report() {
+        return ServerReport.of(state, facts(Optional.empty()));
+    }
+
+    /** Returns the cluster ID of each listed server or member that has the data of another ensemble. */
+    public Map<Integer, Long> foreignServers() {
+        return foreign;
+    }
+
+    /** Answers a probe. */
+    public PeerAnswer answer(int asker) {
+        if (calls.filter(open -> open.probes().hasAppeared(asker)).isPresent()) {
+            wakeups.release();
+        }
+        return PeerAnswer.of(state, facts(Optional.empty()), asker);
+    }
+
+    /** Stores the start of a peer that has probed this server. Returns whether it is on disk. */
+    public boolean recordStart(int peer, long incarnation) throws IOException {
+        if (!hasRecorded(peer, incarnation)) {
+            change(record -> record.with(record.counters().withStartOf(peer, incarnation)));
+            calls.ifPresent(open -> open.probes().hasStarted(peer));
+            wakeups.release();
+        }
+        return hasRecorded(peer, incarnation);
+    }
+
+    private boolean hasRecorded(int peer, long incarnation) {
+        return state.record().counters().starts().getOrDefault(peer, 0L) >= incarnation;
+    }
+
+    /** Stores a mark from the status of a peer. */
+    public void recordMark(int peer, long mark) {
+        changeOrHalt(record ->
+                state.trusted().contains(peer) ? record.with(record.counters().withMarkOf(peer, mark)) : record);
+    }
+
+    /** See {@link RollbackCounters#withRaisedMarks}. */
+    public void raiseMarks() {
+        changeOrHalt(record -> record.with(record.counters().withRaisedMarks()));
+    }
+
+    /** Ensures that the next start has an incarnation above {@code newer}. This start must end. */
+    public void prepareStartAbove(long newer) throws IOException {
+        change(record -> record.with(record.counters().restarted(newer)));
+    }
+
+    /** Takes the addresses of a leader that misses this server. */
+    public void invited(PeerAnswer invitation) {
+        calls.ifPresent(open -> open.contacts().invited(invitation.report()));
+        wakeups.release();
+    }
+
+    /** Records that the log is unreadable. Requests a restart if Raft was about to use it. */
+    public synchronized void logIsCorrupt() throws IOException {
+        if (report().hasLog() || state.runsRaft()) {
+            change(record -> record.condition() == Condition.FENCED ? record : record.withCorruptLog());
+        }
+        if (state.runsRaft()) {
+            restart(state.record().reason());
+        }
+    }
+
+    /** Takes this server out of service, now and at every later start. */
+    public void fence(String reason) {
+        changeOrHalt(record -> record.with(Condition.FENCED, reason));
+        wakeups.release();
+    }
+
+    /** Returns where the log of the leader of this term ended when it first reached this server, if it has. */
+    public OptionalLong leaderEnd(long term) {
+        return running.map(parts -> parts.raft().leaderEnd(term)).orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public boolean mayFollow(int leader) {
+        return state.mayFollow(leader);
+    }
+
+    @Override
+    public boolean mayVoteFor(int candidate, LogPosition last) {
+        return state.mayVoteFor(candidate, last);
+    }
+
+    @Override
+    public boolean mayCampaign() {
+        return state.mayCampaign();
+    }
+
+    @Override
+    public boolean mayAskForVote(int voter) {
+        return state.mayAskForVote(voter);
+    }
+
+    @Override
+    public long clusterId() {
+        long recorded = state.record().clusterId();
+        Optional<Running> parts = running;
+        return ClusterId.isNamed(recorded)
+                ? recorded
+                : parts.map(found -> found.replica().clusterId()).orElse(disk.clusterId());
+    }
+
+    @Override
+    public boolean accepts(long clusterId) {
+        return !ClusterId.differ(clusterId(), clusterId);
+    }
+
+    @Override
+    public void raftChanged() {
+        wakeups.release();
+    }
+
+    /** Ends the steps. When it returns, this object writes no file any more. */
+    @Override
+    public void close() {
+        end("the start was cancelled");
+    }
+}

@@ -1,0 +1,129 @@
+package io.paddock.server.ensemble.admission;
+
+import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.admission.ServerRecord.Condition;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Explains the steps of the admission in the log, each once. Owned by the admission thread. */
+final class AdmissionLog {
+    private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+
+    /** Servers that start together need a moment for their election, which is no reason for a warning. */
+    private static final long QUIET_MS = 3_000;
+
+    private final Map<Integer, Long> foreign = new TreeMap<>();
+    private long phaseSinceMs;
+    private String notice = "";
+    private String loss = "";
+
+    void started(AdmissionState state, LocalFacts facts) {
+        phaseSinceMs = facts.nowMs();
+        if (facts.settings().has(AdmissionSettings.Option.ALLOW_WIPED)) {
+            LOG.warn(
+                    "starting as server {} even if it has lost data, because paddock.allowWipedServer is set;"
+                            + " remove that setting now",
+                    facts.self());
+        }
+        if (state.record().condition() == Condition.NEW && !facts.settings().isStandalone()) {
+            LOG.info("this server has no data yet: asking the other servers whether it is new");
+        }
+    }
+
+    void stepped(AdmissionState before, Step step, LocalFacts facts, Map<Integer, ProbeReply> replies) {
+        AdmissionState after = step.state();
+        if (before.phase() != after.phase()) {
+            phaseSinceMs = facts.nowMs();
+            phaseChanged(before, after, facts);
+        }
+        if (after.phase() == Phase.WAITING
+                && after.record().condition() != Condition.NEW
+                && !loss.equals(AdmissionRule.lossOf(after.record()))) {
+            loss = AdmissionRule.lossOf(after.record());
+            LOG.warn("server {} has lost its data: {}", facts.self(), loss);
+        }
+        recordChanged(before.record(), after.record());
+        if (before.bootstrapAtMs() != 0
+                && after.record().condition() == Condition.SOUND
+                && replies.size() + 1 < facts.settings().listed().size()) {
+            LOG.warn(
+                    "starting as a new server, although not all other servers answered; these servers have never seen it: {}",
+                    replies.keySet());
+        }
+        if (facts.order().isPresent()
+                && before.record().clusterId() == after.record().clusterId()
+                && after.record().condition() != Condition.ABANDONED) {
+            LOG.warn("ignoring the recovery order: this server serves, or has changed since the order was given");
+        }
+        if (facts.nowMs() - phaseSinceMs >= QUIET_MS && !step.notice().equals(notice)) {
+            notice = step.notice();
+            waits(after.phase());
+        }
+        long own = ServerReport.of(after, facts).clusterId();
+        step.foreign().forEach(peer -> foundForeign(peer, replies.get(peer).report(), own, after.record()));
+    }
+
+    private static void phaseChanged(AdmissionState before, AdmissionState after, LocalFacts facts) {
+        if (after.phase() == Phase.OUTSIDE && !before.record().isLearning()) {
+            LOG.info("server {} was removed from the ensemble, or not added yet: waiting to be added", facts.self());
+        } else if (!facts.settings().isStandalone()) {
+            LOG.info("server {} is in the phase {}", facts.self(), after.phase());
+        }
+    }
+
+    private void recordChanged(ServerRecord before, ServerRecord after) {
+        if (!after.rollback().equals(before.rollback()) && after.rollback().isPresent()) {
+            LOG.warn(
+                    "the ensemble was rolled back: it continues from the newest log of its voters, which ends at entry"
+                            + " {}; later writes are lost",
+                    after.rollback().get().from().index());
+        }
+        if (!after.branch().equals(before.branch()) && after.branch().isPresent()) {
+            LOG.warn(
+                    "the ensemble continues from the copy of this server, with servers {} and the new cluster ID {}",
+                    RaftMember.roster(after.membership().servers()),
+                    ClusterId.text(after.clusterId()));
+        }
+        if (after.isLearning() && !before.isLearning() && !loss.isEmpty()) {
+            LOG.warn("this server has lost its data: it does not vote until it has caught up with a leader");
+        } else if (before.isLearning() && after.loss().isEmpty()) {
+            LOG.info("this server has caught up: it votes again, after term {}", after.termMin());
+        }
+    }
+
+    private void waits(Phase phase) {
+        if (notice.isEmpty()) {
+            return;
+        }
+        if (phase == Phase.WAITING) {
+            LOG.warn(
+                    "this server waits until the other servers elect a leader without it: {}. If a majority has lost"
+                            + " its data, run 'paddock recover' (docs/troubleshooting.md)",
+                    notice);
+        } else if (phase == Phase.ASKING) {
+            LOG.warn(
+                    "this server does not begin a new ensemble yet, because paddock.newEnsembleNeedsAll is set and {}",
+                    notice);
+        }
+    }
+
+    /** The members of a branch take its ID by themselves. */
+    private void foundForeign(int peer, ServerReport report, long own, ServerRecord record) {
+        boolean isFollowing = record.condition() == Condition.ABANDONED
+                || (record.branch()
+                                .filter(branch -> branch.parent() == report.clusterId())
+                                .isPresent()
+                        && record.membership().includes(peer));
+        if (!isFollowing && !Objects.equals(foreign.put(peer, report.clusterId()), report.clusterId())) {
+            LOG.warn(
+                    "server {} has the data of another ensemble: its history is {}, and that of this server is {}."
+                            + " They cannot join each other; correct its server.N line, or run 'paddock recover'",
+                    peer,
+                    ClusterId.text(report.clusterId()),
+                    ClusterId.text(own));
+        }
+    }
+}
