@@ -96,7 +96,7 @@ public final class PaddockServer implements AutoCloseable {
     private final Replicated replicated;
     private final Listeners listeners;
 
-    /** What a server needs from the program that runs it. */
+    /** The program that runs the server. */
     record Host(FatalHandler fatal, RestartHandler restart, StartListener listener, ServerRun run) {}
 
     /** The open ports for operators, and what the client ports will need. */
