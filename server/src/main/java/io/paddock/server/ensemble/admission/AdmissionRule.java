@@ -162,7 +162,9 @@ public final class AdmissionRule {
     private Step asNewServer() {
         Bootstrap bootstrap = new Bootstrap(settings, survey);
         if (!settings.has(Option.MIGRATED)) {
-            if (bootstrap.isTooLate() || !record.membership().isEmpty()) {
+            if (bootstrap.isTooLate()
+                    || !record.membership().isEmpty()
+                    || (bootstrap.isBlockedByLoss() && recovery().isLossAllowed())) {
                 return recover();
             }
             if (!survey.isComplete()
@@ -370,7 +372,7 @@ public final class AdmissionRule {
                 .map(leader -> survey.report(leader).membership())
                 .orElse(LogMembership.NONE);
         LogMembership newest =
-                own.isServing() ? own.membership() : own.membership().orNewer(ofLeader);
+                facts.isCurrent() ? own.membership() : own.membership().orNewer(ofLeader);
         return !newest.isEmpty() && !newest.includes(settings.self());
     }
 

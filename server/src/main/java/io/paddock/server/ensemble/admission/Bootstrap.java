@@ -27,6 +27,13 @@ record Bootstrap(AdmissionSettings settings, Survey survey) {
                 || (survey.clusterId() == ClusterId.NONE && !survey.foreign().isEmpty());
     }
 
+    /** Returns whether the quorum needs servers that know of their loss, and therefore never bootstrap. */
+    boolean isBlockedByLoss() {
+        return !hasQuorum()
+                && survey.peersWhere(reply -> reply.report().phase() == Phase.WAITING)
+                        .containsAll(unsure());
+    }
+
     /** Returns whether no further answer can come. The ensemble of a single line may have grown by reconfig. */
     boolean isUnanimous() {
         return unsure().isEmpty() && !(settings.listed().size() == 1 && settings.has(Option.RECONFIG));

@@ -34,7 +34,7 @@ final class Contacts {
         this.probes = probes;
     }
 
-    /** A leader misses this server, which may know none of the current members. Any thread. */
+    /** A leader or candidate misses this server, which may know none of the current members. Any thread. */
     void invited(ServerReport leader) {
         invitation = Optional.of(leader);
     }
@@ -68,11 +68,21 @@ final class Contacts {
                 step.state().record().counters());
         if (facts.nowMs() - invitedMs >= LONG_PAUSE_MS) {
             invitedMs = facts.nowMs();
-            missing.stream()
-                    .filter(peer -> replies.containsKey(peer) && !step.foreign().contains(peer))
+            replies.keySet().stream()
+                    .filter(peer -> missing.contains(peer)
+                            || needsVote(own, peer, replies.get(peer).report()))
+                    .filter(peer -> !step.foreign().contains(peer))
                     .filter(peer -> !replies.get(peer).report().membership().includes(facts.self()))
                     .forEach(peer -> network.invite(peer, PeerAnswer.of(step.state(), facts, peer)));
         }
+    }
+
+    /** Without a leader, a voter that has missed a membership change can learn of the new voters only from them. */
+    static boolean needsVote(ServerReport own, int peer, ServerReport ofPeer) {
+        return !own.isServing()
+                && own.membership().hasVoter(peer)
+                && ofPeer.clusterId() == own.clusterId()
+                && ofPeer.last().isBefore(own.last());
     }
 
     /** A server without an ID may be a new one at a reused address, so its own lines count first. */

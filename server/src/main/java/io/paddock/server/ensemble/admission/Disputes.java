@@ -64,7 +64,8 @@ record Disputes(ServerRecord record, Survey survey) {
     private Optional<String> lostInRollback() {
         LogPosition last = survey.own().last();
         return survey.reports()
-                .filter(report -> !report.membership().hasVoter(survey.self()))
+                .filter(report ->
+                        !isVoter(survey.self()) || !report.membership().hasVoter(survey.self()))
                 .flatMap(report -> report.rollback().stream())
                 .filter(rollback -> rollback.hasLost(last))
                 .map(rollback -> "the voters were rolled back to entry "

@@ -75,7 +75,7 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         }
         boolean allHaveLogs =
                 voters.stream().allMatch(voter -> survey.report(voter).hasLog());
-        if (!isLossAllowed() && (!allHaveLogs || facts.settings().isStandalone())) {
+        if (!isLossAllowed() && (!allHaveLogs || facts.settings().isStandalone() || mayHaveGrown())) {
             return Optional.empty();
         }
         int best = bestOf(voters);
@@ -86,6 +86,13 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
                     .edited(draft -> draft.rollback = Optional.of(rollback)));
         }
         return best == survey.self() ? Optional.of(source(survey.membership().servers(), last)) : Optional.empty();
+    }
+
+    /** A single voter without its record may be a learner that has replayed only the start of the ensemble. */
+    private boolean mayHaveGrown() {
+        return voters().size() == 1
+                && record.membership().isEmpty()
+                && facts.settings().has(Option.RECONFIG);
     }
 
     private Set<Integer> voters() {

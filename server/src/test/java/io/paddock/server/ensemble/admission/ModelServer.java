@@ -1,0 +1,282 @@
+package io.paddock.server.ensemble.admission;
+
+import io.paddock.raft.LogContent;
+import io.paddock.raft.LogMembership;
+import io.paddock.raft.LogPosition;
+import io.paddock.raft.RaftView;
+import io.paddock.server.ensemble.admission.ServerRecord.Condition;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** One server of the model: its disk, its memory, and the truth about it. Fields change only inside {@link #edited}. */
+final class ModelServer {
+    /** Each server has its own clock, which counts its starts. So the order of unrelated starts makes no new state. */
+    static final long START_MS = 10_000_000;
+
+    private static final AdmissionState STOPPED = AdmissionState.atStart(ServerRecord.EMPTY, 0);
+
+    final int id;
+    AdmissionSettings settings;
+    int starts;
+    /** Counts the faults of its disk, so that its new entries and cluster IDs differ from lost ones. */
+    int losses;
+
+    ServerRecord stored = ServerRecord.EMPTY;
+    boolean hasRaftFiles;
+    boolean isLogCorrupt;
+    long term;
+    boolean hasVoted;
+    ModelLog log = ModelLog.EMPTY;
+    ModelLog store = ModelLog.EMPTY;
+    LogMembership forced = LogMembership.NONE;
+
+    Status status = Status.DOWN;
+    AdmissionState state = STOPPED;
+    LocalFacts.Disk diskAtStart = LocalFacts.Disk.EMPTY;
+    boolean runsRaft;
+    boolean leads;
+    /** The leader with which it has caught up, or 0. */
+    int currentWith;
+    /** For a leader, the number of entries that each follower has acknowledged. */
+    Map<Integer, Integer> matched = Map.of();
+    /** Answers that its next round uses instead of fresh ones. */
+    Map<Integer, ProbeReply> stale = Map.of();
+
+    Truth truth = Truth.NEW;
+    /** Whether an operator has set an option for the present emergency, as opposed to leaving it in the file. */
+    boolean hasConsent;
+
+    /** All fields, with one object for equal values. So comparisons need not look inside them. */
+    private List<Object> identity = List.of();
+
+    private int hash;
+    private Optional<ServerReport> report = Optional.empty();
+    private final Map<Integer, PeerAnswer> answers = new TreeMap<>();
+
+    enum Status {
+        UP,
+        /** It can start at any time. */
+        DOWN,
+        /** Only an operator starts it. */
+        OFF,
+        /** It belongs to another ensemble, and only answers. */
+        FOREIGN
+    }
+
+    /** Only the oracle reads this. */
+    enum Truth {
+        NEW,
+        WHOLE,
+        /** A fault has changed its disk, and it has not served since. */
+        LOST,
+        /** The same, by an old copy that lacks a promise, and it has not noticed. */
+        OLD_COPY
+    }
+
+    ModelServer(AdmissionSettings settings) {
+        this.id = settings.self();
+        this.settings = settings;
+    }
+
+    ModelServer edited(Consumer<ModelServer> change) {
+        ModelServer next = new ModelServer(settings);
+        next.takeDiskOf(this);
+        next.starts = starts;
+        next.losses = losses;
+        next.status = status;
+        next.state = state;
+        next.diskAtStart = diskAtStart;
+        next.runsRaft = runsRaft;
+        next.leads = leads;
+        next.currentWith = currentWith;
+        next.matched = matched;
+        next.stale = stale;
+        next.truth = truth;
+        next.hasConsent = hasConsent;
+        change.accept(next);
+        return next;
+    }
+
+    void takeDiskOf(ModelServer other) {
+        stored = other.stored;
+        hasRaftFiles = other.hasRaftFiles;
+        isLogCorrupt = other.isLogCorrupt;
+        term = other.term;
+        hasVoted = other.hasVoted;
+        log = other.log;
+        store = other.store;
+        forced = other.forced;
+    }
+
+    void dropLog() {
+        hasRaftFiles = false;
+        isLogCorrupt = false;
+        term = 0;
+        hasVoted = false;
+        log = ModelLog.EMPTY;
+        forced = LogMembership.NONE;
+    }
+
+    void dropMemory() {
+        status = Status.DOWN;
+        state = STOPPED;
+        diskAtStart = LocalFacts.Disk.EMPTY;
+        runsRaft = false;
+        stale = Map.of();
+    }
+
+    /** Like {@code Admission}, leaves no file for a new server that has nothing to remember. */
+    void commit(AdmissionState next) {
+        state = next;
+        if (next.record().condition() != Condition.NEW
+                || !next.record().counters().seen().isEmpty()) {
+            stored = next.record();
+        }
+    }
+
+    void count(UnaryOperator<RollbackCounters> change) {
+        commit(state.with(state.record().with(change.apply(state.record().counters()))));
+    }
+
+    void readDisk() {
+        LogContent content = isLogCorrupt || !logMembership().isEmpty() ? LogContent.ENTRIES : LogContent.VOTE;
+        diskAtStart =
+                new LocalFacts.Disk(hasRaftFiles ? content : LogContent.NONE, term, store.last(), store.clusterId());
+    }
+
+    long nowMs() {
+        return starts * START_MS;
+    }
+
+    long random() {
+        return (id * 64L + losses) << 32;
+    }
+
+    boolean isUp() {
+        return status == Status.UP;
+    }
+
+    boolean isReachable() {
+        return (isUp() || status == Status.FOREIGN) && !settings.isStandalone();
+    }
+
+    boolean serves() {
+        return isUp() && report().isServing();
+    }
+
+    long clusterId() {
+        return ClusterId.isNamed(stored.clusterId()) ? stored.clusterId() : store.clusterId();
+    }
+
+    LogMembership logMembership() {
+        return forced.isEmpty() ? log.membership() : forced;
+    }
+
+    /** Returns the membership that Raft uses: that of the log, or else the lines of a founder. */
+    LogMembership membership() {
+        boolean isFounder = logMembership().isEmpty()
+                && (stored.membership().isEmpty() || stored.membership().includes(id));
+        return isFounder ? LogMembership.of(settings.listed(), LogPosition.START) : logMembership();
+    }
+
+    LocalFacts facts(Optional<RecoveryOrder> order, long nowMs) {
+        LogMembership members =
+                new LogMembership(logMembership().servers(), logMembership().quorum(), log.last());
+        Optional<RaftView> raft = runsRaft
+                ? Optional.of(new RaftView(term, log.last(), log.last(), members, leads, currentWith != 0))
+                : Optional.empty();
+        return new LocalFacts(settings, diskAtStart, store.clusterId(), raft, order, nowMs, random());
+    }
+
+    ProbeReply replyTo(ModelServer asker, Interner interner) {
+        return answers.computeIfAbsent(asker.id, absent -> {
+                    PeerAnswer answer = PeerAnswer.of(state, facts(Optional.empty(), nowMs()), asker.id);
+                    return new PeerAnswer(
+                            interner.of(answer.report()),
+                            answer.incarnation(),
+                            answer.lastSeen(),
+                            answer.announced(),
+                            answer.isAllowanceSpent(),
+                            answer.roster());
+                })
+                .replyOf(id, asker.state.record().counters());
+    }
+
+    ServerReport report() {
+        if (report.isEmpty()) {
+            report = Optional.of(ServerReport.of(state, facts(Optional.empty(), nowMs())));
+        }
+        return report.get();
+    }
+
+    /** Ends the changes, and returns the one object that stands for all equal servers. */
+    ModelServer canonical(Interner interner) {
+        settings = interner.of(settings);
+        stored = interner.of(stored);
+        log = interner.of(log);
+        store = interner.of(store);
+        forced = interner.of(forced);
+        state = interner.of(state);
+        // The rule does not read it again.
+        diskAtStart = interner.of(
+                state.phase().takesPart() && stored.log() == LogContent.ENTRIES ? LocalFacts.Disk.EMPTY : diskAtStart);
+        identity = List.of(
+                starts,
+                losses,
+                status,
+                term,
+                hasVoted,
+                leads,
+                currentWith,
+                truth,
+                hasConsent,
+                runsRaft,
+                hasRaftFiles,
+                isLogCorrupt,
+                matched,
+                stale,
+                log,
+                store,
+                state,
+                stored,
+                forced,
+                diskAtStart,
+                settings);
+        hash = 0;
+        for (Object part : identity) {
+            hash = Integer.rotateLeft(
+                            hash + (part instanceof Record ? System.identityHashCode(part) : part.hashCode()), 13)
+                    * 0x9E3779B1;
+        }
+        return interner.of(this);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ModelServer that && identity.equals(that.identity);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
+    }
+
+    @Override
+    public String toString() {
+        return id + ": " + (isUp() ? state.phase() : status) + (leads ? " leads" : "") + (serves() ? " serves" : "")
+                + " " + stored.condition() + "/" + truth + " id=" + ClusterId.text(clusterId()) + " term=" + term
+                + " log=" + log + " applied=" + store.size() + " voters="
+                + logMembership().quorum().voters()
+                + " trusts=" + new TreeSet<>(state.trusted())
+                + (stored.isLearning()
+                        ? " floor=" + stored.floor().term() + ":"
+                                + stored.floor().index()
+                        : "")
+                + (stored.rollback().isPresent() ? " rollback" : "");
+    }
+}

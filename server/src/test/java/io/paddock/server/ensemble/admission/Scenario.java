@@ -1,0 +1,149 @@
+package io.paddock.server.ensemble.admission;
+
+import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
+import io.paddock.server.ensemble.admission.ModelServer.Status;
+import io.paddock.server.ensemble.admission.ModelWorld.Sabotage;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** One run of the model under the {@link Oracle}, as a test or as the beginning of a {@link Search}. For one thread. */
+final class Scenario {
+    private static final int SERVERS = 5;
+
+    private ModelWorld world;
+
+    /** Creates empty servers with these lines. The listed ones can start. */
+    Scenario(String roster, Option... options) {
+        world = new ModelWorld(
+                new ModelWorld.Shared(),
+                IntStream.rangeClosed(1, SERVERS)
+                        .mapToObj(id -> new ModelServer(new AdmissionSettings(id, lines(roster), Set.of(options))))
+                        .toList());
+        retire(IntStream.rangeClosed(1, SERVERS).toArray());
+        lines(roster).forEach(line -> world.driver(line.id()).stop());
+    }
+
+    /** Returns an ensemble that server 1 leads. */
+    static Scenario serving(String roster, Option... options) {
+        return new Scenario(roster, options)
+                .start(lines(roster).stream().mapToInt(RaftMember::id).toArray());
+    }
+
+    /** Reads lines such as {@code 1 2 3:observer} or {@code 1:standalone}. */
+    static List<RaftMember> lines(String roster) {
+        return Arrays.stream(roster.split(" ", -1))
+                .map(word -> {
+                    int id = word.charAt(0) - '0';
+                    boolean hasPorts = !word.endsWith(":standalone");
+                    return new RaftMember(
+                            id,
+                            "zk" + id,
+                            hasPorts ? 2888 : RaftMember.NO_PORT,
+                            hasPorts ? 3888 : RaftMember.NO_PORT,
+                            word.endsWith(":observer"),
+                            "");
+                })
+                .toList();
+    }
+
+    /** Lets the event happen to each of these servers, in the first possible way. */
+    Scenario then(Event event, int... ids) {
+        for (int id : ids) {
+            world = event.moves(world, world.server(id)).get(0).after(world);
+        }
+        return this;
+    }
+
+    Scenario settle() {
+        world = new Search(world, List.of()).settled().copy();
+        return this;
+    }
+
+    /** Starts or restarts the servers, and lets the ensemble come to rest. */
+    Scenario start(int... ids) {
+        Arrays.stream(ids).forEach(id -> world.driver(id).start());
+        return settle();
+    }
+
+    /** Starts a server and lets it make one round, while nothing else happens. */
+    Scenario admit(int id) {
+        world.driver(id).start();
+        world.driver(id).ask();
+        return this;
+    }
+
+    Scenario stop(int... ids) {
+        return then(Event.crash(), ids);
+    }
+
+    /** Stops servers so that a search leaves them alone. */
+    Scenario retire(int... ids) {
+        for (int id : ids) {
+            world.driver(id).stop();
+            world.edit(id, next -> next.status = Status.OFF);
+        }
+        return this;
+    }
+
+    /** Commits a write, and lets enough time pass for new marks. */
+    Scenario write() {
+        settle().then(Event.write(), leader()).settle();
+        servingIds().forEach(id -> then(Event.mark(), id));
+        return this;
+    }
+
+    /** Starts servers with these lines, without adding them. */
+    Scenario prepare(String roster, int... ids) {
+        return then(Event.configure(roster, Option.RECONFIG), ids).start(ids);
+    }
+
+    /** Starts the added servers, and changes the membership. The others keep their lines. */
+    Scenario reconfig(String roster, int... added) {
+        return prepare(roster, added).then(Event.reconfig(roster), leader()).settle();
+    }
+
+    /** Puts the leader of another ensemble, which has seen later starts of all its ids, at the address of a server. */
+    Scenario withForeignLeader(int id, String roster) {
+        int[] ids = lines(roster).stream().mapToInt(RaftMember::id).toArray();
+        Scenario other = new Scenario(roster);
+        Arrays.stream(ids).forEach(server -> other.world.edit(server, next -> next.losses = 20));
+        if (other.start(ids).leader() != id) {
+            other.then(Event.election(), id).settle();
+        }
+        world.put(other.server(id).edited(next -> {
+            next.status = Status.FOREIGN;
+            Arrays.stream(ids)
+                    .forEach(peer -> next.count(counters -> counters.withStartOf(peer, 1_000 * ModelServer.START_MS)));
+        }));
+        return this;
+    }
+
+    Scenario with(Sabotage sabotage) {
+        world.shared.sabotage = sabotage;
+        return this;
+    }
+
+    Search.Result search(Event... events) {
+        return new Search(world, List.of(events)).run();
+    }
+
+    int leader() {
+        return Collections.min(world.where(server -> server.leads && server.serves()));
+    }
+
+    Set<Integer> servingIds() {
+        return world.where(ModelServer::serves);
+    }
+
+    ModelServer server(int id) {
+        return world.server(id);
+    }
+
+    Phase phase(int id) {
+        return server(id).state.phase();
+    }
+}
