@@ -7,14 +7,14 @@ import io.paddock.ratis.metrics.Timekeeper;
 import io.paddock.ratis.util.UncheckedAutoCloseable;
 import java.util.function.Supplier;
 
-/** Ignores what Ratis measures, except for the flushes of the log. Any thread. */
+/** Ignores what Ratis measures. Any thread. */
 record NoMetricRegistry(MetricRegistryInfo info) implements RatisMetricRegistry {
 
     private static final Timekeeper.Context NO_TIME = new NoTime();
 
     @Override
     public Timekeeper timer(String name) {
-        return name.equals(FlushTimes.NAME) ? FlushTimes.of(info.getPrefix()) : () -> NO_TIME;
+        return () -> NO_TIME;
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.paddock.ratis.protocol.RaftGroupMemberId;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.protocol.TermIndex;
+import io.paddock.ratis.server.raftlog.segmented.FsyncTimes;
 import io.paddock.ratis.server.storage.FileInfo;
 import io.paddock.ratis.server.storage.RaftStorage;
 import io.paddock.ratis.statemachine.SnapshotInfo;
@@ -36,7 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Replay: Ratis begins after the newest checkpoint, and entries that the state has already are skipped here; the state on disk is usually
  * further than the checkpoint.
  */
-public final class RatisAdapter extends BaseStateMachine {
+public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.Listener {
 
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
 
@@ -111,12 +112,15 @@ public final class RatisAdapter extends BaseStateMachine {
     }
 
     @Override
+    public void logFlushed(long nanos) {
+        state.logFlushed(nanos);
+        events.logFlushed(nanos);
+    }
+
+    @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
-        FlushTimes.listen(RaftGroupMemberId.valueOf(server.getId(), group), nanos -> {
-            state.logFlushed(nanos);
-            events.logFlushed(nanos);
-        });
+
         getLifeCycle().startAndTransition(() -> {});
     }
 

@@ -59,6 +59,11 @@ public final class PeerLink implements Closeable {
 
         /** It was not, and it is not known whether it was heard. */
         void lost(IOException cause);
+
+        /** Returns how much longer than usual the other server may be silent while this request waits. */
+        default long extraMs() {
+            return 0;
+        }
     }
 
     /**
@@ -138,6 +143,11 @@ public final class PeerLink implements Closeable {
 
     /** Connects if need be, asks, and waits for the answer's bytes, no longer than the time-out. */
     public byte[] call(Frame.Kind kind, MessageLite question) throws IOException {
+        return call(kind, question, 0);
+    }
+
+    /** The same with a longer timeout. */
+    byte[] call(Frame.Kind kind, MessageLite question, long extraMs) throws IOException {
         CompletableFuture<byte[]> answered = new CompletableFuture<>();
         connect();
         send(kind, question, new Answer() {
@@ -150,16 +160,21 @@ public final class PeerLink implements Closeable {
             public void lost(IOException cause) {
                 answered.completeExceptionally(cause);
             }
+
+            @Override
+            public long extraMs() {
+                return extraMs;
+            }
         });
         try {
-            return answered.get(answerMs, TimeUnit.MILLISECONDS);
+            return answered.get(answerMs + extraMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while waiting for " + name, e);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException("no answer from " + name + " within " + answerMs + " ms", e);
+            throw new IOException("no answer from " + name + " within " + (answerMs + extraMs) + " ms", e);
         }
     }
 
@@ -297,7 +312,11 @@ public final class PeerLink implements Closeable {
 
         private boolean isOverdue() {
             long now = System.nanoTime();
-            long most = TimeUnit.MILLISECONDS.toNanos(answerMs);
+            long extraMs = waiting.values().stream()
+                    .mapToLong(question -> question.answer().extraMs())
+                    .max()
+                    .orElse(0);
+            long most = TimeUnit.MILLISECONDS.toNanos(answerMs + extraMs);
             return waiting.values().stream().anyMatch(question -> now - question.sinceNanos() > most);
         }
 

@@ -14,6 +14,7 @@ import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.rpc.RpcType;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.RaftServerRpc;
+import io.paddock.ratis.server.impl.VoteWait;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -133,8 +134,13 @@ public final class SocketRpc implements RaftServerRpc {
         if (!handlers.guard().mayAskForVote(voter)) {
             throw new IOException("server " + voter + " or a majority has not confirmed this start yet");
         }
+        long extraMs = request.getPreVote()
+                ? 0
+                : VoteWait.extraMs(
+                        request.getCandidateTerm(),
+                        request.getCandidateLastEntry().getTerm());
         return RequestVoteReplyProto.parseFrom(
-                linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request));
+                linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request, extraMs));
     }
 
     @Override

@@ -69,7 +69,9 @@ final class RoleChange {
             if (!server.getInfo().isCandidate()) {
                 throw new IOException(server.getMemberId() + " is not a candidate any more");
             }
-            return state.initElection$ratis(phase);
+            LeaderElection.ConfAndTerm round = state.initElection$ratis(phase);
+            VoteWait.roundBegins(state, phase);
+            return round;
         }
     }
 

@@ -106,6 +106,20 @@ final class SlowDiskTest {
         }
     }
 
+    @Test
+    void votersWithSlowDisksElectALeader() throws Exception {
+        start();
+        ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
+        machines.forEach(machine -> machine.setFsyncDelay(1_000));
+
+        leader.kill9();
+
+        try (OfficialClient client =
+                OfficialClient.connect(ensemble.awaitLeader(TIMEOUT).connectString(), SESSION_MS)) {
+            assertThat(write(client)).isGreaterThan(1);
+        }
+    }
+
     private void start() throws Exception {
         for (ServerProcess server : ensemble.servers()) {
             server.start();
