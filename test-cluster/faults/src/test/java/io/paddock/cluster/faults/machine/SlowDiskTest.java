@@ -68,7 +68,7 @@ final class SlowDiskTest {
     }
 
     @Test
-    void aPreferredLeaderWithASlowDiskHandsOverAndDoesNotReturn() throws Exception {
+    void aPreferredLeaderWithASlowDiskTransfersTheLeadershipOnce() throws Exception {
         ServerProcess preferred = ensemble.server(1);
         Files.write(preferred.config(), List.of("paddock.leaderPriority=1"), StandardOpenOption.APPEND);
         start();
