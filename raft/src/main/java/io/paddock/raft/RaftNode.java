@@ -421,7 +421,10 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    /** Called when {@link PeerGuard#mayCampaign} may have changed. */
+    /** See {@link RaftView#isCurrent}. Takes no lock. */
+public boolean isCurrent() { return isRunning() && (isCurrent || isLeaderReady()); }
+
+/** Called when {@link PeerGuard#mayCampaign} may have changed. */
     public void guardChanged() {
         roleWatch.wake();
     }
@@ -434,7 +437,7 @@ public final class RaftNode implements AutoCloseable {
     public RaftView view(UnaryOperator<List<RaftMember>> addresses) {
         RaftView view;
         try {
-            view = run.view(isCurrent || isLeaderReady());
+            view = run.view(isCurrent());
             lastView = view;
         } catch (IllegalStateException closed) {
             LOG.debug("the log is closed at the moment", closed);

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
@@ -38,7 +39,7 @@ public final class EnsembleDuties {
     private static final int MARKS_FORMAT = 4;
 
     private final boolean isStandalone;
-    private final PeerChannel peers;
+    private final Admission admission;
     private final PublishedState published;
     private final Replication replication;
     private final Leadership leadership;
@@ -67,7 +68,8 @@ public final class EnsembleDuties {
             ExecutorService worker) {
         int self = membership.id();
         this.isStandalone = settings.isStandalone();
-        this.peers = membership.peers();
+        PeerChannel peers = membership.peers();
+this.admission = membership.admission();
         this.published = published;
         this.replication = replication;
         this.leadership = replication.leadership();
@@ -134,7 +136,7 @@ public final class EnsembleDuties {
         }
         if (published.zxid() != markedZxid) {
             markedZxid = published.zxid();
-            peers.raiseMarks();
+            admission.raiseMarks();
         }
     }
 

@@ -1,5 +1,7 @@
 package io.paddock.server.ensemble.admission;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentSkipListMap;
 import io.paddock.raft.LogContent;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.PeerGuard;
@@ -39,7 +41,10 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private final AdmissionLog log = new AdmissionLog();
     private final Thread thread = new Thread(this::run, "admission");
     private final Semaphore wakeups = new Semaphore(0);
-    private final long startMs = System.currentTimeMillis();
+    private final Object publishing = new Object();
+private final AtomicBoolean areMarksDue = new AtomicBoolean();
+private final Map<Integer, Long> heardMarks = new ConcurrentSkipListMap<>();
+private final long startMs = System.currentTimeMillis();
     private final long startNanos = System.nanoTime();
     private volatile AdmissionState state;
     private volatile LocalFacts.Disk disk;
@@ -71,7 +76,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
         /** Returns the cluster ID in the state. Any thread; must not block. */
         long clusterId();
 
-        /** Called after each step, with whether this server is a member that leads or has caught up. */
+        /** Called after each change, with whether this server is a member that leads or has caught up. */
         void serves(boolean isServing);
 
         /** Stops Raft for good. Called once. */
@@ -210,7 +215,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
             if (hasEnded) {
                 return 0;
             }
-            before = state;
+            before = withMarks();
             facts = facts(order);
             step = AdmissionRule.next(before, facts, results.replies(), results.unreachable());
             if (step.action() == Action.REFUSE) {
@@ -228,7 +233,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
                         peer -> peer,
                         peer -> results.replies().get(peer).report().clusterId()));
         boolean isServing = ServerReport.of(step.state(), facts).isServing();
-        running.ifPresent(parts -> act(parts, before, step, isServing));
+        running.ifPresent(parts -> act(parts, before, step));
         if (step.action() == Action.WAIT || step.action() == Action.RUN) {
             calls.orElseThrow().contacts().follow(step, facts, results.replies(), missingMembers());
         }
@@ -238,8 +243,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return isServing ? Contacts.LONG_PAUSE_MS : Contacts.SHORT_PAUSE_MS / 2;
     }
 
-    private void act(Running parts, AdmissionState before, Step step, boolean isServing) {
-        parts.replica().serves(isServing);
+    private void act(Running parts, AdmissionState before, Step step) { publishService(parts);
         if (step.state().phase() != before.phase()) {
             parts.raft().guardChanged();
         }
@@ -249,7 +253,20 @@ public final class Admission implements PeerGuard, AutoCloseable {
         }
     }
 
-    private Set<Integer> missingMembers() {
+    /** Does not wait for a step, which a stalled disk can hold up. */
+private void publishService(Running parts) { synchronized (publishing) { parts.replica().serves(state.phase() == Phase.MEMBER && parts.raft().isCurrent()); } }
+
+/** One write stores all marks that have come since the last step, however slow the disk is. */
+private AdmissionState withMarks() {
+ RollbackCounters counters = state.record().counters();
+ for (int peer : heardMarks.keySet()) {
+  long mark = heardMarks.remove(peer);
+  counters = state.trusted().contains(peer) ? counters.withMarkOf(peer, mark) : counters;
+ }
+ return state.with(state.record().with(areMarksDue.getAndSet(false) ? counters.withRaisedMarks() : counters));
+}
+
+private Set<Integer> missingMembers() {
         return running.stream()
                 .flatMap(parts -> parts.raft().status().peers().stream())
                 .filter(peer -> peer.silentMs() > MISSING_MS)
@@ -292,13 +309,6 @@ public final class Admission implements PeerGuard, AutoCloseable {
         }
     }
 
-    private void changeOrHalt(UnaryOperator<ServerRecord> change) {
-        try {
-            change(change);
-        } catch (IOException failed) {
-            fail("could not write the identity file of this server", failed);
-        }
-    }
 
     private void restart(String reason) {
         host.restart(reason);
@@ -365,16 +375,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return state.record().counters().starts().getOrDefault(peer, 0L) >= incarnation;
     }
 
-    /** Stores a mark from the status of a peer. */
-    public void recordMark(int peer, long mark) {
-        changeOrHalt(record ->
-                state.trusted().contains(peer) ? record.with(record.counters().withMarkOf(peer, mark)) : record);
-    }
+/** Stores a mark from the status of a peer, with the next step. Does not block. */
+public void recordMark(int peer, long mark) { heardMarks.merge(peer, mark, Math::max); }
 
-    /** See {@link RollbackCounters#withRaisedMarks}. */
-    public void raiseMarks() {
-        changeOrHalt(record -> record.with(record.counters().withRaisedMarks()));
-    }
+/** Raises the marks with the next step. Only once no release before 0.3.0 can return. Does not block. */
+public void raiseMarks() { areMarksDue.set(true); wakeups.release(); }
 
     /** Ensures that the next start has an incarnation above {@code newer}. This start must end. */
     public void prepareStartAbove(long newer) throws IOException {
@@ -399,7 +404,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
 
     /** Takes this server out of service, now and at every later start. */
     public void fence(String reason) {
-        changeOrHalt(record -> record.with(Condition.FENCED, reason));
+        try { change(record -> record.with(Condition.FENCED, reason)); } catch (IOException failed) { fail(reason, failed); }
         wakeups.release();
     }
 
@@ -443,7 +448,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     }
 
     @Override
-    public void raftChanged() {
+    public void raftChanged() { running.ifPresent(this::publishService);
         wakeups.release();
     }
 

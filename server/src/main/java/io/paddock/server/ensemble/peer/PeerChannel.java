@@ -152,10 +152,6 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                 PeerCall.invitation(Bytes.of(invitation.encode().getBytes(StandardCharsets.UTF_8))));
     }
 
-    /** Raises the marks of this server in the background. Only once no release before 0.3.0 can return. */
-    public void raiseMarks() {
-        transport.blocking(admission::raiseMarks);
-    }
 
     /** Returns the cluster ID of this server. */
     public long clusterId() {
@@ -230,10 +226,8 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                                 new IOException("server " + server + " has the data of another ensemble"));
                     }
                     Optional.ofNullable(status.marks().get(settings.serverId()))
-                            .filter(mark ->
-                                    mark > admission.state().record().counters().seenOf(server))
-                            .ifPresent(mark -> transport.blocking(() -> admission.recordMark(server, mark)));
-                    return status;
+                            .ifPresent(mark -> admission.recordMark(server, mark));
+return status;
                 });
     }
 

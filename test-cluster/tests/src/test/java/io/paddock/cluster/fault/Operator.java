@@ -12,14 +12,14 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 
 /** The steps with which an operator looks at single servers. */
-final class Operator {
+public final class Operator {
 
     private static final int SESSION_TIMEOUT_MS = 40_000;
 
     private Operator() {}
 
     /** Creates a znode through this server, once it serves. */
-    static void createAt(ServerProcess server, String path, byte[] data) throws Exception {
+    public static void createAt(ServerProcess server, String path, byte[] data) throws Exception {
         server.awaitServing(soon());
         try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
             client.zookeeper().create(path, data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -27,7 +27,7 @@ final class Operator {
     }
 
     /** Returns the current data of a znode on this server, once it serves. */
-    static byte[] read(ServerProcess server, String path) throws Exception {
+    public static byte[] read(ServerProcess server, String path) throws Exception {
         server.awaitServing(soon());
         try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
             client.zookeeper().sync("/");
@@ -36,7 +36,7 @@ final class Operator {
     }
 
     /** Returns everything that the server has logged. */
-    static String logOf(ServerProcess server) {
+    public static String logOf(ServerProcess server) {
         try {
             return Files.readString(server.log(), StandardCharsets.ISO_8859_1);
         } catch (IOException failed) {
@@ -45,7 +45,7 @@ final class Operator {
     }
 
     /** Waits until the server logs a text after the first {@code skipped} characters of its log. */
-    static void awaitLog(ServerProcess server, int skipped, String text) throws InterruptedException {
+    public static void awaitLog(ServerProcess server, int skipped, String text) throws InterruptedException {
         soon().await(server.log() + " has '" + text + "'", () -> logOf(server).indexOf(text, skipped) >= 0);
     }
 }
