@@ -422,9 +422,11 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /** See {@link RaftView#isCurrent}. Takes no lock. */
-public boolean isCurrent() { return isRunning() && (isCurrent || isLeaderReady()); }
+    public boolean isCurrent() {
+        return isRunning() && (isCurrent || isLeaderReady());
+    }
 
-/** Called when {@link PeerGuard#mayCampaign} may have changed. */
+    /** Called when {@link PeerGuard#mayCampaign} may have changed. */
     public void guardChanged() {
         roleWatch.wake();
     }

@@ -60,7 +60,10 @@ public final class RestartLoop {
     private boolean tryStart(ServerRun run) throws IOException {
         begunNanos = System.nanoTime();
         RestartHandler restart = reason -> {
-            if (run.end()) {
+            boolean isFirst = run.end();
+            if (isFirst && reason.equals(RestartHandler.NEW_MEMBERSHIP)) {
+                LOG.info("this server restarts: {}", reason);
+            } else if (isFirst) {
                 LOG.warn("this server restarts to repair its data: {}", reason);
             }
         };

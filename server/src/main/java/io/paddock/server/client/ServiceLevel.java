@@ -43,7 +43,8 @@ public final class ServiceLevel {
             return;
         }
         AdmissionState state = admission.state();
-        if (!state.mayServeReads() && gate.endReadOnly()) {
+        boolean mayServeReads = state.mayServeReads() && !leadership.reachesLeader() && !isStoreBehind.getAsBoolean();
+        if (!mayServeReads && gate.endReadOnly()) {
             gate.connections().sendAllAway("this server has left read-only mode");
         }
         long aloneMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - leadership.sinceNanos());
@@ -51,7 +52,7 @@ public final class ServiceLevel {
             gate.connections().sendAllAway("this server is out of service");
         } else if (state.phase() == Phase.OUTSIDE) {
             gate.connections().sendAllAway("this server is not a member of the ensemble");
-        } else if (settings.readOnlyModeEnabled() && state.mayServeReads() && !isStoreBehind.getAsBoolean()) {
+        } else if (settings.readOnlyModeEnabled() && mayServeReads) {
             serveReaders(aloneMs);
         } else if (aloneMs > settings.syncLimitMs()) {
             gate.connections().sendAllAway("no leader for " + aloneMs + " ms");

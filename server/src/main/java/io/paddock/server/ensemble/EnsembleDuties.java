@@ -1,9 +1,9 @@
 package io.paddock.server.ensemble;
 
-import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.peer.Presence;
 import io.paddock.server.ensemble.reconfig.AbsentObservers;
@@ -69,7 +69,7 @@ public final class EnsembleDuties {
         int self = membership.id();
         this.isStandalone = settings.isStandalone();
         PeerChannel peers = membership.peers();
-this.admission = membership.admission();
+        this.admission = membership.admission();
         this.published = published;
         this.replication = replication;
         this.leadership = replication.leadership();

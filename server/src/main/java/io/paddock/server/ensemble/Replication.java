@@ -115,11 +115,9 @@ public final class Replication {
                 published, batcher, membership.owner(), membership.peers()::report, statistics, tickMs);
         unused = new UnusedZnodes(published, batcher, membership.owner(), config.znodes(), time.log());
         restorer = new StateRestorer(data.unfinishedStore(), opener::openToFill);
-        FatalEntries fatalEntries = FatalEntries.open(
-                data.root(),
-                config.storage().skippedEntries(),
-                published.machine().position().index(),
-                published::costOf);
+        long applied = published.machine().position().index();
+        FatalEntries fatalEntries =
+                FatalEntries.open(data.root(), config.storage().skippedEntries(), applied, published::costOf);
         trial = trial(config.limits(), data, opener);
         replica = new Replica(
                 data,

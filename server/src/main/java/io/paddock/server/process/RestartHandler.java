@@ -4,6 +4,9 @@ package io.paddock.server.process;
 @FunctionalInterface
 public interface RestartHandler {
 
+    /** The reason of a restart that is part of ordinary operation. */
+    String NEW_MEMBERSHIP = "its membership is replaced";
+
     /**
      * Requests the restart and returns at once. Write to disk first what the next start must know. Any thread may call it,
      * also repeatedly or while the server starts: that start stops waiting for its ensemble, and is repeated even if it throws.

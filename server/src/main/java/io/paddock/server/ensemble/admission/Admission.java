@@ -1,7 +1,5 @@
 package io.paddock.server.ensemble.admission;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.ConcurrentSkipListMap;
 import io.paddock.raft.LogContent;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.PeerGuard;
@@ -11,6 +9,7 @@ import io.paddock.raft.RaftNode;
 import io.paddock.raft.StartMode;
 import io.paddock.server.ensemble.admission.ServerRecord.Condition;
 import io.paddock.server.ensemble.admission.Step.Action;
+import io.paddock.server.process.RestartHandler;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +17,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -42,9 +43,9 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private final Thread thread = new Thread(this::run, "admission");
     private final Semaphore wakeups = new Semaphore(0);
     private final Object publishing = new Object();
-private final AtomicBoolean areMarksDue = new AtomicBoolean();
-private final Map<Integer, Long> heardMarks = new ConcurrentSkipListMap<>();
-private final long startMs = System.currentTimeMillis();
+    private final AtomicBoolean areMarksDue = new AtomicBoolean();
+    private final Map<Integer, Long> heardMarks = new ConcurrentSkipListMap<>();
+    private final long startMs = System.currentTimeMillis();
     private final long startNanos = System.nanoTime();
     private volatile AdmissionState state;
     private volatile LocalFacts.Disk disk;
@@ -225,7 +226,7 @@ private final long startMs = System.currentTimeMillis();
             commit(step.state());
             log.stepped(before, step, facts, results.replies());
             if (step.action() == Action.RESTART) {
-                restart(state.record().loss().orElse("its membership is replaced"));
+                restart(state.record().loss().orElse(RestartHandler.NEW_MEMBERSHIP));
             }
         }
         foreign = step.foreign().stream()
@@ -243,7 +244,8 @@ private final long startMs = System.currentTimeMillis();
         return isServing ? Contacts.LONG_PAUSE_MS : Contacts.SHORT_PAUSE_MS / 2;
     }
 
-    private void act(Running parts, AdmissionState before, Step step) { publishService(parts);
+    private void act(Running parts, AdmissionState before, Step step) {
+        publishService(parts);
         if (step.state().phase() != before.phase()) {
             parts.raft().guardChanged();
         }
@@ -254,19 +256,23 @@ private final long startMs = System.currentTimeMillis();
     }
 
     /** Does not wait for a step, which a stalled disk can hold up. */
-private void publishService(Running parts) { synchronized (publishing) { parts.replica().serves(state.phase() == Phase.MEMBER && parts.raft().isCurrent()); } }
+    private void publishService(Running parts) {
+        synchronized (publishing) {
+            parts.replica().serves(state.phase() == Phase.MEMBER && parts.raft().isCurrent());
+        }
+    }
 
-/** One write stores all marks that have come since the last step, however slow the disk is. */
-private AdmissionState withMarks() {
- RollbackCounters counters = state.record().counters();
- for (int peer : heardMarks.keySet()) {
-  long mark = heardMarks.remove(peer);
-  counters = state.trusted().contains(peer) ? counters.withMarkOf(peer, mark) : counters;
- }
- return state.with(state.record().with(areMarksDue.getAndSet(false) ? counters.withRaisedMarks() : counters));
-}
+    /** One write stores all marks that have come since the last step, however slow the disk is. */
+    private AdmissionState withMarks() {
+        RollbackCounters counters = state.record().counters();
+        for (int peer : heardMarks.keySet()) {
+            long mark = heardMarks.remove(peer);
+            counters = state.trusted().contains(peer) ? counters.withMarkOf(peer, mark) : counters;
+        }
+        return state.with(state.record().with(areMarksDue.getAndSet(false) ? counters.withRaisedMarks() : counters));
+    }
 
-private Set<Integer> missingMembers() {
+    private Set<Integer> missingMembers() {
         return running.stream()
                 .flatMap(parts -> parts.raft().status().peers().stream())
                 .filter(peer -> peer.silentMs() > MISSING_MS)
@@ -308,7 +314,6 @@ private Set<Integer> missingMembers() {
             commit(state.with(change.apply(state.record())));
         }
     }
-
 
     private void restart(String reason) {
         host.restart(reason);
@@ -375,11 +380,16 @@ private Set<Integer> missingMembers() {
         return state.record().counters().starts().getOrDefault(peer, 0L) >= incarnation;
     }
 
-/** Stores a mark from the status of a peer, with the next step. Does not block. */
-public void recordMark(int peer, long mark) { heardMarks.merge(peer, mark, Math::max); }
+    /** Stores a mark from the status of a peer, with the next step. Does not block. */
+    public void recordMark(int peer, long mark) {
+        heardMarks.merge(peer, mark, Math::max);
+    }
 
-/** Raises the marks with the next step. Only once no release before 0.3.0 can return. Does not block. */
-public void raiseMarks() { areMarksDue.set(true); wakeups.release(); }
+    /** Raises the marks with the next step. Only once no release before 0.3.0 can return. Does not block. */
+    public void raiseMarks() {
+        areMarksDue.set(true);
+        wakeups.release();
+    }
 
     /** Ensures that the next start has an incarnation above {@code newer}. This start must end. */
     public void prepareStartAbove(long newer) throws IOException {
@@ -404,7 +414,11 @@ public void raiseMarks() { areMarksDue.set(true); wakeups.release(); }
 
     /** Takes this server out of service, now and at every later start. */
     public void fence(String reason) {
-        try { change(record -> record.with(Condition.FENCED, reason)); } catch (IOException failed) { fail(reason, failed); }
+        try {
+            change(record -> record.with(Condition.FENCED, reason));
+        } catch (IOException failed) {
+            fail(reason, failed);
+        }
         wakeups.release();
     }
 
@@ -448,7 +462,8 @@ public void raiseMarks() { areMarksDue.set(true); wakeups.release(); }
     }
 
     @Override
-    public void raftChanged() { running.ifPresent(this::publishService);
+    public void raftChanged() {
+        running.ifPresent(this::publishService);
         wakeups.release();
     }
 

@@ -268,7 +268,9 @@ public final class AdmissionRule {
             if (ClusterId.isNamed(own.clusterId()) || mayAdoptClusterId()) {
                 draft.clusterId = survey.clusterId();
             }
-            if (ClusterId.isNamed(draft.clusterId) && !own.hasLog() && draft.floor.equals(LogPosition.START)) {
+            // The founders of a migration have the ID in their stores from the start.
+            boolean hasIdOfPeer = ClusterId.isNamed(draft.clusterId) && !ClusterId.isNamed(facts.storeClusterId());
+            if (hasIdOfPeer && !own.hasLog() && draft.floor.equals(LogPosition.START)) {
                 // Others have bootstrapped first, perhaps with other lines. This founder must not do so again.
                 draft.floor = new LogPosition(raft.last().term(), raft.last().index() + 1);
             }

@@ -1,10 +1,12 @@
 package io.paddock.server.ensemble.admission;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.server.ensemble.admission.ServerRecord.Condition;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Optional;
 
 /** The files in which releases before 0.4.0 keep parts of the {@link ServerRecord}. */
 record EarlierFiles(Path dataDirectory, Path raftDirectory) {
@@ -62,9 +64,21 @@ record EarlierFiles(Path dataDirectory, Path raftDirectory) {
         return record.loss().isPresent() ? record : record.with(Condition.OUTDATED, reason);
     }
 
-    void delete() throws IOException {
-        for (Path file : List.of(seenServers(), votesAfterTerm(), diverged())) {
-            Files.deleteIfExists(file);
+    /** Leaves only the files that keep an earlier release from serving or voting with this record. */
+    void update(ServerRecord record) throws IOException {
+        Files.deleteIfExists(seenServers());
+        keep(diverged(), record.loss().filter(reason -> record.condition() == Condition.FENCED));
+        keep(votesAfterTerm(), record.loss().map(reason -> String.valueOf(Long.MAX_VALUE)));
+    }
+
+    private static void keep(Path file, Optional<String> content) throws IOException {
+        if (content.isEmpty()) {
+            if (Files.deleteIfExists(file)) {
+                DurableFiles.forceDirectory(file.getParent());
+            }
+        } else if (DurableFiles.exists(file.getParent())
+                && !RecordFile.textOf(file).equals(content)) {
+            DurableFiles.replace(file, content.get().getBytes(StandardCharsets.UTF_8));
         }
     }
 }

@@ -123,7 +123,7 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
                 });
     }
 
-    /** Replaces the record atomically, and deletes the files of earlier releases that it replaces. */
+    /** Replaces the record atomically, and then updates the files of earlier releases. */
     public void write(ServerRecord record) throws IOException {
         RollbackCounters counters = record.counters();
         Fields fields = new Fields();
@@ -150,6 +150,6 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
         fields.putIds("spentAllowances", record.spentAllowances());
         fields.put("startedAlone", record.hasStartedAlone());
         DurableFiles.replace(dataDirectory.resolve(NAME), fields.checkedBytes());
-        earlierFiles().delete();
+        earlierFiles().update(record);
     }
 }

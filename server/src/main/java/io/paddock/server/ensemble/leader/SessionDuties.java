@@ -87,13 +87,11 @@ public final class SessionDuties implements EntryApplier.SessionListener {
                 heard(heard);
                 expire();
             }
-            case FOLLOWING -> {
+            // A server that is catching up still has its clients, and a leader that would expire them.
+            case FOLLOWING, ALONE -> {
                 if (!leader.test(new SessionReport(term, heard))) {
                     LOG.debug("could not report {} sessions: the leader cannot be reached", heard.size());
                 }
-            }
-            case ALONE -> {
-                // A new leader gives every session its whole time-out again.
             }
         }
     }

@@ -152,7 +152,6 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                 PeerCall.invitation(Bytes.of(invitation.encode().getBytes(StandardCharsets.UTF_8))));
     }
 
-
     /** Returns the cluster ID of this server. */
     public long clusterId() {
         return admission.clusterId();
@@ -227,7 +226,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                     }
                     Optional.ofNullable(status.marks().get(settings.serverId()))
                             .ifPresent(mark -> admission.recordMark(server, mark));
-return status;
+                    return status;
                 });
     }
 

@@ -77,6 +77,11 @@ public final class Leadership {
         return leader;
     }
 
+    /** Whether another server leads and can be reached, even if this one is held back. */
+    public synchronized boolean reachesLeader() {
+        return leader.isPresent() && leader.equals(reached);
+    }
+
     public synchronized void leaderChanged(OptionalInt newLeader) {
         if (standing == Standing.ALONE && leader.isEmpty() && newLeader.isPresent()) {
             statistics.measured(Timing.ELECTION_TIME, sinceMs());

@@ -48,6 +48,10 @@ final class EarlierFilesTest {
         assertThat(record.termMin()).isEqualTo(7);
         assertThat(record.condition()).isEqualTo(Condition.FENCED);
         assertThat(record.reason()).isEqualTo("its tree differs");
+        assertThat(directory.resolve("diverged")).as("for an earlier release").hasContent("its tree differs");
+        assertThat(directory.resolve("raft/votes-after-term")).hasContent(String.valueOf(Long.MAX_VALUE));
+
+        file().write(record.with(Condition.SOUND, ""));
         assertThat(directory.toFile().list()).containsOnly("identity", "raft");
         assertThat(directory.resolve("raft")).isEmptyDirectory();
     }

@@ -203,7 +203,7 @@ class PeerChannelTest {
                                 && one.admission().state().trusted().contains(2));
                 copy = Files.readAllBytes(record);
                 two.admission().raiseMarks();
-Wait.until("the raised mark", () -> !two.status().marks().isEmpty());
+                Wait.until("the raised mark", () -> !two.status().marks().isEmpty());
                 one.channel().status(2).toCompletableFuture().join();
                 Wait.until(
                         "the mark",

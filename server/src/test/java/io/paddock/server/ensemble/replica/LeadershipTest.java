@@ -127,4 +127,16 @@ class LeadershipTest {
 
         assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
     }
+
+    @Test
+    void aServerThatIsHeldBackReachesItsLeaderWithoutServing() {
+        leadership.holdBack(true);
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+        leadership.channelUp(OTHER);
+        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.reachesLeader()).isTrue();
+
+        leadership.holdBack(false);
+        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+    }
 }

@@ -40,9 +40,9 @@ final class DivergenceTest {
             writeWrongData(wrong.dataFolder().resolve("store-1"));
 
             wrong.start();
-            wrong.awaitServing(soon());
             // The wrong server may drop its clients at any time.
             ServerProcess right = ensemble.server(wrong.id() % 3 + 1);
+            right.awaitServing(soon());
             write(right);
 
             Operator.awaitLog(wrong, 0, "this server is out of service: this server's state");
