@@ -61,7 +61,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B left"
-          action: Free some space or enlarge the disk. A server stops when it cannot write.
+          action: Free some space or enlarge the disk, before the ensemble rejects writes that add data.
           docs: docs/troubleshooting.md#recover
 
       - alert: PaddockClientMemoryNearlyUsed

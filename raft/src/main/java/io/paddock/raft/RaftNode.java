@@ -502,6 +502,25 @@ public final class RaftNode implements AutoCloseable {
         return new MembersChange(division(), client, calls.incrementAndGet()).run(expected, wanted);
     }
 
+    /**
+     * Frees disk space: makes a snapshot now, deletes the older ones, and purges the log except for about {@code
+     * retainedBytes}. Waits for that.
+     */
+    public void releaseSpace(long retainedBytes) throws IOException, InterruptedException {
+        trigger.runNow(() -> {
+            if (!isRunning()) {
+                return;
+            }
+            volume.retainAtMost(retainedBytes);
+            try {
+                snapshotMaker.make(run.server(), division(), run.adapter(), client, calls.incrementAndGet());
+            } finally {
+                volume.retainAtMost(Long.MAX_VALUE);
+            }
+            snapshots.keepOnlyNewest();
+        });
+    }
+
     /** The snapshot thread. */
     private void makeSnapshot() throws IOException, InterruptedException {
         if (volume.isSnapshotDue()) {

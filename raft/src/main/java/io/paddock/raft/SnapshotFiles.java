@@ -206,7 +206,7 @@ public final class SnapshotFiles {
         synchronized (this) {
             checkpoints.add(checkpoint);
             checkpoints.sort(Comparator.comparingLong(c -> c.position().index()));
-            old = forgetOld();
+            old = forgetOld(KEPT);
         }
         forceNamesAndDelete(old);
         return checkpoint;
@@ -250,15 +250,24 @@ public final class SnapshotFiles {
         return checkpoint;
     }
 
+    /** Deletes all checkpoints except the newest and those that are pinned. */
+    void keepOnlyNewest() throws IOException {
+        List<Checkpoint> old;
+        synchronized (this) {
+            old = forgetOld(1);
+        }
+        forceNamesAndDelete(old);
+    }
+
     /** Deletes an unfinished checkpoint. */
     public void discard(Path unfinished) throws IOException {
         DurableFiles.deleteTree(unfinished);
     }
 
     @GuardedBy("this")
-    private List<Checkpoint> forgetOld() {
+    private List<Checkpoint> forgetOld(int kept) {
         List<Checkpoint> old = new ArrayList<>();
-        for (Checkpoint checkpoint : List.copyOf(checkpoints.subList(0, Math.max(0, checkpoints.size() - KEPT)))) {
+        for (Checkpoint checkpoint : List.copyOf(checkpoints.subList(0, Math.max(0, checkpoints.size() - kept)))) {
             if (!pins.containsKey(checkpoint)) {
                 checkpoints.remove(checkpoint);
                 old.add(checkpoint);
@@ -288,7 +297,7 @@ public final class SnapshotFiles {
         List<Checkpoint> old;
         synchronized (this) {
             pins.computeIfPresent(checkpoint, (c, count) -> count == 1 ? null : count - 1);
-            old = forgetOld();
+            old = forgetOld(KEPT);
         }
         try {
             forceNamesAndDelete(old);

@@ -245,8 +245,8 @@ public final class PaddockServer implements AutoCloseable {
     private Listeners openListeners() throws IOException {
         Replication replication = replicated.replication();
         PublishedState published = replicated.published();
-        OperatorServices services = new OperatorServices(
-                config.backups(), membership, replication, published, replicated.connections(), fatal);
+        OperatorServices services =
+                new OperatorServices(config, membership, replication, published, replicated.connections(), fatal);
         scope.own(Part.OPERATOR_SERVICES, services::close);
         ServerGate gate = gate(requestPath(services));
         ServerStatus status = new LiveStatus(
@@ -296,6 +296,7 @@ public final class PaddockServer implements AutoCloseable {
                 statistics,
                 audit,
                 budget,
+                services.growth(),
                 new LongReplies(statistics, System::nanoTime)));
     }
 

@@ -9,6 +9,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.util.List;
 
 @AnalyzeClasses(packages = "io.paddock.server", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -49,6 +52,14 @@ class ServerBoundariesTest {
             .resideOutsideOfPackage("io.paddock.server")
             .should()
             .resideOutsideOfPackages(withSubpackages(ORDER));
+
+    @ArchTest
+    static final ArchRule NO_ERROR_COUNTS_AS_A_MISSING_FILE = noClasses()
+            .that()
+            .resideOutsideOfPackage(SERVER + "config")
+            .should()
+            .callMethod(Files.class, "exists", Path.class, LinkOption[].class)
+            .because("it returns false for errors, unlike DurableFiles.exists");
 
     @ArchTest
     static final ArchRule SUBPACKAGES_HAVE_NO_CYCLES =

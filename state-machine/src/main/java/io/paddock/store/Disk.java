@@ -92,6 +92,12 @@ interface Disk extends AutoCloseable {
     /** Returns the first damage that the check finds. */
     Optional<String> check(StoreCheck check);
 
+    /** Returns the size of the tables and memtables. */
+    Footprint footprint();
+
+    /** See {@link StateStore#compact}; {@code dataBytes} is the data of all znodes in the tables. */
+    void compact(long roomBytes, long dataBytes);
+
     /** Waits for reads in progress, and releases all resources. */
     @Override
     void close();

@@ -31,6 +31,13 @@ final class RocksOptions implements AutoCloseable {
     }
 
     private static final long MIB = 1L << 20;
+
+    /** The size of the tables that compactions write. */
+    static final long TABLE_BYTES = 32 * MIB;
+
+    /** Such a table ends before it overlaps more of the next level, which bounds the disk space for compacting it. */
+    static final long OVERLAP_BYTES_MAX = 10 * TABLE_BYTES;
+
     private static final long MANIFEST_BYTES_MAX = 4 * MIB;
     private static final int LOOKING_FILES_MAX = 32;
     private static final double HIGH_PRIORITY_SHARE = 0.5;
@@ -57,6 +64,9 @@ final class RocksOptions implements AutoCloseable {
      */
     private final RateLimiter merging =
             own(new RateLimiter(MergePace.FASTEST, MERGE_REFILL_MICROS, FAIRNESS, RateLimiterMode.READS_ONLY, false));
+
+    /** Guarded by this. */
+    private boolean isUrgent;
 
     private RocksOptions(Options options) {
         this.options = own(options);
@@ -131,7 +141,8 @@ final class RocksOptions implements AutoCloseable {
         options.setMaxBackgroundJobs(settings.backgroundJobs())
                 .setMaxOpenFiles(settings.openFilesMax())
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setTargetFileSizeBase(32 * MIB)
+                .setTargetFileSizeBase(TABLE_BYTES)
+                .setMaxCompactionBytes(OVERLAP_BYTES_MAX)
                 .setMaxBytesForLevelBase(128 * MIB)
                 // A high value, so that very many ephemerals are compacted only once, after most of them are deleted.
                 .setLevelZeroFileNumCompactionTrigger(16)
@@ -174,8 +185,17 @@ final class RocksOptions implements AutoCloseable {
         return flushInBackground;
     }
 
-    RateLimiter merging() {
-        return merging;
+    /** Limits how fast compactions read, unless they are urgent. */
+    synchronized void pace(long bytesPerSecond) {
+        if (!isUrgent && bytesPerSecond != merging.getBytesPerSecond()) {
+            merging.setBytesPerSecond(bytesPerSecond);
+        }
+    }
+
+    /** Lifts that limit. The first {@link #pace} after the urgency has ended sets it again. */
+    synchronized void setUrgent(boolean urgent) {
+        pace(MergePace.FASTEST);
+        isUrgent = urgent;
     }
 
     /** Releases the native objects in reverse order. */

@@ -10,6 +10,7 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -343,10 +344,7 @@ final class RocksStateStore implements Disk {
 
     private void paceMerging(int written) throws RocksDBException {
         int files = Integer.parseInt(database.getProperty("rocksdb.num-files-at-level0"));
-        long bytesPerSecond = mergePace.afterWriting(written, files, System.nanoTime());
-        if (bytesPerSecond != options.merging().getBytesPerSecond()) {
-            options.merging().setBytesPerSecond(bytesPerSecond);
-        }
+        options.pace(mergePace.afterWriting(written, files, System.nanoTime()));
     }
 
     /**
@@ -482,6 +480,25 @@ final class RocksStateStore implements Disk {
     }
 
     @Override
+    public Footprint footprint() {
+        return use(
+                "ask",
+                () -> new Footprint(
+                        database.getLongProperty("rocksdb.live-sst-files-size"),
+                        database.getLongProperty("rocksdb.cur-size-all-mem-tables")));
+    }
+
+    @Override
+    public void compact(long roomBytes, long dataBytes) {
+        use("compact", () -> {
+            OptionalLong kept =
+                    frozen.isEmpty() && counts.isEmpty() ? OptionalLong.of(dataBytes) : OptionalLong.empty();
+            new CompactionStep(database, kept).run(roomBytes, options);
+            return null;
+        });
+    }
+
+    @Override
     public Optional<String> check(StoreCheck check) {
         try {
             for (Path table : tables()) {
@@ -568,7 +585,7 @@ final class RocksStateStore implements Disk {
                 frozen.clear();
                 counts.forEach(DigestCount::release);
                 // A running compaction is asked to stop, and notices that only if it is not slowed down.
-                options.merging().setBytesPerSecond(MergePace.FASTEST);
+                options.setUrgent(true);
                 database.close();
                 options.close();
             }

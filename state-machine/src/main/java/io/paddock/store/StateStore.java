@@ -202,6 +202,15 @@ public interface StateStore extends AutoCloseable {
     /** Searches what is on disk for damage, and returns the first. Thread-safe; writes continue meanwhile. */
     Optional<String> check(StoreCheck check);
 
+    /** Returns the disk space of this store. Thread-safe. */
+    Footprint footprint();
+
+    /**
+     * Drops some deleted records from the flushed tables, if that needs at most {@code roomBytes} of free space. Repeat
+     * it while the {@link #footprint} changes. For one thread at a time; writes continue meanwhile.
+     */
+    void compact(long roomBytes);
+
     /**
      * Writes all finished entries and releases all resources. A second call has no effect. An unfinished entry is lost,
      * possibly with unwritten ones before it, which are still in the Raft log.

@@ -303,6 +303,17 @@ public final class WriteBehindStore implements StateStore {
     }
 
     @Override
+    public Footprint footprint() {
+        Footprint written = disk.footprint();
+        return new Footprint(written.tableBytes(), written.unflushedBytes() + chain.unwrittenBytes());
+    }
+
+    @Override
+    public void compact(long roomBytes) {
+        disk.compact(roomBytes, writer.flushed().dataBytes());
+    }
+
+    @Override
     public Optional<String> check(StoreCheck check) {
         return disk.check(check);
     }

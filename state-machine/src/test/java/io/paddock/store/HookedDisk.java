@@ -132,6 +132,16 @@ final class HookedDisk implements Disk {
     }
 
     @Override
+    public Footprint footprint() {
+        return disk.footprint();
+    }
+
+    @Override
+    public void compact(long roomBytes, long dataBytes) {
+        disk.compact(roomBytes, dataBytes);
+    }
+
+    @Override
     public Optional<String> check(StoreCheck check) {
         return disk.check(check);
     }

@@ -287,6 +287,14 @@ public final class InMemoryStateStore implements StateStore {
     }
 
     @Override
+    public Footprint footprint() {
+        return new Footprint(0, 0);
+    }
+
+    @Override
+    public void compact(long roomBytes) {}
+
+    @Override
     public Optional<String> check(StoreCheck check) {
         return Optional.empty();
     }

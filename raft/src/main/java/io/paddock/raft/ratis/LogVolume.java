@@ -32,6 +32,7 @@ public final class LogVolume {
     private long floor;
     private volatile long bytesSinceSnapshot;
     private volatile long entriesSinceSnapshot;
+    private volatile long retainedBytesMax = Long.MAX_VALUE;
 
     /** @param needed returns the first entry that servers need which fetch a snapshot */
     public LogVolume(LogLimits limits, LongSupplier needed) {
@@ -61,6 +62,11 @@ public final class LogVolume {
             sampledBytes = totalBytes;
             sampledEntries = totalEntries;
         }
+    }
+
+    /** Lowers {@link LogLimits#retainedBytes} for the next snapshots. Any thread. */
+    public void retainAtMost(long bytes) {
+        retainedBytesMax = bytes;
     }
 
     public boolean isSnapshotDue() {
@@ -94,7 +100,7 @@ public final class LogVolume {
     }
 
     private boolean isBeyondRetention(Sample sample) {
-        return totalBytes - sample.bytes() >= limits.retainedBytes()
+        return totalBytes - sample.bytes() >= Math.min(limits.retainedBytes(), retainedBytesMax)
                 || totalEntries - sample.entries() >= limits.retainedEntries();
     }
 }

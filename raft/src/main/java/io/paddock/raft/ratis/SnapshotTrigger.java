@@ -59,6 +59,15 @@ public final class SnapshotTrigger {
         }
     }
 
+    /** Makes a snapshot in the calling thread, after one that is in progress. Does nothing once this is stopped. */
+    public void runNow(Work extra) throws IOException, InterruptedException {
+        synchronized (work) {
+            if (!isClosed()) {
+                extra.makeSnapshot();
+            }
+        }
+    }
+
     private void run() {
         try {
             while (awaitDue()) {

@@ -3,6 +3,7 @@ package io.paddock.server.admin;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.raft.FatalHandler;
+import io.paddock.server.admin.disk.DiskGuard;
 import io.paddock.server.admin.health.HealthMonitor;
 import io.paddock.server.admin.load.LoadReport;
 import io.paddock.server.admin.load.LoadReports;
@@ -30,8 +31,8 @@ import io.paddock.server.admin.status.ServerFigures;
 import io.paddock.server.admin.status.SessionOverview;
 import io.paddock.server.client.ConnectionTable;
 import io.paddock.server.client.RefusedClients;
-import io.paddock.server.config.BackupSettings;
 import io.paddock.server.config.OperatorSettings;
+import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.EnsembleDuties;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.Replication;
@@ -45,6 +46,7 @@ import io.paddock.server.process.OnDemandThreads;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.audit.AuditLog;
+import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
 import io.paddock.server.request.pipeline.OperatorActions.Write;
 import io.paddock.server.request.read.ChildNames;
@@ -79,6 +81,7 @@ public final class OperatorServices implements AutoCloseable {
     private final PublishedState published;
     private final ConnectionTable connections;
     private final Backups backups;
+    private final DiskGuard disks;
     /** Exists once this server can ask the other members. */
     private volatile Optional<Overview> overview = Optional.empty();
 
@@ -98,7 +101,7 @@ public final class OperatorServices implements AutoCloseable {
 
     /** Creates the services of a server that has joined its ensemble. */
     public OperatorServices(
-            BackupSettings settings,
+            ServerConfig config,
             Membership membership,
             Replication replication,
             PublishedState published,
@@ -109,6 +112,7 @@ public final class OperatorServices implements AutoCloseable {
         this.replication = replication;
         this.published = published;
         this.connections = connections;
+        this.disks = new DiskGuard(config.storage(), membership, replication, published, fatal);
         // Discards the requests that arrive while this server stops.
         this.restores = new ThreadPoolExecutor(
                 0,
@@ -120,13 +124,18 @@ public final class OperatorServices implements AutoCloseable {
                 new ThreadPoolExecutor.DiscardPolicy());
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
         this.backups = Backups.schedule(
-                settings,
+                config.backups(),
                 id,
                 () -> published.store().freeze(),
                 ProductVersion.release(),
                 // A new server has no znodes until it has applied the first entry.
                 () -> replication.leadership().standing() != Leadership.Standing.ALONE && published.zxid() > 0,
                 Executors.newSingleThreadExecutor(new NamedThreads("backup", fatal)));
+    }
+
+    /** Returns the limit that rejects new data while disks are nearly full. */
+    public GrowthLimit growth() {
+        return disks.limit();
     }
 
     /** Returns the backups of this server. */
@@ -217,10 +226,14 @@ public final class OperatorServices implements AutoCloseable {
         List<Path> folders = List.of(
                 status.config().storage().dataDir(), status.config().storage().dataLogDir());
         return new ServerFigures(
-                status, statistics, new OwnCondition(folders, statistics, backups, keys, refusals), monitoring);
+                status,
+                statistics,
+                new OwnCondition(folders, statistics, backups, keys, refusals),
+                growth()::spareBytes,
+                monitoring);
     }
 
-    /** Creates the overview, and starts to follow health and load. From now on, the requests can name the other servers. */
+    /** Creates the overview, and starts to follow health, load and disk space. From now on, the requests can name the other servers. */
     public Overview overview(ServerStatus status, ServerFigures figures, RequestSamples samples, ServerTimer timer) {
         SessionOverview sessions = new SessionOverview(published, connections);
         MemberFigures members = new MemberFigures(id, status, figures, peers::status);
@@ -234,13 +247,14 @@ public final class OperatorServices implements AutoCloseable {
                 load::describe,
                 peers::ask);
         HealthMonitor health =
-                new HealthMonitor(members, () -> published.machine().format());
+                new HealthMonitor(members, () -> published.machine().format(), growth()::reason);
         LoadReports reports = new LoadReports(
                 () -> inquiries.askAll(new Question(Question.Topic.LOAD, "")), new ZnodePermissions(published));
         overview = Optional.of(
                 new Overview(members, sessions, replication.elections(), backups, inquiries, health, reports));
         timer.every(RequestSamples.PERIOD_MS, load::collect);
         timer.every(HealthMonitor.PERIOD_MS, () -> health.checkIn(monitoring));
+        disks.start();
         return overview.get();
     }
 
@@ -250,6 +264,7 @@ public final class OperatorServices implements AutoCloseable {
         restores.shutdownNow();
         monitoring.shutdownNow();
         backups.close();
+        disks.close();
         try {
             // A check of the health reads the state of Raft and the store, which close next.
             for (ExecutorService threads : List.of(restores, monitoring)) {

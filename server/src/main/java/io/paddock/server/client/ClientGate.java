@@ -2,6 +2,7 @@ package io.paddock.server.client;
 
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.pipeline.RequestPath;
 import io.paddock.server.request.wire.FourLetterCommand;
 import io.paddock.server.request.wire.KeeperExtensions;
@@ -60,6 +61,9 @@ public interface ClientGate {
 
     /** Returns the limit for the memory that clients make this server hold. */
     MemoryBudget budget();
+
+    /** Returns the limit that rejects new data while disks are nearly full. */
+    GrowthLimit growth();
 
     /** Returns the counters. */
     ServerStatistics statistics();

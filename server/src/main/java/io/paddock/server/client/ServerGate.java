@@ -7,6 +7,7 @@ import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.RefusalLog;
+import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.pipeline.RequestPath;
 import io.paddock.server.request.read.QueryAllowance;
 import io.paddock.server.request.wire.FourLetterCommand;
@@ -200,6 +201,11 @@ public final class ServerGate implements ClientGate {
     @Override
     public boolean servesSoon() {
         return System.nanoTime() - leadership.sinceNanos() < LOOKING_NANOS_MAX;
+    }
+
+    @Override
+    public GrowthLimit growth() {
+        return path.growth();
     }
 
     @Override

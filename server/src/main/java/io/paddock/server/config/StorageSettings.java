@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  *     the heap if not set
  * @param snapshotLogBytes {@code paddock.snapshotLogBytes}: log written between two snapshots
  * @param logEntriesKept {@code paddock.logEntriesKept}: entries kept behind a snapshot for followers that lag
+ * @param diskReserveBytes {@code paddock.diskReserveBytes}: space that stays free on each disk; 0 for no limit, and
+ *     negative if it follows from the size of the disk
  * @param skippedEntries {@code paddock.skipEntries}: log entries to apply without effects, each as index and checksum
  * @param allowsWipedServer {@code paddock.allowWipedServer}: a server that lost its data may vote again under its id
  */
@@ -23,11 +25,13 @@ public record StorageSettings(
         long cacheBytesMax,
         long snapshotLogBytes,
         int logEntriesKept,
+        long diskReserveBytes,
         List<String> skippedEntries,
         boolean allowsWipedServer) {
     private static final int HEAP_PARTS = 4;
     private static final long CACHE_BYTES_MIN = 1L << 20;
     private static final long SNAPSHOT_LOG_BYTES = 256L << 20;
+    private static final long DISK_RESERVE_BYTES_MAX = 1L << 60;
 
     static StorageSettings from(SettingSource source, Path dataDir, long heapBytesMax) throws ConfigException {
         return new StorageSettings(
@@ -36,6 +40,7 @@ public record StorageSettings(
                 source.bytes("paddock.cacheBytesMax", heapBytesMax / HEAP_PARTS, CACHE_BYTES_MIN, Long.MAX_VALUE),
                 source.bytes("paddock.snapshotLogBytes", SNAPSHOT_LOG_BYTES, 1L << 20, Long.MAX_VALUE),
                 source.number("paddock.logEntriesKept", 20_000, 0, Integer.MAX_VALUE),
+                source.bytes("paddock.diskReserveBytes", -1, 0, DISK_RESERVE_BYTES_MAX),
                 skippedEntries(source),
                 source.flag("paddock.allowWipedServer", false));
     }

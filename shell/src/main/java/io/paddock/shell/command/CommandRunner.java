@@ -6,6 +6,7 @@ import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
+import io.paddock.shell.session.OtherSession;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import picocli.CommandLine.ParseResult;
@@ -38,12 +39,34 @@ public final class CommandRunner {
             runCommand(words);
             return ExitStatus.DONE;
         } catch (ShellFailure failure) {
-            return report(host.output(), unlessWithoutRoot(failure));
+            return report(host.output(), explained(failure));
         } catch (KeeperException e) {
-            return report(host.output(), unlessWithoutRoot(KeeperFailures.of(e)));
+            return report(host.output(), explained(KeeperFailures.of(e)));
         } catch (InterruptedException e) {
             // Do not set the interrupt flag again after Ctrl-C, because it would stop the next command too.
             return report(host.output(), new ShellFailure(ExitStatus.INTERRUPTED, "Stopped"));
+        }
+    }
+
+    private ShellFailure explained(ShellFailure failure) {
+        return failure.originalKind().equals(KeeperException.Code.QUOTAEXCEEDED.name())
+                ? withFullDisks(failure)
+                : unlessWithoutRoot(failure);
+    }
+
+    /** The protocol has no error for full disks, so Paddock sends that of a quota, and its health has the reason. */
+    private ShellFailure withFullDisks(ShellFailure failure) {
+        try (OtherSession server = host.session().openWithoutRoot()) {
+            return HealthReport.read(server).stream()
+                    .flatMap(report -> report.problems().stream())
+                    .filter(problem -> problem.kind().equals("no-space"))
+                    .findFirst()
+                    .map(problem ->
+                            failure.withMessage(failure.getMessage() + ". " + problem.text() + " " + problem.remedy()))
+                    .orElse(failure);
+        } catch (KeeperException | ShellFailure | InterruptedException unexplained) {
+            // The command has failed anyway, and its own error matters more. Ctrl-C ends only this question.
+            return failure;
         }
     }
 

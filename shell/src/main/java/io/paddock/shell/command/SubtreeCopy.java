@@ -115,8 +115,7 @@ final class SubtreeCopy {
                     done -> call.output().progress(doing + " " + done + " of " + steps.size() + " znodes"));
         } catch (Batches.Refused e) {
             ShellFailure failure = KeeperFailures.of(e.reason());
-            throw new ShellFailure(
-                    failure.status(),
+            throw failure.causing(
                     failure.getMessage() + " (" + e.doneBefore() + " of " + steps.size() + " znodes were done before)");
         } finally {
             call.output().endProgress();

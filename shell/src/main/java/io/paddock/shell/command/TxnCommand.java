@@ -111,10 +111,8 @@ final class TxnCommand implements ShellCommand {
                 if (code != KeeperException.Code.OK && code != KeeperException.Code.RUNTIMEINCONSISTENCY) {
                     ShellFailure cause = KeeperFailures.of(
                             KeeperException.create(code, ops.get(at).getPath()));
-                    return new ShellFailure(
-                            cause.status(),
-                            "Nothing was changed: line " + (at + 1) + " ("
-                                    + lines.get(at).split("\\s+", 2)[0] + "): " + cause.getMessage());
+                    return cause.causing("Nothing was changed: line " + (at + 1) + " ("
+                            + lines.get(at).split("\\s+", 2)[0] + "): " + cause.getMessage());
                 }
             }
         }

@@ -15,6 +15,7 @@ public final class ShellFailure extends RuntimeException {
 
     private final ExitStatus status;
     private final String kind;
+    private final String originalKind;
 
     /** Creates a failure with a sentence for the user. */
     public ShellFailure(ExitStatus status, String message) {
@@ -22,7 +23,12 @@ public final class ShellFailure extends RuntimeException {
     }
 
     ShellFailure(ExitStatus status, String kind, String message) {
+        this(status, kind, kind, message);
+    }
+
+    private ShellFailure(ExitStatus status, String kind, String originalKind, String message) {
         super(message, null, false, false);
+        this.originalKind = originalKind;
         this.status = status;
         this.kind = kind;
     }
@@ -54,7 +60,22 @@ public final class ShellFailure extends RuntimeException {
 
     /** Returns the same failure with another status. */
     public ShellFailure withStatus(ExitStatus other) {
-        return new ShellFailure(other, kind, getMessage());
+        return new ShellFailure(other, kind, originalKind, getMessage());
+    }
+
+    /** Returns the same failure with another message. */
+    public ShellFailure withMessage(String message) {
+        return new ShellFailure(status, kind, originalKind, message);
+    }
+
+    /** Returns the failure of a larger task that this failure has ended. */
+    public ShellFailure causing(String message) {
+        return new ShellFailure(status, status.name(), originalKind, message);
+    }
+
+    /** Returns the {@link #kind} of the first failure in a chain of {@link #causing}. */
+    public String originalKind() {
+        return originalKind;
     }
 
     /** Returns a failure because there is no usable connection. */

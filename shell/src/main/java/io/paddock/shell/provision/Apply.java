@@ -118,7 +118,7 @@ public final class Apply {
                 : "this transaction changed nothing, but " + doneBefore + " earlier steps were applied";
         if (overtaken.isEmpty()) {
             ShellFailure failure = KeeperFailures.of(reason);
-            return new ShellFailure(failure.status(), "Aborted: " + failure.getMessage() + "; " + done);
+            return failure.causing("Aborted: " + failure.getMessage() + "; " + done);
         }
         return ShellFailure.overtaken("Aborted: " + overtaken + "; " + done + ". Plan again.");
     }

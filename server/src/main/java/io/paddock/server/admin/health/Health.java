@@ -2,6 +2,8 @@ package io.paddock.server.admin.health;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The health of the ensemble, as one server sees it.
@@ -25,5 +27,20 @@ public record Health(boolean isServing, int spareServers, String summary, List<P
                 .map(Problem.Severity::word)
                 .findFirst()
                 .orElse("healthy");
+    }
+
+    /** Returns a copy whose first problem is that the ensemble rejects growth. */
+    Health rejectingGrowth(String reason) {
+        Problem problem = new Problem(
+                Problem.Severity.CRITICAL,
+                "no-space",
+                OptionalInt.empty(),
+                "The ensemble rejects writes that add data, because " + reason + ".",
+                "Delete znodes, free disk space or enlarge the disks. Writes then resume by themselves.");
+        return new Health(
+                isServing,
+                spareServers,
+                summary,
+                Stream.concat(Stream.of(problem), problems.stream()).toList());
     }
 }

@@ -6,9 +6,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +23,7 @@ public final class HealthMonitor {
 
     private final MemberFigures members;
     private final IntSupplier format;
+    private final Supplier<Optional<String>> noSpace;
     private final AtomicBoolean isChecking = new AtomicBoolean();
 
     /** Has only the current problems. */
@@ -56,15 +59,20 @@ public final class HealthMonitor {
         }
     }
 
-    /** @param format returns the format that the ensemble writes */
-    public HealthMonitor(MemberFigures members, IntSupplier format) {
+    /**
+     * @param format returns the format that the ensemble writes
+     * @param noSpace returns why this server rejects growth
+     */
+    public HealthMonitor(MemberFigures members, IntSupplier format, Supplier<Optional<String>> noSpace) {
+        this.noSpace = noSpace;
         this.members = members;
         this.format = format;
     }
 
     /** Returns the current health. May wait for two seconds. */
     public Report check() {
-        Health health = HealthCheck.of(members.collect(), format.getAsInt(), Instant.now());
+        Health found = HealthCheck.of(members.collect(), format.getAsInt(), Instant.now());
+        Health health = noSpace.get().map(found::rejectingGrowth).orElse(found);
         return new Report(health, dated(health.problems()));
     }
 

@@ -112,9 +112,11 @@ final class ServerCheck {
         long free = server.number(Condition.DISK_FREE_BYTES)
                 .orElse(server.number("freeBytes").orElse(Long.MAX_VALUE));
         long size = server.number(Condition.DISK_BYTES).orElse(Long.MAX_VALUE);
-        if (free < Math.max(DISK_FULL_BYTES, Math.min(DISK_LOW_BYTES, size / DISK_LOW_PARTS))) {
+        boolean isFull = free < DISK_FULL_BYTES
+                || server.number(Condition.DISK_SPARE_BYTES).orElse(0) < 0;
+        if (isFull || free < Math.min(DISK_LOW_BYTES, size / DISK_LOW_PARTS)) {
             add(
-                    free < DISK_FULL_BYTES ? Severity.CRITICAL : Severity.WARNING,
+                    isFull ? Severity.CRITICAL : Severity.WARNING,
                     "disk-full",
                     "The disk of server " + server.id() + " has only " + (free >> 20) + " MiB left.",
                     "Free space or enlarge the disk. A server stops when it cannot write.");

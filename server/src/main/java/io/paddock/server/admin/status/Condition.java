@@ -10,6 +10,8 @@ public enum Condition {
     /** The free space and the size of the disk that is fuller, of those with the store and with the log. */
     DISK_FREE_BYTES,
     DISK_BYTES,
+    /** The free space beyond the reserve; negative if a disk is nearly full. Other servers reject growth by it. */
+    DISK_SPARE_BYTES,
     /** The average time of a flush of the log in the last minute, if there were enough of them; the median of a slow disk. */
     FSYNC_MS,
     /** The age of the newest backup. Missing if the server has none. */

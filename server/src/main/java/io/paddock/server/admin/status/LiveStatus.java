@@ -369,6 +369,8 @@ public final class LiveStatus implements ServerStatus {
         SortedMap<String, Number> metrics = new TreeMap<>();
         metrics.put("data_dir_bytes", bytesBelow(data.root()));
         metrics.put("data_dir_free_bytes", data.root().toFile().getUsableSpace());
+        metrics.put("disk_spare_bytes", gate.growth().spareBytes());
+        metrics.put("disk_rejects_growth", gate.growth().reason().isPresent() ? 1 : 0);
         metrics.put("backup_age_seconds", backups.ageSeconds());
         metrics.put("backup_interval_seconds", backups.intervalSeconds());
         metrics.put("change_feed_bytes", changes.map(ChangeFeed::bytes).orElse(0L));

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,6 +38,7 @@ public final class ServerFigures {
     private final ServerStatus status;
     private final ServerStatistics statistics;
     private final OwnCondition condition;
+    private final LongSupplier spareBytes;
     private final Executor background;
     private final long startNanos = System.nanoTime();
     private final AtomicBoolean isCollecting = new AtomicBoolean();
@@ -45,7 +47,12 @@ public final class ServerFigures {
 
     /** @param background collects figures, which may wait for the disk */
     public ServerFigures(
-            ServerStatus status, ServerStatistics statistics, OwnCondition condition, Executor background) {
+            ServerStatus status,
+            ServerStatistics statistics,
+            OwnCondition condition,
+            LongSupplier spareBytes,
+            Executor background) {
+        this.spareBytes = spareBytes;
         this.condition = condition;
         this.status = status;
         this.statistics = statistics;
@@ -59,6 +66,7 @@ public final class ServerFigures {
         Map<String, Object> figures = new HashMap<>(last);
         // The role of some seconds ago would report an election that has ended.
         figures.replace("role", role());
+        figures.replace(Condition.DISK_SPARE_BYTES.figure(), spareBytes.getAsLong());
         return figures;
     }
 
@@ -92,6 +100,7 @@ public final class ServerFigures {
         Runtime memory = Runtime.getRuntime();
         SortedMap<String, Object> figures = new TreeMap<>();
         figures.put("role", role());
+        figures.put(Condition.DISK_SPARE_BYTES.figure(), spareBytes.getAsLong());
         condition.measure(metrics).forEach((name, value) -> figures.put(name.figure(), value));
         figures.put("version", ProductVersion.release());
         HostPort clients = status.config().clientPort().listen();

@@ -61,7 +61,8 @@ public final class ListedServers {
     public static ListedServers open(Path directory, List<EnsembleMember> listed, boolean reconfigEnabled)
             throws IOException {
         Path file = directory.resolve(FILE);
-        ListedServers servers = new ListedServers(file, Files.exists(file) ? read(file) : Map.of(), !reconfigEnabled);
+        ListedServers servers =
+                new ListedServers(file, DurableFiles.exists(file) ? read(file) : Map.of(), !reconfigEnabled);
         servers.add(listed);
         return servers;
     }

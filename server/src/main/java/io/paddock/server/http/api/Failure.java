@@ -14,6 +14,7 @@ final class Failure extends Exception {
     static final int TOO_LONG = 413;
     static final int BUSY = 429;
     static final int UNAVAILABLE = 503;
+    static final int NO_SPACE = 507;
 
     private static final long serialVersionUID = 1;
     private static final Pattern FIRST_LETTERS = Pattern.compile("_?([A-Z])([A-Z]*)");
@@ -43,6 +44,13 @@ final class Failure extends Exception {
     /** Returns the failure for an error of the server. */
     static Failure of(ErrorCode error) {
         return new Failure(statusOf(error), nameOf(error), messageOf(error));
+    }
+
+    /** Returns this failure with the real reason if it is a rejection of growth, which has the error code of a quota. */
+    Failure whileDisksAreFull(String reason) {
+        return error.equals(nameOf(ErrorCode.QUOTA_EXCEEDED))
+                ? new Failure(NO_SPACE, error, "the ensemble rejects writes that add data, because " + reason, step)
+                : this;
     }
 
     /** Returns a copy with another status. */

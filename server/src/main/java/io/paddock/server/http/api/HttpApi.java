@@ -133,7 +133,8 @@ public final class HttpApi implements HttpService, AutoCloseable {
             }
             return route.handler().answer(exchange);
         } catch (Failure failure) {
-            return Json.failure(failure);
+            return Json.failure(
+                    gate.growth().reason().map(failure::whileDisksAreFull).orElse(failure));
         } catch (IOException | RuntimeException fault) {
             return failure(request, fault);
         }

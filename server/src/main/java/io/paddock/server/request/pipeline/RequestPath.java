@@ -44,4 +44,9 @@ public final class RequestPath {
     public int format() {
         return parts.state().machine().format();
     }
+
+    /** Returns the limit that rejects new data while disks are nearly full. */
+    public GrowthLimit growth() {
+        return parts.growth();
+    }
 }

@@ -268,7 +268,7 @@ public final class RequestPipeline implements ConnectedClient {
             pending.waitFor(parts.marks().markFor(pending, this));
             return queue.add(pending);
         }
-        PendingRequest write = lasting.afforded(pending);
+        PendingRequest write = lasting.afforded(parts.growth().applyTo(pending));
         if (!queue.add(write)) {
             return false;
         }
@@ -462,7 +462,7 @@ public final class RequestPipeline implements ConnectedClient {
         forget(parts.state().watches().removal(this));
         for (PendingRequest request : outliving) {
             if (request.call().isWrite()) {
-                parts.batcher().add(request);
+                parts.batcher().add(parts.growth().applyTo(request));
             } else {
                 request.memory().release();
             }

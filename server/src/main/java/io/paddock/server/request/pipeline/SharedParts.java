@@ -22,6 +22,7 @@ import io.paddock.server.request.write.WriteBatcher;
  * @param operator runs the requests of operators
  * @param audit records who changed what
  * @param budget limits the memory that clients make this server hold
+ * @param growth rejects new data while disks are nearly full
  */
 public record SharedParts(
         PublishedState state,
@@ -35,4 +36,5 @@ public record SharedParts(
         ServerStatistics statistics,
         AuditLog audit,
         MemoryBudget budget,
+        GrowthLimit growth,
         LongReplies longReplies) {}

@@ -135,6 +135,7 @@ public final class OneServer {
                 statistics,
                 AuditLog.off(),
                 budget,
+                new GrowthLimit(),
                 new LongReplies(statistics, System::nanoTime)));
         applier = new EntryApplier(
                 published, batcher, wakeups, new NoSessionListener(), statistics, AuditLog.off(), newer -> {

@@ -8,6 +8,7 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.pipeline.ClientLink;
+import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.pipeline.OperatorActions;
 import io.paddock.server.request.pipeline.RequestPath;
 import io.paddock.server.request.pipeline.RequestPipeline;
@@ -98,6 +99,7 @@ public class ReadBenchmark {
                 statistics,
                 AuditLog.off(),
                 budget,
+                new GrowthLimit(),
                 new LongReplies(statistics, System::nanoTime)));
         outbox = new Outbox(UnpooledByteBufAllocator.DEFAULT, budget);
         pipeline = path.open(new NoConnection(), outbox, new Owner(1, 11), List.of(new Identity("ip", "127.0.0.1")));

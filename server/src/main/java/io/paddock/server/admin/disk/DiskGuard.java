@@ -1,0 +1,173 @@
+package io.paddock.server.admin.disk;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.raft.Quorum;
+import io.paddock.raft.RaftNode;
+import io.paddock.server.admin.status.Condition;
+import io.paddock.server.config.StorageSettings;
+import io.paddock.server.ensemble.Membership;
+import io.paddock.server.ensemble.Replication;
+import io.paddock.server.process.NamedThreads;
+import io.paddock.server.process.SystemErrors;
+import io.paddock.server.request.pipeline.GrowthLimit;
+import io.paddock.server.request.state.PublishedState;
+import io.paddock.session.Owner;
+import io.paddock.store.StateStore;
+import io.paddock.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sets the {@link GrowthLimit} from the disks of the voters, and frees space while a disk of this server is tight. Each
+ * of the two jobs has a thread, because a compaction must not delay a measurement.
+ */
+public final class DiskGuard implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);
+    private static final long PERIOD_MS = 100;
+    private static final long RETRY_MS = 1_000;
+    private static final long STOP_SECONDS = 10;
+
+    /** A starting server, or one of an earlier release, reports nothing. It counts as having this much room. */
+    private static final long UNREPORTED_BYTES = 64L << 20;
+
+    private final StorageSettings settings;
+    private final RaftNode raft;
+    private final PublishedState published;
+    private final VoterDisks voters;
+    private final SpaceReclaimer reclaimer;
+    private final GrowthLimit limit = new GrowthLimit();
+    private final CountDownLatch stop = new CountDownLatch(1);
+    private final ExecutorService threads;
+
+    /** Only for the measuring thread, as is the next field. */
+    private long logBytes;
+
+    private long bytesSinceSnapshot;
+
+    /** One round of a job. Returns the pause before the next one in ms. */
+    private interface Round {
+        long run(DiskSpace space) throws IOException, InterruptedException;
+    }
+
+    /** Creates a guard that rejects nothing before {@link #start}. */
+    public DiskGuard(
+            StorageSettings settings,
+            Membership membership,
+            Replication replication,
+            PublishedState published,
+            FatalHandler fatal) {
+        this.settings = settings;
+        this.raft = replication.raft();
+        this.published = published;
+        this.voters = new VoterDisks(
+                membership.id(),
+                id -> membership.peers().status(id).thenApply(status -> spareBytesIn(status.figures())));
+        this.reclaimer = new SpaceReclaimer(replication, new Owner(membership.id(), 0), published);
+        this.threads = Executors.newFixedThreadPool(2, new NamedThreads("disk-space", fatal));
+    }
+
+    private static long spareBytesIn(Map<String, Object> figures) {
+        return figures.get(Condition.DISK_SPARE_BYTES.figure()) instanceof Long bytes ? bytes : UNREPORTED_BYTES;
+    }
+
+    /** Returns the limit that this guard sets. */
+    public GrowthLimit limit() {
+        return limit;
+    }
+
+    /** Starts both jobs. Raft must have started. */
+    public void start() {
+        threads.execute(() -> repeat("measure", this::decide));
+        threads.execute(() -> repeat("free", space -> Math.max(PERIOD_MS, reclaimer.step(space))));
+    }
+
+    private void repeat(String verb, Round round) {
+        boolean hasFailed = false;
+        long pauseMs = 0;
+        try {
+            while (!stop.await(pauseMs, TimeUnit.MILLISECONDS)) {
+                try {
+                    pauseMs = round.run(new DiskSpace(
+                            volume(settings.dataDir()),
+                            volume(settings.dataLogDir()),
+                            published.read(StateStore::footprint)));
+                    hasFailed = false;
+                } catch (IOException | StoreException failed) {
+                    if (!hasFailed && stop.getCount() > 0) {
+                        LOG.warn("cannot {} disk space, and will try again: {}", verb, SystemErrors.explain(failed));
+                    }
+                    hasFailed = true;
+                    pauseMs = RETRY_MS;
+                }
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A {@link java.nio.file.FileStore} would need the mount table, which a chroot may lack. */
+    private DiskSpace.Volume volume(Path directory) throws IOException {
+        long freeBytes = directory.toFile().getUsableSpace();
+        long totalBytes = directory.toFile().getTotalSpace();
+        if (totalBytes == 0 && settings.diskReserveBytes() != 0) {
+            throw new IOException("the file system of " + directory + " does not report its size");
+        }
+        return DiskSpace.Volume.of(totalBytes, freeBytes, settings.diskReserveBytes());
+    }
+
+    private long decide(DiskSpace space) {
+        long spare = space.spareBytes(limit.spareBytes());
+        if (spare < 0 && limit.spareBytes() >= 0) {
+            LOG.warn(
+                    "a disk of this server is nearly full: it needs {} MiB more; dataDir has {} MiB free, and dataLogDir {} MiB",
+                    (-space.spareBytes(spare) >> 20) + 1,
+                    space.data().freeBytes() >> 20,
+                    space.log().freeBytes() >> 20);
+        }
+        long since = raft.status().bytesSinceSnapshot();
+        logBytes += since < bytesSinceSnapshot ? since : since - bytesSinceSnapshot;
+        bytesSinceSnapshot = since;
+        Optional<String> reason =
+                reason(voters.blocking(Quorum.ofMembers(raft.members()), spare, logBytes, System.nanoTime()));
+        if (reason.isPresent() != limit.reason().isPresent()) {
+            reason.ifPresentOrElse(
+                    text -> LOG.warn("rejecting writes that add data, because {}", text),
+                    () -> LOG.info("accepting all writes again, because a quorum has disk space"));
+        }
+        limit.update(reason, spare);
+        return PERIOD_MS;
+    }
+
+    private static Optional<String> reason(List<Integer> full) {
+        if (full.isEmpty()) {
+            return Optional.empty();
+        }
+        String ids = full.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return Optional.of(
+                full.size() == 1
+                        ? "the disk of server " + ids + " is nearly full"
+                        : "the disks of servers " + ids + " are nearly full");
+    }
+
+    /** Waits for a snapshot or a compaction in progress, for some seconds at most. */
+    @Override
+    public void close() {
+        stop.countDown();
+        threads.shutdown();
+        try {
+            boolean unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
