@@ -183,9 +183,17 @@ public final class StoreCondition implements Membership.OwnData {
         return isNew;
     }
 
-    private boolean isAlone() {
-        return voters.stream().allMatch(voter -> voter == config.ensemble().serverId())
-                || config.ensemble().isStandalone();
+    /** The lines may be older than the ensemble's growth, so the voters in the record count too. */
+    private boolean isAlone() throws IOException {
+        if (config.ensemble().isStandalone()) {
+            return true;
+        }
+        int self = config.ensemble().serverId();
+        ServerRecord record =
+                new RecordFile(data.root(), data.log(), config.ensemble().clusterName(), self).read();
+        return Stream.concat(
+                        voters.stream(), RaftMember.voters(record.membership().servers()).stream())
+                .allMatch(voter -> voter == self);
     }
 
     @Override

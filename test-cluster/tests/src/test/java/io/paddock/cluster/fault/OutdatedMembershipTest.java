@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.membership.Administrator;
@@ -67,6 +68,23 @@ final class OutdatedMembershipTest {
             assertThat(read(founder, "/later")).isEqualTo(DATA);
             FaultTrial.assertEqualDigests(ensemble);
         }
+    }
+
+    @Test
+    void aServerWithACorruptLogRecoversAlthoughItsFileListsOnlyItself() throws Exception {
+        EnsembleSettings two = Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 2));
+        FaultTrial.run(two.withConfig("standaloneEnabled", "false"), ensemble -> {
+            ServerProcess one = ensemble.server(1);
+            createAt(one, "/kept", DATA);
+            one.stop();
+            assertThat(LogDamage.in(one)).isPresent();
+            Files.writeString(one.config(), Files.readString(one.config()).replaceAll("(?m)^server[.]2=.*", ""));
+
+            one.start();
+
+            one.awaitServing(soon());
+            assertThat(read(one, "/kept")).isEqualTo(DATA);
+        });
     }
 
     @Test
