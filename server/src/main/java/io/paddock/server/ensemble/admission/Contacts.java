@@ -56,7 +56,7 @@ final class Contacts {
         Set<Integer> known = locate(step, own, facts.settings());
         Set<Integer> wanted = new TreeSet<>(known);
         long lastedMs = facts.nowMs() - sinceMs;
-        if (own.isServing() || (own.hasServed() && lastedMs < ELECTION_MS)) {
+        if (own.isServing() || (phase == Phase.MEMBER && own.hasServed() && lastedMs < ELECTION_MS)) {
             wanted.removeIf(peer -> isSettled(step.state(), peer, replies) && !missing.contains(peer));
         }
         long waitingMs = lastedMs < HURRY_MS ? SHORT_PAUSE_MS : LONG_PAUSE_MS;
