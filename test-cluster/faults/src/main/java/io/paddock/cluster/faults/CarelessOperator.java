@@ -1,17 +1,16 @@
 package io.paddock.cluster.faults;
 
+import static io.paddock.cluster.faults.Observations.awaitWrite;
+import static io.paddock.cluster.faults.Observations.read;
+
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
-import io.paddock.cluster.faults.clients.OneRequest;
 import io.paddock.cluster.time.Deadline;
-import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,13 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /** Faults in which an operator mistreats the folder of one voter or the list of servers, and sets nothing. No other fault may run meanwhile. */
 final class CarelessOperator {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration REQUEST = Duration.ofSeconds(10);
     private static final int STARTS = 2;
 
     private final Servers servers;
@@ -43,7 +40,7 @@ final class CarelessOperator {
                 .filter(each -> each <= servers.voters())
                 .toList();
         this.id = order.get(0);
-        this.victim = server(id);
+        this.victim = servers.server(id);
     }
 
     /**
@@ -57,7 +54,9 @@ final class CarelessOperator {
         Path copy = victim.copyData();
         servers.start(id, List.of());
         awaitWrite(victim);
-        awaitWitnesses(behind);
+        for (int other : behind) {
+            Observations.awaitWitness(servers.server(other), id, copy);
+        }
         for (int other : behind) {
             servers.stop(other);
         }
@@ -73,23 +72,6 @@ final class CarelessOperator {
         }
         start(majority);
         awaitWrite(victim);
-    }
-
-    /** A copy that no running server can distinguish from the original is beyond what Paddock promises. */
-    private void awaitWitnesses(List<Integer> witnesses) throws InterruptedException {
-        long incarnation = Long.parseLong(
-                read(victim.dataFolder().resolve("identity")).replaceAll("(?s).*incarnation=(\\d+).*", "$1"));
-        // A running server raises its number, and the others record that as a mark.
-        Pattern line = Pattern.compile("(?m)^seen\\." + id + "=(\\d+)");
-        for (int witness : witnesses) {
-            Path seen = server(witness).dataFolder().resolve("identity");
-            Deadline.in(TIMEOUT)
-                    .await(
-                            seen + " has this start",
-                            () -> line.matcher(read(seen))
-                                    .results()
-                                    .anyMatch(found -> Long.parseLong(found.group(1)) >= incarnation));
-        }
     }
 
     private void startAndWatchWithoutMajority() throws IOException, InterruptedException {
@@ -173,7 +155,7 @@ final class CarelessOperator {
             String line = servers.line(each, role)
                     .replace(
                             "=zk" + each,
-                            "=" + server(each).address().getAddress().getHostAddress())
+                            "=" + servers.server(each).address().getAddress().getHostAddress())
                     .replaceFirst(";.*", "");
             lines = lines.replaceFirst("(?m)^server\\." + each + "=.*", line);
         }
@@ -217,28 +199,9 @@ final class CarelessOperator {
         return read(victim.log()).indexOf(text, logged) >= 0;
     }
 
-    private static void awaitWrite(ServerProcess server) throws InterruptedException {
-        Deadline deadline = Deadline.in(TIMEOUT);
-        deadline.await(
-                server + " accepts a write",
-                () -> OneRequest.succeeds(server.address(), Requests.setData(1, "/", ""), Deadline.in(REQUEST)));
-    }
-
     private void start(List<Integer> ids) throws IOException {
         for (int each : ids) {
             servers.start(each, List.of());
-        }
-    }
-
-    private ServerProcess server(int number) {
-        return servers.all().get(number - 1);
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
         }
     }
 }

@@ -79,6 +79,8 @@ final class Disturber {
             case FOREIGN_DATA -> new CarelessOperator(servers, fault).useForeignData();
             case UNREAD_DAMAGE -> new CarelessOperator(servers, fault).ignoreDamage();
             case LONGER_LIST -> new CarelessOperator(servers, fault).startWithLongerList();
+            case SLOW_LINK -> limitBandwidth(fault);
+            case INCIDENT, DISASTER -> new Incident(servers, fault).run();
         }
     }
 
@@ -111,7 +113,7 @@ final class Disturber {
             servers.checkRunning(id);
             servers.machine(id).setDisk(state);
             last(fault.lastingMs());
-            servers.all().get(id - 1).kill9();
+            servers.server(id).kill9();
             servers.machine(id).setDisk(Disk.WORKS);
             servers.start(id, List.of());
         }
@@ -158,7 +160,7 @@ final class Disturber {
     private void pause(Fault fault) throws IOException, InterruptedException {
         List<Integer> ids = servers.reserve(1, fault.choice());
         for (int id : ids) {
-            ServerProcess server = servers.all().get(id - 1);
+            ServerProcess server = servers.server(id);
             servers.checkRunning(id);
             if (server.isAlive()) {
                 server.pause();
@@ -218,6 +220,17 @@ final class Disturber {
         }
     }
 
+    private void limitBandwidth(Fault fault) throws InterruptedException {
+        List<Integer> order = servers.order(fault.choice());
+        List<Way> ways = Network.between(order.subList(0, 1), order);
+        network.limit(ways, fault.bytesPerSecond());
+        try {
+            last(fault.lastingMs());
+        } finally {
+            network.limit(ways, 0);
+        }
+    }
+
     private void losePackets(Fault fault) throws IOException, InterruptedException {
         List<Way> ways = Network.between(servers.ids(), servers.ids());
         int percent = 1 + fault.choice() % LOSS_PERCENT_MAX;
@@ -249,8 +262,8 @@ final class Disturber {
     }
 
     /**
-     * Takes the vote of a server, or the server itself, out of the ensemble, and reverts that. One at a time, because an
-     * ensemble refuses to have a single voter.
+     * Takes the vote of a server, or the server itself, out of the ensemble, and reverts that. One at a time, so that
+     * at least two voters remain.
      */
     private synchronized void changeMembers(Fault fault) throws IOException, InterruptedException {
         int id = servers.order(fault.choice()).stream()
@@ -299,7 +312,7 @@ final class Disturber {
     private void replace(int id) throws IOException, InterruptedException {
         servers.wipe(id);
         servers.start(id, List.of());
-        servers.all().get(id - 1).awaitServing(Deadline.in(START));
+        servers.server(id).awaitServing(Deadline.in(START));
     }
 
     /** Damages a follower. It may refuse to start or stop later, but must not return wrong data. */
@@ -312,7 +325,7 @@ final class Disturber {
                 .filter(id -> id != leader.get().id())
                 .toList();
         int id = followers.get(0);
-        ServerProcess follower = servers.all().get(id - 1);
+        ServerProcess follower = servers.server(id);
         servers.kill(id);
         String place = BitFlip.in(follower.dataFolder(), new Random(fault.choice()));
         servers.start(id, List.of());

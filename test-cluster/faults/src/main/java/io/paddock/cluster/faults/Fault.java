@@ -16,6 +16,18 @@ record Fault(FaultKind kind, int afterMs, int lastingMs, int choice) {
     private static final int WARM_UP_MS = 300;
     private static final int START_RANGE_MS = 1_500;
     private static final int AT_ONCE_MAX = 4;
+    private static final int MEGABIT_BYTES = 125_000;
+    private static final int MEGABITS_MAX = 8;
+
+    /** Returns the name in the progress line. */
+    String title() {
+        return kind.isIncident() ? kind.title() + " (" + IncidentPlan.of(this).title() + ")" : kind.title();
+    }
+
+    /** Returns the bandwidth of the links that this fault slows down. */
+    int bytesPerSecond() {
+        return MEGABIT_BYTES * (1 + choice / 2 % MEGABITS_MAX);
+    }
 
     /** Returns whether this fault kills the leader and no other server. */
     boolean killsLeader() {

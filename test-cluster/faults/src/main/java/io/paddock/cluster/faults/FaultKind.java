@@ -39,7 +39,10 @@ enum FaultKind {
     OLD_COPY("an operator puts back an old copy of one folder and restarts it; also alone", 2_000, 5_000),
     FOREIGN_DATA("one server starts with the folder of another ensemble; also alone", 500, 3_000),
     UNREAD_DAMAGE("a bit flips in a table of one server, which nobody replaces; also alone", 100, 1_000),
-    LONGER_LIST("an operator lists more servers, and starts old and new ones in any order; also alone", 3_000, 9_000);
+    LONGER_LIST("an operator lists more servers, and starts old and new ones in any order; also alone", 3_000, 9_000),
+    SLOW_LINK("the links of one server carry only 1 to 8 Mbit/s", 2_000, 9_000),
+    INCIDENT("a minority loses data, amid membership changes, wrong files, slow links and kills", 100, 2_000),
+    DISASTER("the same for all servers but one, which has every acknowledged write", 100, 2_000);
 
     private final String meaning;
     private final int shortestMs;
@@ -76,12 +79,18 @@ enum FaultKind {
                 || this == OLD_COPY
                 || this == FOREIGN_DATA
                 || this == UNREAD_DAMAGE
-                || this == LONGER_LIST;
+                || this == LONGER_LIST
+                || isIncident();
     }
 
-    /** Returns whether the first release survives the fault. It has known bugs with wiped servers and changes of members. */
+    /** Returns whether the fault draws its own combination of faults, an {@link IncidentPlan}. */
+    boolean isIncident() {
+        return this == INCIDENT || this == DISASTER;
+    }
+
+    /** Returns whether the first release survives the fault. It has known bugs with wiped servers, slow links and changes of members. */
     boolean suitsFirstRelease() {
-        return !isExclusive() && this != LEAVE && this != OBSERVE;
+        return !isExclusive() && this != LEAVE && this != OBSERVE && this != SLOW_LINK;
     }
 
     /** Returns whether servers lose the data that they have not flushed. */

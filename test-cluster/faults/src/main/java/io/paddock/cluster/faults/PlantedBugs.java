@@ -40,7 +40,7 @@ final class PlantedBugs {
         Path sources = Files.createDirectories(
                 options.home().resolve("test-cluster/faults/target/planted").resolve(bug.title()));
         ReleasedBuild build = ChangedServer.compile(bug, options.home(), sources);
-        Setup setup = bug == PlantedBug.STALE_READ ? new Setup(3, 0, Set.of(Feature.LINEARIZABLE)) : Setup.PLAIN;
+        Setup setup = bug == PlantedBug.STALE_READ ? new Setup(3, 0, 3, Set.of(Feature.LINEARIZABLE)) : Setup.PLAIN;
         try (Servers servers = Servers.start(options, setup, Optional.of(build))) {
             for (int round = 0; round < ROUNDS_MAX; round++) {
                 List<Violation> violations = confirmed(

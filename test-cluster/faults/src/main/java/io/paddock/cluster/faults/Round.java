@@ -145,7 +145,10 @@ final class Round {
             report("servers", FaultThread.join(threads));
         }
         waves.add(new Wave(faults, fromNanos, System.nanoTime()));
-        recoveries.add(Recovery.await(servers, options));
+        // A fault that could not end has left servers down or outside the ensemble.
+        if (violations.isEmpty()) {
+            recoveries.add(Recovery.await(servers, options));
+        }
         violations.addAll(servers.problems());
     }
 

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +35,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 
 /**
  * The servers under test, connected by a {@link Network}. Several faults may use them at once. A fault reserves the servers
  * whose processes it stops, so that no other fault starts them.
  */
 final class Servers implements AutoCloseable {
+    /** The line by which an operator accepts that servers have lost their data. */
+    static final String ALLOW_WIPED = "paddock.allowWipedServer=true";
+
     private static final int DISTANCE_MS = 10;
 
     private final LocalEnsemble ensemble;
@@ -65,7 +70,7 @@ final class Servers implements AutoCloseable {
 
     /** Starts an ensemble and waits until all servers serve clients. An empty build is the current one. */
     static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, KeeperException {
         Optional<Namespaces> hosts = options.hosts() == SoakOptions.Hosts.OWN
                 ? Optional.of(new Namespaces(options.home().resolve("test-cluster/faults/target/mounts")))
                 : Optional.empty();
@@ -81,7 +86,7 @@ final class Servers implements AutoCloseable {
         }
         List<String> tls = setup.has(Feature.TLS) ? PeerKeys.create(ensemble.folder(), endpoints) : List.of();
         for (ServerProcess server : ensemble.servers()) {
-            useNames(server.config(), endpoints, tls);
+            Files.write(server.config(), tls, StandardOpenOption.APPEND);
         }
         Servers servers = new Servers(ensemble, new Network(endpoints, ensemble.folder()), setup, hosts);
         if (setup.has(Feature.DISTANT)) {
@@ -95,14 +100,35 @@ final class Servers implements AutoCloseable {
                 servers.serveHttp(server);
                 servers.votes.put(server.id(), new VoteChecker(server.id(), server.log(), server.dataFolder()));
                 server.install(build);
-                servers.start(server.id(), List.of());
             }
-            ensemble.awaitServing();
+            servers.bootstrapAndGrow();
             return servers;
-        } catch (IOException | InterruptedException | RuntimeException e) {
+        } catch (IOException | InterruptedException | KeeperException | RuntimeException e) {
             servers.keepFiles();
             servers.close();
             throw e;
+        }
+    }
+
+    /** Each server starts with the lines up to its own, or those of the founders. In the end, all files list all servers. */
+    private void bootstrapAndGrow() throws IOException, InterruptedException, KeeperException {
+        List<Integer> founders = setup.founders() < voters() ? ids().subList(0, setup.founders()) : ids();
+        for (int id : founders) {
+            list(id, founders, List.of());
+            start(id, List.of());
+        }
+        ensemble.awaitServing();
+        List<Integer> further = ids().subList(founders.size(), ids().size());
+        for (int id : further) {
+            list(id, ids().subList(0, id), List.of());
+            start(id, List.of());
+        }
+        for (int id : further) {
+            new MemberChanges(server(1).connectString()).add(line(id, id <= voters() ? "participant" : "observer"));
+        }
+        ensemble.awaitServing();
+        for (int id : ids()) {
+            list(id, ids(), List.of());
         }
     }
 
@@ -113,6 +139,7 @@ final class Servers implements AutoCloseable {
                 .withJvmArgument("-XX:CompileThresholdScaling=1")
                 .withConfig("maxSessionTimeout", Integer.toString(options.sessionTimeoutMs()))
                 .withConfig("reconfigEnabled", "true")
+                .withConfig("standaloneEnabled", "false")
                 .withConfig("enforceQuota", "true")
                 .withConfig("DigestAuthenticationProvider.superDigest", MemberChanges.SUPER_DIGEST)
                 // The faults include requests of operators, and some clients protect their znodes.
@@ -151,13 +178,22 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    private static void useNames(Path config, List<Endpoint> endpoints, List<String> moreLines) throws IOException {
-        String lines = Files.readString(config);
-        for (Endpoint endpoint : endpoints) {
-            lines = lines.replace(
-                    "server." + endpoint.id() + "=127.0.0.1:", "server." + endpoint.id() + "=" + endpoint.host() + ":");
-        }
-        Files.writeString(config, lines + String.join("\n", moreLines) + "\n");
+    /** Lists these servers in the zoo.cfg of server {@code id}, with further {@code server.N} lines or {@link #ALLOW_WIPED}. */
+    void list(int id, Collection<Integer> listed, List<String> further) throws IOException {
+        Stream<String> lines = listed.stream().map(each -> peerLine(each) + (each > voters() ? ":observer" : ""));
+        replaceLines(server(id), Stream.concat(lines, further.stream()).toList());
+    }
+
+    /** Replaces the {@code server.N} lines and {@link #ALLOW_WIPED} in a zoo.cfg. */
+    static void replaceLines(ServerProcess server, List<String> replacement) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(server.config()));
+        lines.removeIf(line -> line.startsWith("server.") || line.equals(ALLOW_WIPED));
+        lines.addAll(replacement);
+        Files.write(server.config(), lines);
+    }
+
+    ServerProcess server(int id) {
+        return ensemble.server(id);
     }
 
     /** Returns all servers. */
@@ -194,9 +230,12 @@ final class Servers implements AutoCloseable {
 
     /** Returns the line of a server in zoo.cfg, with this role, as a change of the members needs it. */
     String line(int id, String role) {
+        return peerLine(id) + ":" + role + ";" + server(id).connectString();
+    }
+
+    private String peerLine(int id) {
         List<Integer> ports = ensemble.peerPorts(id);
-        return "server." + id + "=zk" + id + ":" + ports.get(0) + ":" + ports.get(1) + ":" + role + ";"
-                + ensemble.server(id).connectString();
+        return "server." + id + "=zk" + id + ":" + ports.get(0) + ":" + ports.get(1);
     }
 
     /** Returns the server that leads. Does not ask servers that a fault has reserved. */

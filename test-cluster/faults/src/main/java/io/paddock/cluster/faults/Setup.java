@@ -11,11 +11,12 @@ import java.util.stream.Collectors;
  *
  * @param voters the number of voters
  * @param observers the number of observers
+ * @param founders the number of voters that bootstrap the ensemble; the other servers are then added one at a time
  * @param features what differs from the default configuration
  */
-record Setup(int voters, int observers, Set<Feature> features) {
+record Setup(int voters, int observers, int founders, Set<Feature> features) {
     /** Three servers with the default configuration. */
-    static final Setup PLAIN = new Setup(3, 0, Set.of());
+    static final Setup PLAIN = new Setup(3, 0, 3, Set.of());
 
     /** The variations of an ensemble. */
     enum Feature {
@@ -53,7 +54,10 @@ record Setup(int voters, int observers, Set<Feature> features) {
         SplittableRandom random = new SplittableRandom(seed);
         Set<Feature> features = EnumSet.allOf(Feature.class);
         features.removeIf(feature -> random.nextInt(feature.rarity) > 0);
-        return new Setup(random.nextInt(3) == 0 ? 5 : 3, random.nextInt(3) == 0 ? 1 : 0, features);
+        int voters = random.nextInt(3) == 0 ? 5 : 3;
+        int observers = random.nextInt(3) == 0 ? 1 : 0;
+        int founders = features.contains(Feature.UPGRADE) ? voters : 1 + random.nextInt(voters);
+        return new Setup(voters, observers, founders, features);
     }
 
     boolean has(Feature feature) {
@@ -64,6 +68,7 @@ record Setup(int voters, int observers, Set<Feature> features) {
         return new Setup(
                 voters,
                 observers,
+                founders,
                 features.stream().filter(each -> each != feature).collect(Collectors.toSet()));
     }
 
@@ -71,6 +76,7 @@ record Setup(int voters, int observers, Set<Feature> features) {
     String options() {
         return "--servers " + voters
                 + (observers > 0 ? " --observers " + observers : "")
+                + (founders < voters ? " --founders " + founders : "")
                 + features.stream()
                         .sorted()
                         .map(feature -> " " + feature.option())

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -81,6 +82,9 @@ final class SoakCommandLine {
     @Option(names = "--observers", paramLabel = "N", description = "observers" + DEFAULT)
     private int observers;
 
+    @Option(names = "--founders", paramLabel = "N", description = "voters that bootstrap; reconfig adds the rest (all)")
+    private int founders;
+
     @Option(names = "--tls", description = "the servers encrypt their connections to each other")
     private boolean hasTls;
 
@@ -141,13 +145,16 @@ final class SoakCommandLine {
     private Optional<Setup> setup(ParseResult given) {
         Set<Feature> features = EnumSet.allOf(Feature.class);
         features.removeIf(feature -> !has(feature));
-        if (features.isEmpty() && !given.hasMatchedOption("--servers") && !given.hasMatchedOption("--observers")) {
+        if (features.isEmpty()
+                && Stream.of("--servers", "--observers", "--founders").noneMatch(given::hasMatchedOption)) {
             return Optional.empty();
         }
-        return Optional.of(new Setup(
-                within("--servers", servers, 3, SERVERS_MAX),
-                within("--observers", observers, 0, SERVERS_MAX),
-                features));
+        int voters = within("--servers", servers, 3, SERVERS_MAX);
+        int first = given.hasMatchedOption("--founders") ? within("--founders", founders, 1, voters) : voters;
+        if (upgrades && first < voters) {
+            throw new UsageException("with --upgrade, all voters must be founders");
+        }
+        return Optional.of(new Setup(voters, within("--observers", observers, 0, SERVERS_MAX), first, features));
     }
 
     private boolean has(Feature feature) {

@@ -37,7 +37,7 @@ final class SoakSummary {
                 time.toMinutesPart(),
                 time.toSecondsPart(),
                 seed,
-                round.faults().stream().map(fault -> fault.kind().title()).collect(Collectors.joining(", ")),
+                round.faults().stream().map(Fault::title).collect(Collectors.joining(", ")),
                 operations,
                 faultCount(),
                 powerCuts(),

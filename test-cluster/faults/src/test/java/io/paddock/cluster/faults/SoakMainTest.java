@@ -6,6 +6,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,7 +19,16 @@ final class SoakMainTest {
     private final ByteArrayOutputStream progress = new ByteArrayOutputStream();
 
     @ParameterizedTest
-    @ValueSource(strings = {"--fast", "--seconds", "--seconds x", "--servers 2", "--faults kill,fire"})
+    @ValueSource(
+            strings = {
+                "--fast",
+                "--seconds",
+                "--seconds x",
+                "--servers 2",
+                "--faults kill,fire",
+                "--founders 4",
+                "--founders 1 --upgrade"
+            })
     void anInvalidCommandLineIsExplained(String line) {
         assertThat(run(line)).isEqualTo(2);
         assertThat(progress.toString(StandardCharsets.UTF_8))
@@ -30,6 +43,27 @@ final class SoakMainTest {
         SoakOptions options = SoakCommandLine.parse(List.of(line.split(" ", -1)));
 
         assertThat(options.commandFor(9, options.setup().orElseThrow())).isEqualTo("bin/soak " + line);
+    }
+
+    @Test
+    void theOptionsOfADrawnEnsembleSelectItAgain() {
+        List<Setup> drawn = LongStream.range(0, 200).mapToObj(Setup::draw).toList();
+
+        assertThat(drawn).extracting(Setup::founders).containsOnly(1, 2, 3, 4, 5);
+        for (Setup setup : Set.copyOf(drawn)) {
+            assertThat(SoakCommandLine.parse(List.of(setup.options().split(" ", -1)))
+                            .setup())
+                    .contains(setup);
+        }
+    }
+
+    @Test
+    void eachLossIsDrawnWithEachResizingAndAllCircumstancesTogether() {
+        Stream<IncidentPlan> worst = IntStream.range(0, 1 << 16)
+                .mapToObj(choice -> IncidentPlan.of(new Fault(FaultKind.INCIDENT, 0, 1, choice)))
+                .filter(plan -> plan.circumstances().size() == IncidentPlan.Circumstance.values().length);
+
+        assertThat(worst.distinct()).hasSize(IncidentPlan.Loss.values().length * IncidentPlan.Resizing.values().length);
     }
 
     @Test

@@ -27,6 +27,16 @@ final class SoakRoundsTest {
         assertNoViolation("--servers 3 --waves 2 --pace 50 --seed " + Long.getLong("paddock.seed", 1));
     }
 
+    @Test
+    void anEnsembleThatHasGrownFromOneServerSurvivesAnIncidentAndADisaster() {
+        assertNoViolation("--seed 58131 --founders 1 --waves 2 --pace 200 --faults incident,disaster --unprivileged");
+
+        assertThat(progress.toString(StandardCharsets.UTF_8))
+                .contains(
+                        "incident (wiped-disk grown founder smallest outdated-files slow-links early-kill late-kill)",
+                        "disaster (old-copy ");
+    }
+
     private void assertNoViolation(String options) {
         String line = "--home ../.. --seconds 1 --recovery 300 " + options;
 

@@ -119,6 +119,11 @@ public final class Network implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
+    /** Returns an address on which a further process can listen, and which all servers reach without faults. */
+    public String commonAddress() {
+        return prefix + ".255.1";
+    }
+
     /** Lets the other servers and the clients connect to this server. Call it before the server starts. */
     public void join(int id) throws IOException {
         clientLinksTo.get(id).accept();
