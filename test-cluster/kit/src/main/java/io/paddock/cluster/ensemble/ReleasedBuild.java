@@ -30,6 +30,9 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
     /** Release 0.2.0: formats 2 and 3. */
     public static final String SECOND = "7648624e";
 
+    /** Release 0.3.0: formats 4 and 5. */
+    public static final String THIRD = "f4f746e2";
+
     private static final String ERROR_PRONE = "<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>";
 
     /** A build without arguments for its JVMs. */
@@ -118,6 +121,7 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
                     "mvn",
                     "-q",
                     "-B",
+                    "-Dunchecked",
                     "-DskipTests",
                     "-Dmaven.test.skip=true",
                     "-Dspotless.check.skip=true",

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Health and load while one server runs this build, and the others the last release. */
+/** Health and load while one server runs this build, and the others release 0.2.0. */
 final class MixedReleasesTest {
     @Test
     void theNewServerCountsTheOldOnesAsVotersAndReportsTheUnfinishedUpgrade() throws Exception {

@@ -10,6 +10,7 @@ import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.fault.FaultTrial;
 import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.cluster.workload.Workload;
+import io.paddock.command.EnsembleFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -64,6 +65,11 @@ final class RollingUpgradeTest {
         upgradeFrom(new Earlier(ReleasedBuild.SECOND, 3, "the ensemble writes format 5", "ensemble writes format 5"));
     }
 
+    @Test
+    void serversOfTheThirdReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
+        upgradeFrom(new Earlier(ReleasedBuild.THIRD, 5, "the ensemble writes format", "ensemble writes format"));
+    }
+
     private void upgradeFrom(Earlier release) throws Exception {
         earlier = Optional.of(ReleasedBuild.of(release.commit()));
         Optional<ReleasedBuild> next = Optional.of(ReleasedBuild.installedIn(ReleasedBuild.unpack(folder)));
@@ -105,7 +111,9 @@ final class RollingUpgradeTest {
                             () -> ensemble.servers().stream()
                                     .allMatch(server -> format(server).equals(String.valueOf(release.format()))));
             finalizeUpgrade(ensemble, release);
-            rollBackTooLate(ensemble, release, next);
+            if (release.format() < EnsembleFormat.CURRENT) {
+                rollBackTooLate(ensemble, release, next);
+            }
             deleteTree(ensemble);
             workload.awaitRounds(ROUNDS, soon());
 
