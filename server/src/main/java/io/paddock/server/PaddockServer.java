@@ -199,7 +199,7 @@ public final class PaddockServer implements AutoCloseable {
     private PublishedState obtainState(StateOpener opener) throws IOException {
         ServerRecord.Task task = membership.admission().state().record().task();
         if (task == ServerRecord.Task.SET_ASIDE_ALL || task == ServerRecord.Task.SET_ASIDE_LOG) {
-            store.setAside(task, membership.snapshots());
+            store.setAside(membership.admission().state().record(), membership.snapshots());
             membership.admission().filesAreSetAside(task);
         }
         PublishedState published = store.state(opener, membership, startupPorts(), host.run()::hasEnded);

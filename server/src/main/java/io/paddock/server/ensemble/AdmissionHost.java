@@ -14,10 +14,16 @@ import io.paddock.server.process.RestartHandler;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Gives the admission this server's settings and its current {@code server.N} lines. Thread-safe. */
 record AdmissionHost(
-        RaftSettings raft, Set<Option> options, ListedServers listed, FatalHandler fatal, RestartHandler restarts)
+        RaftSettings raft,
+        Set<Option> options,
+        ListedServers listed,
+        BooleanSupplier isStoreCorrupt,
+        FatalHandler fatal,
+        RestartHandler restarts)
         implements Admission.Host {
     static Set<Option> options(ServerConfig config, boolean isMigrated) {
         EnsembleSettings ensemble = config.ensemble();
@@ -47,6 +53,11 @@ record AdmissionHost(
     @Override
     public List<RaftMember> current(List<RaftMember> members) {
         return listed.current(members);
+    }
+
+    @Override
+    public boolean hasCorruptStore() {
+        return isStoreCorrupt.getAsBoolean();
     }
 
     @Override

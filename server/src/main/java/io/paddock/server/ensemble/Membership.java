@@ -55,6 +55,9 @@ public record Membership(
         /** Whether the attempt to rebuild the store has found the log corrupt. */
         boolean isLogDamaged();
 
+        /** Whether the store is known to be corrupt. Any thread. */
+        boolean isCorrupt();
+
         /** Returns the cluster ID in the sound store. */
         long clusterId();
 
@@ -135,7 +138,13 @@ public record Membership(
         Admission admission = new Admission(
                 new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId()),
                 diskOf(raft, own),
-                new AdmissionHost(raft, AdmissionHost.options(config, own.isKnownToBeNew()), listed, fatal, restart));
+                new AdmissionHost(
+                        raft,
+                        AdmissionHost.options(config, own.isKnownToBeNew()),
+                        listed,
+                        own::isCorrupt,
+                        fatal,
+                        restart));
         if (own.isLogDamaged()) {
             admission.logIsCorrupt();
         }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -45,6 +46,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private final Object publishing = new Object();
     private final AtomicBoolean areMarksDue = new AtomicBoolean();
     private final Map<Integer, Long> heardMarks = new ConcurrentSkipListMap<>();
+    private final CompletableFuture<Void> surveyed = new CompletableFuture<>();
     private final long startMs = System.currentTimeMillis();
     private final long startNanos = System.nanoTime();
     private volatile AdmissionState state;
@@ -52,9 +54,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private volatile Optional<Running> running = Optional.empty();
     private volatile Optional<Calls> calls = Optional.empty();
     private volatile Map<Integer, Long> foreign = Map.of();
+    private volatile Set<Integer> sources = Set.of();
     private volatile boolean hasEnded;
     private ServerRecord stored;
     private boolean isFenced;
+    private Optional<RecoveryOrder> waitingOrder = Optional.empty();
     private String endReason = "the start was cancelled";
 
     /** The server around the admission. */
@@ -64,6 +68,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
 
         /** Returns members of the log with the addresses that they have now. Any thread; must not block. */
         List<RaftMember> current(List<RaftMember> members);
+
+        /** Returns whether the store is known to be corrupt. */
+        default boolean hasCorruptStore() {
+            return false;
+        }
 
         /** Starts the server again. Must not block. */
         void restart(String reason);
@@ -208,7 +217,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     /** Makes one step, and returns the pause before the next. */
     private long round() throws IOException {
         Probes.Results results = calls.orElseThrow().probes().results();
-        Optional<RecoveryOrder> order = new OrderFile(file.dataDirectory()).take();
+        Optional<RecoveryOrder> order = takeOrder();
         AdmissionState before;
         LocalFacts facts;
         Step step;
@@ -229,6 +238,8 @@ public final class Admission implements PeerGuard, AutoCloseable {
                 restart(state.record().loss().orElse(RestartHandler.NEW_MEMBERSHIP));
             }
         }
+        waitingOrder = order.filter(given -> step.notice().equals(AdmissionRule.ORDER_WAITS));
+        findSources(step.state(), facts, results);
         foreign = step.foreign().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         peer -> peer,
@@ -242,6 +253,34 @@ public final class Admission implements PeerGuard, AutoCloseable {
             return 0;
         }
         return isServing ? Contacts.LONG_PAUSE_MS : Contacts.SHORT_PAUSE_MS / 2;
+    }
+
+    /** The members of a branch give up their copies, so its source cannot fetch a store from them. */
+    private Optional<RecoveryOrder> takeOrder() throws IOException {
+        Optional<RecoveryOrder> order =
+                new OrderFile(file.dataDirectory()).take().or(() -> waitingOrder);
+        if (order.filter(given -> given.source() == file.server() && host.hasCorruptStore())
+                .isPresent()) {
+            log.orderNeedsStore();
+            return Optional.empty();
+        }
+        return order;
+    }
+
+    private void findSources(AdmissionState now, LocalFacts facts, Probes.Results results) {
+        if (now.phase().takesPart()) {
+            sources = now.trusted();
+            surveyed.complete(null);
+            return;
+        }
+        Survey survey =
+                new Survey(facts.settings(), ServerReport.of(now, facts), results.replies(), results.unreachable());
+        if (survey.isComplete()) {
+            sources = new Disputes(now.record(), survey).mayReplaceUnreadLog()
+                    ? Set.copyOf(survey.peers().keySet())
+                    : Set.of();
+            surveyed.complete(null);
+        }
     }
 
     private void act(Running parts, AdmissionState before, Step step) {
@@ -356,6 +395,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
     /** Returns the cluster ID of each listed server or member that has the data of another ensemble. */
     public Map<Integer, Long> foreignServers() {
         return foreign;
+    }
+
+    /** Returns the peers whose snapshots may replace a corrupt store, once all have answered or proved unreachable. */
+    public CompletableFuture<Set<Integer>> snapshotSources() {
+        return surveyed.thenApply(done -> sources);
     }
 
     /** Answers a probe. */

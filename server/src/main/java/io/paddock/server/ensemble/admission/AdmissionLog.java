@@ -33,6 +33,10 @@ final class AdmissionLog {
         }
     }
 
+    void orderNeedsStore() {
+        LOG.warn("ignoring the recovery order: the store of this server is corrupt; choose another copy");
+    }
+
     void stepped(AdmissionState before, Step step, LocalFacts facts, Map<Integer, ProbeReply> replies) {
         AdmissionState after = step.state();
         if (before.phase() != after.phase()) {
@@ -53,10 +57,13 @@ final class AdmissionLog {
                     "starting as a new server, although not all other servers answered; these servers have never seen it: {}",
                     replies.keySet());
         }
+        if (step.notice().equals(AdmissionRule.ORDER_WAITS)) {
+            return;
+        }
         if (facts.order().isPresent()
                 && before.record().clusterId() == after.record().clusterId()
                 && after.record().condition() != Condition.ABANDONED) {
-            LOG.warn("ignoring the recovery order: this server serves, or has changed since the order was given");
+            LOG.warn("ignoring the recovery order: the ensemble serves, or has changed since the order was given");
         }
         if (facts.nowMs() - phaseSinceMs >= QUIET_MS && !step.notice().equals(notice)) {
             notice = step.notice();

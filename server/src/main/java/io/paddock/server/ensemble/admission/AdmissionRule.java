@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * instance lives for one step.
  */
 public final class AdmissionRule {
+    /** The notice of a step that has not used its order. The next step must get it again. */
+    static final String ORDER_WAITS = "the recovery order waits for the answers of the other servers";
+
     private static final String RECOVER = "run 'paddock recover' (docs/troubleshooting.md)";
 
     private static final String FENCED =
@@ -67,6 +70,11 @@ public final class AdmissionRule {
     }
 
     private Step step() {
+        boolean isSource =
+                facts.order().filter(order -> order.source() == settings.self()).isPresent();
+        if (isSource && !before.runsRaft() && !survey.isComplete()) {
+            return apart(before.phase(), Action.WAIT, ORDER_WAITS);
+        }
         Optional<ServerRecord> ordered = facts.order().flatMap(this::obey).or(this::followBranch);
         if (ordered.isPresent()) {
             return beginAgain(ordered.get());
@@ -102,6 +110,7 @@ public final class AdmissionRule {
                     .abandonedFor(order.clusterId(), "an operator has chosen the copy of server " + order.source()));
         }
         boolean isAsSeen = !own.isServing()
+                && (record.condition() == Condition.FENCED || survey.reports().noneMatch(ServerReport::isServing))
                 && record.condition() != Condition.ABANDONED
                 && record.task() == Task.NONE
                 && (order.clusterId() == own.clusterId() || !ClusterId.isNamed(record.clusterId()));

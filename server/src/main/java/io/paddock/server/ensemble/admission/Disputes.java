@@ -102,4 +102,16 @@ record Disputes(ServerRecord record, Survey survey) {
                                         .quorum()
                                         .equals(peer.membership().quorum()));
     }
+
+    /**
+     * Returns whether a peer's snapshot may replace a log that Raft has not read. It must not if reading that log could
+     * reveal a {@link #contradiction}.
+     */
+    boolean mayReplaceUnreadLog() {
+        return servedOldCopies().stream().noneMatch(this::isVoter)
+                && survey.reports()
+                        .filter(report -> !report.membership().hasVoter(survey.self()))
+                        .flatMap(report -> report.rollback().stream())
+                        .noneMatch(rollback -> survey.own().term() <= rollback.term());
+    }
 }

@@ -157,15 +157,9 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         return admission.clusterId();
     }
 
-    /** Asks all other servers about their condition. Leaves out those that do not answer within some seconds. */
-    public CompletableFuture<Map<Integer, PeerReport>> reports() {
-        Map<Integer, PeerReport> reports = new ConcurrentHashMap<>();
-        return CompletableFuture.allOf(others().stream()
-                        .map(server -> status(server)
-                                .thenAccept(status -> status.report().ifPresent(report -> reports.put(server, report)))
-                                .toCompletableFuture())
-                        .toArray(CompletableFuture[]::new))
-                .handle((all, someFailed) -> Map.copyOf(reports));
+    /** See {@link Admission#snapshotSources}. */
+    public CompletableFuture<Set<Integer>> snapshotSources() {
+        return admission.snapshotSources();
     }
 
     /** Replaces the servers of the configuration, which need not include this one. */

@@ -84,7 +84,7 @@ record DamagedFiles(DataDirectory data, Space space) {
     /**
      * Moves the closed store, its checkpoints and its log into the directory, each on its own disk.
      *
-     * @param lastEntry of the store, or -1 if it is unknown
+     * @param lastEntry of the store, -1 if it is unknown, or the highest number if no leader can supersede it
      */
     void setAsideAll(long lastEntry) throws IOException {
         begin();

@@ -23,12 +23,12 @@ record OtherServers(int self, Quorum quorum, Map<Integer, PeerStatus> running) {
     /** Asks them. Completes within some seconds, and never fails. */
     static CompletableFuture<OtherServers> ask(int self, Quorum quorum, PeerChannel peers) {
         Map<Integer, PeerStatus> running = new ConcurrentHashMap<>();
-        // The reports leave out servers with another cluster ID.
-        return peers.reports()
-                .thenCompose(reports -> CompletableFuture.allOf(reports.keySet().stream()
-                        .filter(server -> reports.get(server).phase() != PeerReport.Phase.STARTING)
+        return peers.snapshotSources()
+                .thenCompose(sources -> CompletableFuture.allOf(sources.stream()
                         .map(server -> peers.status(server)
-                                .thenAccept(status -> running.put(server, status))
+                                .thenAccept(status -> status.report()
+                                        .filter(report -> report.phase() != PeerReport.Phase.STARTING)
+                                        .ifPresent(report -> running.put(server, status)))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture[]::new)))
                 .handle((all, someFailed) -> new OtherServers(self, quorum, Map.copyOf(running)));

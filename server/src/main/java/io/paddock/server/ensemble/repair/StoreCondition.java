@@ -12,6 +12,7 @@ import io.paddock.raft.ratis.StoredLog;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.OrderFile;
 import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.admission.ServerRecord;
 import io.paddock.server.ensemble.peer.PeerChannel;
@@ -96,6 +97,9 @@ public final class StoreCondition implements Membership.OwnData {
         }
         if (damage.isEmpty()) {
             DurableFiles.deleteTree(files.replacement());
+            // An operator may have chosen the store of a server that has exited for its corrupt log.
+            isLogDamaged |=
+                    DurableFiles.exists(new OrderFile(data.root()).path()) && log.exists() && !isLogWhole(snapshots);
         } else if (config.ensemble().isStandalone()) {
             throw needsBackup();
         }
@@ -205,6 +209,11 @@ public final class StoreCondition implements Membership.OwnData {
     }
 
     @Override
+    public boolean isCorrupt() {
+        return damage.isPresent();
+    }
+
+    @Override
     public long clusterId() {
         return opened.map(state -> Membership.clusterIdOf(state.machine())).orElse(ClusterId.NONE);
     }
@@ -215,17 +224,38 @@ public final class StoreCondition implements Membership.OwnData {
     }
 
     /** Moves the files that a task of the admission names out of the way. It may be repeated, also after a crash. */
-    public void setAside(ServerRecord.Task task, SnapshotFiles snapshots) throws IOException {
+    public void setAside(ServerRecord record, SnapshotFiles snapshots) throws IOException {
+        ServerRecord.Task task = record.task();
         boolean hasStore = damage.isPresent() || Math.max(appliedIndex(), snapshots.newestIndex()) >= 0;
         if (damage.isPresent() || (task == ServerRecord.Task.SET_ASIDE_ALL && (hasStore || log.exists()))) {
-            setAsideAll(snapshots);
+            setAsideAll(
+                    mayBeUnique(record, snapshots) ? Long.MAX_VALUE : Math.max(appliedIndex(), snapshots.newestIndex()),
+                    snapshots);
         } else if (DurableFiles.exists(log.directory())) {
             files.setAsideLog();
         }
     }
 
-    private void setAsideAll(SnapshotFiles snapshots) throws IOException {
-        long lastEntry = Math.max(appliedIndex(), snapshots.newestIndex());
+    /** After an operator's decision or a rollback, a leader with as many entries may still lack those of this copy. */
+    private boolean mayBeUnique(ServerRecord record, SnapshotFiles snapshots) throws IOException {
+        return ClusterId.differ(record.clusterId(), clusterId())
+                || record.task() == ServerRecord.Task.SET_ASIDE_LOG
+                || record.rollback().isPresent()
+                || config.storage().allowsWipedServer()
+                || (log.exists() && isLogWhole(snapshots));
+    }
+
+    private boolean isLogWhole(SnapshotFiles snapshots) throws IOException {
+        try {
+            log.verify(snapshots, appliedIndex());
+            return true;
+        } catch (DamagedLogException corrupt) {
+            LOG.info("{}", corrupt.getMessage());
+            return false;
+        }
+    }
+
+    private void setAsideAll(long lastEntry, SnapshotFiles snapshots) throws IOException {
         close();
         files.setAsideAll(lastEntry);
         snapshots.startEmpty();
