@@ -146,6 +146,8 @@ final class Servers implements AutoCloseable {
                 .withConfig("paddock.operators", "ip:0.0.0.0/0")
                 .withConfig("paddock.linearizableReads", Boolean.toString(setup.has(Feature.LINEARIZABLE)))
                 .withConfig("paddock.httpApi", "true")
+                // A full disk must hit the server. The clients expect no rejection for lack of space.
+                .withConfig("paddock.diskReserveBytes", "0")
                 // So small that snapshots and purges of the log happen all the time.
                 .withConfig("paddock.snapshotLogBytes", "1m")
                 .withConfig("paddock.logEntriesKept", "200");

@@ -52,11 +52,11 @@ public enum PlantedBug {
             "kill-all,kill",
             new Edit(Paths.RAFT + "transport/SocketRpc.java", """
                             return RequestVoteReplyProto.parseFrom(
-                                    linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request));
+                                    linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request, extraMs));
                     """, """
                             try {
                                 return RequestVoteReplyProto.parseFrom(
-                                        linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request));
+                                        linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request, extraMs));
                             } catch (IOException unreachable) {
                                 RaftRpcRequestProto asked = request.getServerRequest();
                                 return RequestVoteReplyProto.newBuilder()
