@@ -165,7 +165,7 @@ server_command() {
   SERVER_COMMAND+=(-cp "$(server_class_path)")
 }
 
-# Runs a short program of the server's jar, which sees the same settings as the server.
+# Runs a short program of the server's jar, which sees the same settings as the server. The array TOOL_OPTIONS adds options.
 #   run_tool CLASS [ARGUMENT...]
 run_tool() {
   local class=$1 archive=$PADDOCK_TARGET/server.jsa
@@ -174,7 +174,7 @@ run_tool() {
   if [ -s "$archive" ]; then GIVEN_OPTIONS+=("-XX:SharedArchiveFile=$archive" -Xlog:cds=off -Xlog:cds+dynamic=off); fi
   # Java reads these variables by itself. They may name another collector, or print into the output.
   env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS "$JAVA" -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${GIVEN_OPTIONS[@]+"${GIVEN_OPTIONS[@]}"} \
-    -cp "$(server_class_path)" "io.paddock.server.$class" "$@"
+    ${TOOL_OPTIONS[@]+"${TOOL_OPTIONS[@]}"} -cp "$(server_class_path)" "io.paddock.server.$class" "$@"
 }
 
 # Prints the server's data directory, or fails with its status and the reason.

@@ -28,6 +28,7 @@
         <include>bin/*-ensemble.sh</include>
         <include>bin/import-zookeeper.sh</include>
         <include>bin/migrate.sh</include>
+        <include>bin/recover.sh</include>
         <include>bin/shell.sh</include>
         <include>bin/paddock</include>
         <include>bin/paddock-*.sh</include>

@@ -4,10 +4,11 @@
 #   entrypoint.sh start-daemon   runs it in the background, for zkServer.sh start
 #   entrypoint.sh import         imports the data that ZooKeeper has left in the volume
 #   entrypoint.sh migrate STEP   runs a step of the migration from ZooKeeper: check, prepare, switch or back
+#   entrypoint.sh recover ...    compares the data of all servers, and continues from one copy
 # Any other command runs in place of the server. docs/containers.md describes the variables.
 set -euo pipefail
 action=${1:-start}
-[[ $action =~ ^(start|start-daemon|import|migrate)$ ]] || exec "$@"
+[[ $action =~ ^(start|start-daemon|import|migrate|recover)$ ]] || exec "$@"
 if [[ $action == migrate && ! ${*:2} =~ ^(check|prepare|switch|back|back\ --without-data)$ ]]; then
   printf 'Usage: migrate check|prepare|switch|back [--without-data]\n' >&2
   exit 2
@@ -77,6 +78,10 @@ export ZOOCFGDIR=$CONF_DIR
 if is_in_image; then export PADDOCK_COMMAND=paddock; fi
 
 if [ "$action" = import ]; then exec "$PADDOCK_HOME/bin/import-zookeeper.sh" "$CONFIG"; fi
+if [ "$action" = recover ]; then
+  [[ $# -gt 1 && -f ${!#} ]] || set -- "$@" "$CONFIG"
+  exec "$PADDOCK_HOME/bin/recover.sh" "${@:2}"
+fi
 if [ "$action" = migrate ]; then run_migration_step "${@:2}"; fi
 if is_yes PADDOCK_MIGRATE && { is_migrating || has_only_zookeepers_data; }; then
   if [ "$action" = start ]; then run_migration_step switch; fi

@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -93,6 +95,15 @@ public final class WriteBehindStore implements StateStore {
      */
     public static Position readPosition(Path checkpoint) {
         return RocksStateStore.readPosition(checkpoint);
+    }
+
+    /** Returns the incarnation of an origin in a store that is not open, or 0. Fails like {@link #readPosition}. */
+    public static long readIncarnation(Path directory, int origin) {
+        Map<Integer, Long> incarnations = new TreeMap<>();
+        try (RocksStateStore store = RocksStateStore.openToRead(directory)) {
+            store.scanOrigins((server, incarnation, sequence) -> incarnations.put(server, incarnation));
+        }
+        return incarnations.getOrDefault(origin, 0L);
     }
 
     @Override

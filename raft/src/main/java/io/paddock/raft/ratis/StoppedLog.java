@@ -4,11 +4,16 @@ import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogContent;
 import io.paddock.raft.LogEnd;
+import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
+import io.paddock.raft.Quorum;
+import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftSettings;
+import io.paddock.raft.RaftView;
 import io.paddock.raft.ReplicatedState;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
+import io.paddock.ratis.proto.RaftProtos.RaftConfigurationProto;
 import io.paddock.ratis.server.protocol.TermIndex;
 import java.io.IOException;
 import java.io.StringReader;
@@ -16,7 +21,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads the log of a server that does not run. */
 public final class StoppedLog {
@@ -66,6 +74,44 @@ public final class StoppedLog {
             state.apply(entry.getStateMachineLogEntry().getLogData().toByteArray(), entry.getTerm(), entry.getIndex());
         }
         return RatisTypes.position(TermIndex.valueOf(entry));
+    }
+
+    /**
+     * Returns the term, the last readable entry and the membership, without changing a file.
+     *
+     * @param applied the last entry in the store, which counts if the log ends before it
+     */
+    public static RaftView view(RaftSettings settings, LogPosition applied) throws IOException {
+        List<LogFiles.Segment> segments = LogFiles.segments(settings.logDirectory());
+        requireWhole(segments);
+        LogEntryProto members = StartupCheck.readMembers(settings.logDirectory());
+        LogPosition last = applied;
+        for (LogFiles.Segment segment : segments) {
+            try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
+                while (reader.next()) {
+                    LogEntryProto entry = reader.entry();
+                    if (entry.hasConfigurationEntry() && entry.getIndex() >= members.getIndex()) {
+                        members = entry;
+                    }
+                    last = last.includes(entry.getIndex()) ? last : new LogPosition(entry.getTerm(), entry.getIndex());
+                }
+            }
+        }
+        return new RaftView(
+                termOf(settings), last, last, membership(members.getConfigurationEntry(), last), false, false);
+    }
+
+    private static LogMembership membership(RaftConfigurationProto configuration, LogPosition last) {
+        List<RaftMember> current = RatisTypes.members(configuration);
+        List<RaftMember> previous = RatisTypes.members(RaftConfigurationProto.newBuilder()
+                .addAllPeers(configuration.getOldPeersList())
+                .build());
+        Map<Integer, RaftMember> servers = new TreeMap<>();
+        Stream.concat(previous.stream(), current.stream()).forEach(member -> servers.put(member.id(), member));
+        return new LogMembership(
+                List.copyOf(servers.values()),
+                new Quorum(RaftMember.voters(current), RaftMember.voters(previous)),
+                last);
     }
 
     /** Returns how much the log directory has. */

@@ -246,8 +246,8 @@ public final class OperatorServices implements AutoCloseable {
                 version -> replication.trial().verdictOn(version, restores),
                 load::describe,
                 peers::ask);
-        HealthMonitor health =
-                new HealthMonitor(members, () -> published.machine().format(), growth()::reason);
+        HealthMonitor health = new HealthMonitor(
+                members, replication.admission(), () -> published.machine().format(), growth()::reason);
         LoadReports reports = new LoadReports(
                 () -> inquiries.askAll(new Question(Question.Topic.LOAD, "")), new ZnodePermissions(published));
         overview = Optional.of(

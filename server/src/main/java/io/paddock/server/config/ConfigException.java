@@ -10,7 +10,8 @@ public final class ConfigException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    ConfigException(String message) {
+    /** Takes the text for the operator. */
+    public ConfigException(String message) {
         super(message);
     }
 

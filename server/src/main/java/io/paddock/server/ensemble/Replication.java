@@ -240,6 +240,11 @@ public final class Replication {
         }
     }
 
+    /** Returns the state machine that decides how this server takes part. */
+    public Admission admission() {
+        return membership.admission();
+    }
+
     /** Returns why this server does not serve clients, if it does not. */
     public String obstacle() {
         return switch (membership.admission().state().phase()) {

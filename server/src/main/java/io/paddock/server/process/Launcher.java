@@ -24,6 +24,11 @@ public final class Launcher {
         return property("migrate").orElse("bin/paddock migrate");
     }
 
+    /** Returns how the operator calls the recovery, such as {@code paddock recover}. */
+    public static String recoverCommand() {
+        return property("recover").orElse("bin/paddock recover");
+    }
+
     /** Returns the options for Java that the script has left out, because ZooKeeper has their ports. */
     public static Optional<String> postponedOptions() {
         return property("postponed");

@@ -8,6 +8,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -45,6 +46,15 @@ public final class DirectoryLock implements AutoCloseable {
         } catch (IOException failed) {
             file.close();
             throw failed;
+        }
+    }
+
+    /** Returns whether a server uses the directory. Changes no file. Only for a process that has not locked it. */
+    public static boolean isHeld(Path directory) throws IOException {
+        try (FileChannel file = FileChannel.open(directory.resolve(FILE), StandardOpenOption.READ)) {
+            return file.tryLock(0, Long.MAX_VALUE, true) == null;
+        } catch (NoSuchFileException neverUsed) {
+            return false;
         }
     }
 

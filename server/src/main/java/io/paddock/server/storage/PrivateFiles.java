@@ -2,13 +2,18 @@ package io.paddock.server.storage;
 
 import io.paddock.raft.DurableFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +56,33 @@ public final class PrivateFiles {
     public static FileChannel create(Path file) throws IOException {
         return FileChannel.open(
                 file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permissions(file, FILE));
+    }
+
+    /** Sets the owner or the permissions of a file before others can see it. */
+    public interface Access {
+
+        /** Called only if the file system has such attributes. */
+        void grant(PosixFileAttributeView file) throws IOException;
+    }
+
+    /** Replaces a file atomically and durably by one with the given access, whatever the umask. Follows no link. */
+    public static void replace(Path file, byte[] content, Access access) throws IOException {
+        Path fresh = file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID());
+        try (FileChannel channel = create(fresh)) {
+            ByteBuffer rest = ByteBuffer.wrap(content);
+            while (rest.hasRemaining()) {
+                channel.write(rest);
+            }
+            if (hasPermissions(fresh)) {
+                access.grant(
+                        Files.getFileAttributeView(fresh, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS));
+            }
+            channel.force(true);
+            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(fresh);
+        }
+        DurableFiles.forceDirectory(file.toAbsolutePath().getParent());
     }
 
     private static FileAttribute<?>[] permissions(Path path, String mode) {

@@ -6,6 +6,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.tree.ZnodePaths;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,11 +56,18 @@ final class HealthCommand implements ShellCommand {
             print(call, result);
             isHealthy &= result.isHealthy();
         }
-        if (!call.output().isJson()) {
-            remarkOnProblems(call, servers);
+        List<String> remarks = new ArrayList<>();
+        Optional<HealthReport> report = readProblems(call, servers, remarks);
+        report.ifPresent(found -> remarks.addAll(found.lines()));
+        boolean isSplit = report.filter(HealthReport::isSplit).isPresent();
+        if (isSplit || !call.output().isJson()) {
+            remarks.forEach(call.output()::remark);
         }
         if (!isHealthy) {
             throw ShellFailure.silent(ExitStatus.NO_CONNECTION);
+        }
+        if (isSplit) {
+            throw ShellFailure.silent(ExitStatus.REFUSED);
         }
     }
 
@@ -83,25 +91,25 @@ final class HealthCommand implements ShellCommand {
     }
 
     /** Programs parse the table, so the problems are remarks. During an upgrade, only some servers report them. */
-    private static void remarkOnProblems(Invocation call, List<ServerReport> servers) throws InterruptedException {
+    private static Optional<HealthReport> readProblems(
+            Invocation call, List<ServerReport> servers, List<String> remarks) throws InterruptedException {
         List<ServerReport> serving =
                 servers.stream().filter(ServerReport::isServing).toList();
         if (serving.isEmpty()) {
-            call.output()
-                    .remark(
-                            "None of these servers serves clients. Start a majority of the ensemble; the console of a running server shows which servers it reaches.");
+            remarks.add(
+                    "None of these servers serves clients. Start a majority of the ensemble; the console of a running server shows which servers it reaches.");
         }
         for (ServerReport server : serving) {
             try (OtherSession session = call.session().openWithoutRoot(server.address())) {
                 Optional<HealthReport> report = HealthReport.read(session);
                 if (report.isPresent()) {
-                    report.get().lines().forEach(call.output()::remark);
-                    return;
+                    return report;
                 }
             } catch (KeeperException | ShellFailure e) {
-                call.output().remark(server.name() + " cannot list the problems of the ensemble: " + e.getMessage());
+                remarks.add(server.name() + " cannot list the problems of the ensemble: " + e.getMessage());
             }
         }
+        return Optional.empty();
     }
 
     private static Result measure(Invocation call, ServerReport server, String parent) throws InterruptedException {

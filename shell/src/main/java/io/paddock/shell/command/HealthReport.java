@@ -48,6 +48,11 @@ record HealthReport(Map<String, String> values, List<Problem> problems) {
         return values.get("status").equals("healthy");
     }
 
+    /** Returns whether servers have different cluster IDs. Each of them may still accept writes. */
+    boolean isSplit() {
+        return problems.stream().anyMatch(problem -> problem.kind().equals("other-ensemble"));
+    }
+
     /** Returns the summary, followed by each problem with its remedy. */
     List<String> lines() {
         List<String> lines = new ArrayList<>(List.of(values.get("summary")));

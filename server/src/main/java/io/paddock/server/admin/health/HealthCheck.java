@@ -26,19 +26,22 @@ final class HealthCheck {
     private HealthCheck() {}
 
     /** @param format the format that the ensemble writes */
-    static Health of(List<Member> members, int format, Instant now) {
+    static Health of(List<Member> members, AdmissionCheck admission, int format, Instant now) {
         List<ServerView> servers = members.stream().map(ServerView::new).toList();
         Quorum quorum = Quorum.of(ids(servers, server -> server.member().isVoter()));
         int voters = quorum.voters().size();
-        Set<Integer> voting = ids(servers, ServerView::canVote);
-        int spare = quorum.failuresTolerated(voting);
+        Set<Integer> voting = ids(servers, server -> server.canVote() && admission.counts(server.id()));
+        int spare =
+                quorum.failuresTolerated(ids(servers, server -> server.isServing() && voting.contains(server.id())));
         boolean isServing = quorum.isMetBy(ids(servers, ServerView::isServing));
 
         List<Problem> problems = new ArrayList<>();
         if (!isServing) {
-            problems.add(noLeader(voters, voting.size(), spare));
+            problems.add(noLeader(voters, voting.size(), quorum.failuresTolerated(voting)));
         }
         servers.forEach(server -> problems.addAll(ServerCheck.of(server, isServing, now)));
+        problems.removeIf(admission::explains);
+        problems.addAll(admission.problems(now));
         upgrade(servers, format).ifPresent(problems::add);
         backups(servers).ifPresent(problems::add);
         return new Health(isServing, Math.max(0, spare), summary(isServing, voters, spare), problems);

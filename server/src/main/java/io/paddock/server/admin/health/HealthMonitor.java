@@ -2,6 +2,7 @@ package io.paddock.server.admin.health;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.server.admin.status.MemberFigures;
+import io.paddock.server.ensemble.admission.Admission;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class HealthMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
 
+    private final Admission admission;
     private final MemberFigures members;
     private final IntSupplier format;
     private final Supplier<Optional<String>> noSpace;
@@ -63,15 +65,18 @@ public final class HealthMonitor {
      * @param format returns the format that the ensemble writes
      * @param noSpace returns why this server rejects growth
      */
-    public HealthMonitor(MemberFigures members, IntSupplier format, Supplier<Optional<String>> noSpace) {
+    public HealthMonitor(
+            MemberFigures members, Admission admission, IntSupplier format, Supplier<Optional<String>> noSpace) {
         this.noSpace = noSpace;
         this.members = members;
+        this.admission = admission;
         this.format = format;
     }
 
     /** Returns the current health. May wait for two seconds. */
     public Report check() {
-        Health found = HealthCheck.of(members.collect(), format.getAsInt(), Instant.now());
+        List<MemberFigures.Member> all = members.collect();
+        Health found = HealthCheck.of(all, AdmissionCheck.of(all, admission), format.getAsInt(), Instant.now());
         Health health = noSpace.get().map(found::rejectingGrowth).orElse(found);
         return new Report(health, dated(health.problems()));
     }

@@ -5,6 +5,7 @@ import io.paddock.compact.Texts;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.PeerState;
 import io.paddock.raft.RaftNode;
+import io.paddock.raft.RaftStatus;
 import io.paddock.server.admin.monitor.ConnectionStatus;
 import io.paddock.server.admin.monitor.ServerMode;
 import io.paddock.server.admin.monitor.ServerStatus;
@@ -13,6 +14,7 @@ import io.paddock.server.client.ServerGate;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Replication;
+import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.leader.EnsembleTime;
 import io.paddock.server.ensemble.leader.SessionDuties;
 import io.paddock.server.ensemble.reconfig.ConfigNode;
@@ -54,6 +56,7 @@ public final class LiveStatus implements ServerStatus {
 
     private final ServerConfig config;
     private final PublishedState published;
+    private final Admission admission;
     private final Leadership leadership;
     private final ServerGate gate;
     private final RaftNode raft;
@@ -79,6 +82,7 @@ public final class LiveStatus implements ServerStatus {
         this.ensemble = ensemble;
         this.config = config;
         this.published = published;
+        this.admission = replication.admission();
         this.leadership = replication.leadership();
         this.gate = gate;
         this.raft = replication.raft();
@@ -384,6 +388,16 @@ public final class LiveStatus implements ServerStatus {
         metrics.put("format_supported", EnsembleFormat.CURRENT);
         metrics.put("client_memory_bytes", gate.budget().bytes());
         metrics.put("client_memory_bytes_max", gate.budget().bytesMax());
+        metrics.put(
+                "admission_phase",
+                switch (admission.state().phase()) {
+                    case ASKING -> 0;
+                    case WAITING -> 1;
+                    case LEARNING -> 2;
+                    case MEMBER -> 3;
+                    case OUTSIDE -> 4;
+                    case FENCED -> 5;
+                });
         metrics.put("raft_term", status.term());
         metrics.put("raft_leader_id", status.leader().orElse(-1));
         metrics.put("raft_committed_index", status.committedIndex());

@@ -4,6 +4,7 @@ import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.admin.monitor.ServerStatus.RaftStatus;
 import io.paddock.server.admin.monitor.ServerStatus.TreeFigures;
 import io.paddock.server.config.HostPort;
+import io.paddock.server.ensemble.peer.PeerStatus;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.process.ProductVersion;
@@ -125,6 +126,7 @@ public final class ServerFigures {
         figures.put("freeBytes", metrics.get("data_dir_free_bytes").longValue());
         figures.put("watches", status.watchCount());
         figures.put("sessions", (long) status.sessionCount());
+        figures.put(PeerStatus.ZXID, status.lastZxid());
         figures.put("znodes", tree.nodeCount());
         figures.put("ephemerals", tree.ephemeralCount());
         metrics.forEach((name, value) -> {

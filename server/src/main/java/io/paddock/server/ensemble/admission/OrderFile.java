@@ -1,9 +1,11 @@
 package io.paddock.server.ensemble.admission;
 
 import io.paddock.raft.DurableFiles;
+import io.paddock.server.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +26,11 @@ public record OrderFile(Path dataDirectory) {
         fields.put("clusterId", order.clusterId());
         fields.putServers(order.members());
         fields.putPosition("accepted", order.accepted());
-        DurableFiles.replace(path(), fields.checkedBytes());
+        // The server may run as another user than the operator.
+        PrivateFiles.replace(
+                path(),
+                fields.checkedBytes(),
+                file -> file.setPermissions(PosixFilePermissions.fromString("rw-r--r--")));
     }
 
     /** Returns the order and deletes it first: after a crash, it is lost rather than carried out twice. */

@@ -106,7 +106,7 @@ public record ServerReport(
     }
 
     /** Returns whether the server has begun a branch that has had no leader yet. */
-    boolean isSourceOfBranch() {
+    public boolean isSourceOfBranch() {
         return copy == Copy.LOG
                 && phase != Phase.WAITING
                 && branch.filter(begun -> last.term() <= begun.term()).isPresent();

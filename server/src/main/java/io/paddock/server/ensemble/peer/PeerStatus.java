@@ -33,6 +33,9 @@ public record PeerStatus(
         Optional<String> askerHost,
         Optional<PeerAnswer> answer) {
 
+    /** The name of the last zxid among the figures. Its prefix keeps it out of the HTTP API. */
+    public static final String ZXID = "condition.zxid";
+
     public PeerStatus {
         digests = List.copyOf(digests);
         figures = Map.copyOf(figures);

@@ -3,8 +3,13 @@ package io.paddock.server.admin.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.command.EnsembleFormat;
+import io.paddock.raft.LogMembership;
+import io.paddock.raft.LogPosition;
 import io.paddock.server.admin.status.Condition;
 import io.paddock.server.admin.status.MemberFigures.Member;
+import io.paddock.server.ensemble.admission.Phase;
+import io.paddock.server.ensemble.admission.Rollback;
+import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.server.ensemble.peer.PeerReport;
 import io.paddock.server.ensemble.peer.PeerStatus;
 import io.paddock.server.ensemble.peer.PeerStatusCodec;
@@ -58,8 +63,12 @@ class HealthCheckTest {
         return new Member(id, "zk" + id + ":2181", isVoter, Optional.empty(), Optional.empty());
     }
 
+    private static Health check(List<Member> members, int format, Instant now) {
+        return HealthCheck.of(members, new AdmissionCheck(Map.of(), Map.of()), format, now);
+    }
+
     private static Health with(Member third) {
-        return HealthCheck.of(
+        return check(
                 List.of(server(1, "leader", Map.of()), server(2, "follower", Map.of()), third),
                 EnsembleFormat.CURRENT,
                 NOW);
@@ -81,7 +90,7 @@ class HealthCheckTest {
                         id -> id <= running ? server(id, id == 1 ? "leader" : "follower", Map.of()) : silent(id, true))
                 .toList();
 
-        Health health = HealthCheck.of(members, EnsembleFormat.CURRENT, NOW);
+        Health health = check(members, EnsembleFormat.CURRENT, NOW);
 
         assertThat(health.isServing()).isEqualTo(serves);
         assertThat(health.spareServers()).isEqualTo(spare);
@@ -91,8 +100,7 @@ class HealthCheckTest {
 
     @Test
     void aSilentObserverIsAProblemButCostsNoVote() {
-        Health health =
-                HealthCheck.of(List.of(server(1, "leader", Map.of()), silent(2, false)), EnsembleFormat.CURRENT, NOW);
+        Health health = check(List.of(server(1, "leader", Map.of()), silent(2, false)), EnsembleFormat.CURRENT, NOW);
 
         assertThat(health.isServing()).isTrue();
         assertThat(health.problems()).extracting(Problem::text).containsExactly("Server 2 (zk2:2181) does not answer.");
@@ -161,8 +169,7 @@ class HealthCheckTest {
 
     @Test
     void anUpgradeIsUnfinishedUntilTheEnsembleWritesTheNewFormat() {
-        assertThat(HealthCheck.of(List.of(server(1, "standalone", Map.of())), 3, NOW)
-                        .problems())
+        assertThat(check(List.of(server(1, "standalone", Map.of())), 3, NOW).problems())
                 .singleElement()
                 .extracting(Problem::remedy)
                 .asString()
@@ -176,11 +183,71 @@ class HealthCheckTest {
                 "standalone",
                 Map.of(Condition.BACKUP_AGE_SECONDS.figure(), Duration.ofDays(9).toSeconds()));
 
-        Health health = HealthCheck.of(List.of(server), EnsembleFormat.CURRENT, NOW);
+        Health health = check(List.of(server), EnsembleFormat.CURRENT, NOW);
 
         assertThat(health.status()).isEqualTo("healthy");
         assertThat(health.problems())
                 .extracting(Problem::text)
                 .containsExactly("The newest backup on the servers is 9 days old.");
+    }
+
+    @Test
+    void aVoterThatDoesNotServeIsNoReserve() {
+        assertThat(with(server(3, "none", Map.of())).spareServers()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FENCED, fenced, is fenced", "WAITING, repairing, is waiting", "LEARNING, repairing, is learning"})
+    void thePhaseOfAServerIsItsOnlyProblem(Phase phase, String kind, String text) {
+        Health health = admitted(server(3, "none", Map.of()), inPhase(phase, Optional.empty()));
+
+        assertThat(health.problems()).extracting(Problem::kind).containsExactly(kind);
+        assertThat(health.problems().get(0).text()).contains("Server 3", text);
+    }
+
+    @Test
+    void membersAndListedServersOfAnotherEnsembleAreCritical() {
+        Health health = admitted(silent(3, true), new AdmissionCheck(Map.of(), Map.of(3, 0xabL, 4, 0xabL)));
+
+        assertThat(health.status()).isEqualTo("critical");
+        assertThat(health.problems())
+                .extracting(Problem::text)
+                .hasSize(2)
+                .allMatch(text -> text.contains("cluster ID (ab)"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"23, warning", "25, healthy"})
+    void aRollbackIsAWarningForADay(int hours, String status) {
+        Rollback rollback = new Rollback(
+                new LogPosition(2, 9), NOW.minus(Duration.ofHours(hours)).toEpochMilli());
+
+        Health health = admitted(server(3, "follower", Map.of()), inPhase(Phase.MEMBER, Optional.of(rollback)));
+
+        assertThat(health.status()).isEqualTo(status);
+    }
+
+    private static Health admitted(Member third, AdmissionCheck admission) {
+        return HealthCheck.of(
+                List.of(server(1, "leader", Map.of()), server(2, "follower", Map.of()), third),
+                admission,
+                EnsembleFormat.CURRENT,
+                NOW);
+    }
+
+    private static AdmissionCheck inPhase(Phase phase, Optional<Rollback> rollback) {
+        ServerReport report = new ServerReport(
+                2,
+                phase,
+                ServerReport.Service.NOT_YET,
+                ServerReport.Copy.LOG,
+                LogPosition.START,
+                1,
+                false,
+                LogMembership.NONE,
+                rollback,
+                Optional.empty(),
+                false);
+        return new AdmissionCheck(Map.of(3, report), Map.of());
     }
 }
