@@ -25,6 +25,7 @@ import static io.paddock.server.ensemble.admission.Event.write;
 import static io.paddock.server.ensemble.admission.Oracle.Limit.ALLOWED_WITH_DEPOSED_LEADER;
 import static io.paddock.server.ensemble.admission.Oracle.Limit.BELIEVED_WRONG_LINES;
 import static io.paddock.server.ensemble.admission.Oracle.Limit.OLD_COPY_WITHOUT_WITNESS;
+import static io.paddock.server.ensemble.admission.Oracle.Limit.ROLLBACK_BY_FORMER_VOTERS;
 import static io.paddock.server.ensemble.admission.Oracle.Limit.WIPED_WITHOUT_WITNESS;
 import static io.paddock.server.ensemble.admission.Scenario.serving;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -317,6 +318,16 @@ final class AdmissionSearchTest {
                         () -> serving("1", RECONFIG).prepare("1 2", 2).search(reconfig("1 2"), anyLoss(), crash()),
                         WIPED_WITHOUT_WITNESS),
                 scope("removal of the leader", () -> three().search(reconfig("2 3"), wipe().or(crash()))),
+                scope(
+                        "a copy of a former voter",
+                        () -> serving("1 2", RECONFIG)
+                                .then(backUp(), 1)
+                                .write()
+                                .reconfig("1")
+                                .prepare("1 3", 3)
+                                .reconfig("3")
+                                .search(restore()),
+                        ROLLBACK_BY_FORMER_VOTERS),
                 scope(
                         "a replacement",
                         () -> three().retire(2).prepare("1 3 4", 4).search(reconfig("1 3 4"), wipe().or(crash()))),

@@ -12,6 +12,7 @@ import io.paddock.server.ensemble.admission.ServerRecord.Task;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -24,6 +25,7 @@ record Oracle(ModelWorld world) {
         OLD_COPY_WITHOUT_WITNESS,
         WIPED_WITHOUT_WITNESS,
         BELIEVED_WRONG_LINES,
+        ROLLBACK_BY_FORMER_VOTERS,
         ALLOWED_WITH_DEPOSED_LEADER
     }
 
@@ -107,6 +109,7 @@ record Oracle(ModelWorld world) {
                 .filter(peer -> peer.status != Status.FOREIGN && peer.state.phase() != Phase.FENCED)
                 .toList();
         noteLimits(before, after, reached, step);
+        noteFormerVoters(question, step);
         checkDecisions(question, after, reached);
         if (before.serves()
                 && before.membership().hasVoter(before.id)
@@ -187,6 +190,23 @@ record Oracle(ModelWorld world) {
                 && !after.stored.floor().equals(before.stored.floor())
                 && reached.stream().anyMatch(peer -> peer.leads && isDeposed(peer))) {
             exceed(Limit.ALLOWED_WITH_DEPOSED_LEADER);
+        }
+    }
+
+    /** All voters that a server with a record can know of have answered, but the ensemble has others by now. */
+    private void noteFormerVoters(Question question, Step step) {
+        ModelServer before = question.server();
+        Optional<Rollback> rollback = step.state().record().rollback();
+        Set<Integer> known = step.membership().quorum().voters();
+        if (rollback.isPresent()
+                && !rollback.equals(before.stored.rollback())
+                && !before.stored.membership().isEmpty()
+                && known.stream()
+                        .allMatch(voter ->
+                                voter == before.id || question.replies().containsKey(voter))
+                && !known.containsAll(
+                        acknowledged(before.clusterId()).membership().quorum().current())) {
+            exceed(Limit.ROLLBACK_BY_FORMER_VOTERS);
         }
     }
 
