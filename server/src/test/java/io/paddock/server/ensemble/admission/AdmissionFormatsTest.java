@@ -86,7 +86,7 @@ final class AdmissionFormatsTest {
 
     @Test
     void everyCorruptRecordCountsAsALoss() throws IOException {
-        recordFile().write(RECORD);
+        recordFile().write(RECORD.with(Condition.SOUND, ""));
         Path file = directory.resolve("identity");
 
         for (byte[] corrupt : corruptions(Files.readAllBytes(file))) {
