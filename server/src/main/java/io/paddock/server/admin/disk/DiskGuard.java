@@ -7,6 +7,8 @@ import io.paddock.server.admin.status.Condition;
 import io.paddock.server.config.StorageSettings;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.Replication;
+import io.paddock.server.ensemble.peer.PeerReport;
+import io.paddock.server.ensemble.peer.PeerStatus;
 import io.paddock.server.process.NamedThreads;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.request.pipeline.GrowthLimit;
@@ -15,14 +17,15 @@ import io.paddock.session.Owner;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +46,7 @@ public final class DiskGuard implements AutoCloseable {
     private final StorageSettings settings;
     private final RaftNode raft;
     private final PublishedState published;
+    private final BooleanSupplier isStoreCorrupt;
     private final VoterDisks voters;
     private final SpaceReclaimer reclaimer;
     private final GrowthLimit limit = new GrowthLimit();
@@ -69,15 +73,21 @@ public final class DiskGuard implements AutoCloseable {
         this.settings = settings;
         this.raft = replication.raft();
         this.published = published;
+        this.isStoreCorrupt = membership.admission()::hasCorruptStore;
         this.voters = new VoterDisks(
-                membership.id(),
-                id -> membership.peers().status(id).thenApply(status -> spareBytesIn(status.figures())));
+                membership.id(), id -> membership.peers().status(id).thenApply(DiskGuard::spareBytesIn));
         this.reclaimer = new SpaceReclaimer(replication, new Owner(membership.id(), 0), published);
         this.threads = Executors.newFixedThreadPool(2, new NamedThreads("disk-space", fatal));
     }
 
-    private static long spareBytesIn(Map<String, Object> figures) {
-        return figures.get(Condition.DISK_SPARE_BYTES.figure()) instanceof Long bytes ? bytes : UNREPORTED_BYTES;
+    /** Fails for a server that cannot acknowledge writes, because its room is of no help. */
+    static long spareBytesIn(PeerStatus status) {
+        if (status.report().filter(PeerReport::isIntact).isEmpty()) {
+            throw new UncheckedIOException(new IOException("the server does not take part"));
+        }
+        return status.figures().get(Condition.DISK_SPARE_BYTES.figure()) instanceof Long bytes
+                ? bytes
+                : UNREPORTED_BYTES;
     }
 
     /** Returns the limit that this guard sets. */
@@ -85,10 +95,11 @@ public final class DiskGuard implements AutoCloseable {
         return limit;
     }
 
-    /** Starts both jobs. Raft must have started. */
+    /** Starts both jobs. Raft must have started. A corrupt store suspends the freeing: its repair may need those files. */
     public void start() {
         threads.execute(() -> repeat("measure", this::decide));
-        threads.execute(() -> repeat("free", space -> Math.max(PERIOD_MS, reclaimer.step(space))));
+        threads.execute(() -> repeat(
+                "free", space -> Math.max(PERIOD_MS, isStoreCorrupt.getAsBoolean() ? 0 : reclaimer.step(space))));
     }
 
     private void repeat(String verb, Round round) {

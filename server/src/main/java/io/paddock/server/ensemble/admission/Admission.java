@@ -371,6 +371,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return host.settings();
     }
 
+    /** Returns whether the store is known to be corrupt. */
+    public boolean hasCorruptStore() {
+        return host.hasCorruptStore();
+    }
+
     /** Returns the current state. */
     public AdmissionState state() {
         return state;
