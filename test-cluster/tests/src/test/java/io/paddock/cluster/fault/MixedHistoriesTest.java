@@ -4,14 +4,18 @@ import static io.paddock.cluster.fault.FaultTrial.soon;
 import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.read;
+import static io.paddock.cluster.fault.RecoverTool.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.Test;
@@ -22,10 +26,11 @@ final class MixedHistoriesTest {
     private static final byte[] DATA = {1};
 
     @Test
-    void serversThatHaveFoundedAnotherEnsembleNeverJoinTheOldOne() throws Exception {
+    void serversThatHaveFoundedAnotherEnsembleJoinTheOldOneOnlyByAnOrder() throws Exception {
         FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 2), ensemble -> {
             List<ServerProcess> old = List.copyOf(ensemble.servers());
             createAt(old.get(0), "/old", DATA);
+            createAt(old.get(0), "/old/child", DATA);
             for (ServerProcess server : old) {
                 server.stop();
             }
@@ -53,6 +58,34 @@ final class MixedHistoriesTest {
                 assertThatThrownBy(() -> read(server, "/new")).isInstanceOf(KeeperException.NoNodeException.class);
             }
             assertThat(read(added.get(1), "/new")).isEqualTo(DATA);
+            assertThat(health(old.get(0), 1)).contains("Server 3 has another cluster ID");
+            awaitLog(added.get(0), 0, "server 1 has the data of another ensemble");
+            assertThat(health(added.get(0), 1, "-p"))
+                    .contains("Server 1 has another cluster ID", "cannot lose another server");
+
+            assertThat(recover(added.get(0), 0)).contains("2 ensembles", "That of server 1 has the most data");
+            for (ServerProcess server : added) {
+                recover(server, 0, "--from", "1", "--yes");
+            }
+            for (ServerProcess server : added) {
+                assertThat(read(server, "/old")).isEqualTo(DATA);
+            }
         });
+    }
+
+    private static String health(ServerProcess server, int status, String... options) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.paddock.shell.Shell",
+                "-s",
+                server.connectString(),
+                "health"));
+        command.addAll(List.of(options));
+        ChildCommand.Result result = ChildCommand.run(command);
+        assertThat(result.status()).as(result.output()).isEqualTo(status);
+        return result.output();
     }
 }
