@@ -34,7 +34,12 @@ public final class TextFile {
      * replaces line ends that Java's parsers do not recognise.
      */
     public static String readLeniently(Path file) throws IOException {
-        String text = decode(Files.readAllBytes(file), WINDOWS).replace(BYTE_ORDER_MARK, "");
+        return decodeLeniently(Files.readAllBytes(file));
+    }
+
+    /** Decodes the contents of a file like {@link #readLeniently}. */
+    public static String decodeLeniently(byte[] bytes) {
+        String text = decode(bytes, WINDOWS).replace(BYTE_ORDER_MARK, "");
         return UNUSUAL_LINE_END.matcher(text).replaceAll("\n");
     }
 

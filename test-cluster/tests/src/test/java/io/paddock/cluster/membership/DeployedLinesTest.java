@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,35 @@ final class DeployedLinesTest {
                 first.kill9();
                 assertThat(ensemble.awaitLeader(TIMEOUT)).isIn(second, third);
             }
+        }
+    }
+
+    @Test
+    void reconfigUpdatesAWritableZooCfgAndKeepsItsLinkAndMode() throws Exception {
+        try (LocalEnsemble ensemble =
+                        LocalEnsemble.start(Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 2)));
+                Administrator admin = Administrator.connect(ensemble.connectString())) {
+            ensemble.awaitConfiguration();
+            Path link = ensemble.server(1).config();
+            Path file = Files.move(link, link.resolveSibling("real.cfg"));
+            Files.createSymbolicLink(link, file);
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+            Files.setPosixFilePermissions(ensemble.server(2).config(), PosixFilePermissions.fromString("r--r--r--"));
+            String before = Files.readString(file);
+
+            addAbsentObserver(ensemble, admin);
+            awaitLine(file, ensemble.line(3, "observer"));
+            SizeChangeTest.awaitLog(ensemble.server(2), "could not update the server.N lines");
+            admin.remove(3);
+
+            Deadline.in(TIMEOUT)
+                    .await(
+                            "zoo.cfg is as before",
+                            () -> SizeChangeTest.contentOf(file).equals(before));
+            assertThat(link).isSymbolicLink();
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-r-----");
+            assertThat(ensemble.server(2).log()).content().containsOnlyOnce("could not update the server.N lines");
         }
     }
 

@@ -1,0 +1,86 @@
+package io.paddock.server.config;
+
+import io.paddock.textfile.ExactLines;
+import io.paddock.textfile.InvalidTextException;
+import io.paddock.textfile.TextFile;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Replaces the {@code server.N} lines in the contents of a {@code zoo.cfg}, and keeps every other byte. A pure function. */
+public final class MemberLinesEditor {
+
+    private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*\\\\\\R\\z");
+    private static final Pattern COMMENT_AND_END = Pattern.compile("(?:\\h+#[^\\r\\n]*)?\\R?\\z");
+    private static final Pattern END = Pattern.compile("(?:\\r\\n|\\r|\\n)\\z");
+
+    private MemberLinesEditor() {}
+
+    /**
+     * Returns the contents with these servers. Unchanged lines stay as they are written, and new ones follow the last.
+     *
+     * @throws ConfigException if a line is invalid, before or after the edit
+     */
+    public static byte[] edit(MemberFile file, byte[] content, List<EnsembleMember> members) throws ConfigException {
+        String name = file.path().toString();
+        ExactLines exact = exactLines(name, content);
+        List<String> lines = new ArrayList<>(exact.lines());
+        List<EnsembleMember> added = new ArrayList<>(members);
+        int end = lines.size();
+        for (SettingLines.Line line : SettingLines.read(name, TextFile.decodeLeniently(content))) {
+            for (EnsembleMember old : EnsembleReader.members(
+                    new SettingSource(name, List.of(line), Map.of(), other -> Optional.empty()))) {
+                end = line.number();
+                while (end < lines.size()
+                        && CONTINUED.matcher(lines.get(end - 1)).find()) {
+                    end++;
+                }
+                added.removeIf(member -> member.id() == old.id());
+                if (!members.contains(old)) {
+                    replace(
+                            lines.subList(line.number() - 1, end),
+                            members.stream()
+                                    .filter(member -> member.id() == old.id())
+                                    .findFirst());
+                }
+            }
+        }
+        String lineEnd = find(END, exact.lines().get(0)).orElse("\n");
+        StringBuilder text = new StringBuilder(String.join("", lines.subList(0, end)));
+        if (!added.isEmpty() && !text.isEmpty() && !END.matcher(text).find()) {
+            text.append(lineEnd);
+        }
+        added.forEach(member -> text.append(textOf(member)).append(lineEnd));
+        byte[] edited = exact.encode(text + String.join("", lines.subList(end, lines.size())));
+        if (!file.membersIn(TextFile.decodeLeniently(edited)).equals(members)) {
+            throw new ConfigException(name + ": the edited file would list other servers");
+        }
+        return edited;
+    }
+
+    private static ExactLines exactLines(String name, byte[] content) throws ConfigException {
+        try {
+            return ExactLines.of(content);
+        } catch (InvalidTextException invalid) {
+            throw new ConfigException(name + ": " + invalid.getMessage(), invalid);
+        }
+    }
+
+    /** Leaves empty strings, so that the later lines keep their numbers. */
+    private static void replace(List<String> setting, Optional<EnsembleMember> member) {
+        String rest = find(COMMENT_AND_END, setting.get(setting.size() - 1)).orElseThrow();
+        Collections.fill(setting, "");
+        member.ifPresent(changed -> setting.set(0, textOf(changed) + rest));
+    }
+
+    private static Optional<String> find(Pattern pattern, String line) {
+        return pattern.matcher(line).results().map(match -> match.group()).findFirst();
+    }
+
+    private static String textOf(EnsembleMember member) {
+        return "server." + member.id() + "=" + member.text();
+    }
+}
