@@ -110,7 +110,8 @@ record Disputes(ServerRecord record, Survey survey) {
     boolean mayReplaceUnreadLog() {
         return servedOldCopies().stream().noneMatch(this::isVoter)
                 && survey.reports()
-                        .filter(report -> !report.membership().hasVoter(survey.self()))
+                        .filter(report ->
+                                !isVoter(survey.self()) || !report.membership().hasVoter(survey.self()))
                         .flatMap(report -> report.rollback().stream())
                         .noneMatch(rollback -> survey.own().term() <= rollback.term());
     }
