@@ -155,6 +155,29 @@ final class MembersChangeElectionTest {
         }
     }
 
+    @Test
+    void anObserverVotesForACandidateWhoseLogMayHaveMadeItAVoter() throws Exception {
+        try (PlayedEnsemble ensemble = PlayedEnsemble.withObserver(directory, 3)) {
+            append(ensemble, write(1, 2, "b"));
+
+            assertThat(ensemble.peer(2).isGivenVote(2, TermIndex.valueOf(1, 1))).isFalse();
+            assertThat(ensemble.peer(2).isGivenVote(3, TermIndex.valueOf(1, 3))).isTrue();
+            assertThat(ensemble.peer(1).isGivenVote(3, TermIndex.valueOf(1, 3))).isFalse();
+        }
+    }
+
+    @Test
+    void anObserverCanLeadAsSoonAsItsLogMakesItAVoter() throws Exception {
+        try (PlayedEnsemble ensemble = PlayedEnsemble.withObserver(directory, 3)) {
+            List<RaftMember> old = ensemble.members();
+
+            LogEntryProto first =
+                    firstEntryOfNewLeader(ensemble, List.of(old.get(0), old.get(1), withRole(old.get(2), false)));
+
+            assertThat(first.getTerm()).isEqualTo(2);
+        }
+    }
+
     /**
      * The old leader is gone, so server 2 needs the votes of two of the three new voters. It may be the only server
      * that knows of the change.

@@ -41,13 +41,17 @@ final class JointConsensus {
                 .build());
     }
 
-    /** Begins to send to followers. A voter that becomes an observer is listed twice, which makes Ratis fail. */
+    /**
+     * Begins to send to followers. A voter that becomes an observer is listed twice, which makes Ratis fail. A leader that was
+     * an observer before the change is listed too, and would depose itself with its first request.
+     */
     static Collection<LogAppender> addSenders(
             LeaderStateImpl leader, Collection<RaftPeer> peers, long nextIndex, boolean isCaughtUp) {
         Set<RaftPeerId> known =
                 leader.getLogAppenders().map(LogAppender::getFollowerId).collect(Collectors.toSet());
-        List<RaftPeer> added =
-                peers.stream().filter(peer -> !known.contains(peer.getId())).toList();
+        List<RaftPeer> added = peers.stream()
+                .filter(peer -> !known.contains(peer.getId()) && !peer.getId().equals(leader.server.getId()))
+                .toList();
         return leader.addSenders$ratis(added, nextIndex, isCaughtUp);
     }
 
@@ -104,7 +108,7 @@ final class JointConsensus {
     /**
      * Answers a candidate. A server that is being added has a vote as soon as others have the entry that adds it. Ratis
      * refuses it until a leader confirms that the server has caught up: if the leader dies before, the others may lack
-     * a majority without this vote.
+     * a majority without this vote. The same holds for an observer that lacks the entry which makes it a voter.
      */
     static RequestVoteReplyProto requestVote(
             RaftServerImpl server,
@@ -116,7 +120,7 @@ final class JointConsensus {
             long callId)
             throws IOException {
         synchronized (server) {
-            if (isBeingAdded(server)) {
+            if (isBeingAdded(server) || isObserver(server)) {
                 ServerImplUtils.assertGroup(server.getMemberId(), candidate, group);
                 return voteWhileAdded(server, new VoteContext(server, phase, candidate), term, last, callId);
             }
@@ -129,11 +133,17 @@ final class JointConsensus {
         return server.startComplete.get() && server.lifeCycle.getCurrentState() == LifeCycle.State.STARTING;
     }
 
+    private static boolean isObserver(RaftServerImpl server) {
+        return server.isRunning()
+                && server.getInfo().isListener()
+                && !containsInConf(server.getRaftConf(), server.getId());
+    }
+
     private static RequestVoteReplyProto voteWhileAdded(
             RaftServerImpl server, VoteContext vote, long term, TermIndex last, long callId) throws IOException {
         RaftPeer candidate = vote.recognizeCandidate(term);
-        boolean isGranted = vote.decideVote(candidate, last);
         ServerState state = server.getState();
+        boolean isGranted = candidate != null && ServerState.compareLog(state.getLastEntry(), last) <= 0;
         if (vote.phase == LeaderElection.Phase.ELECTION && candidate != null) {
             record(state, term, isGranted ? Optional.of(vote.candidateId) : Optional.empty());
         }
