@@ -59,6 +59,7 @@ final class PlayedLeader implements Closeable {
     private final LongUnaryOperator termOf;
     private Socket socket;
     private long calls;
+    private long ownCommit = -1;
     private Optional<LeaderNote> note = Optional.empty();
 
     /** @param termOf the term of each entry of its log */
@@ -102,7 +103,7 @@ final class PlayedLeader implements Closeable {
                 .setLeaderCommit(commit)
                 .addCommitInfos(CommitInfoProto.newBuilder()
                         .setServer(RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8(String.valueOf(id))))
-                        .setCommitIndex(commit));
+                        .setCommitIndex(Math.max(commit, ownCommit)));
         if (first > 0) {
             request.setPreviousLog(position(first - 1).toProto());
         }
@@ -127,6 +128,11 @@ final class PlayedLeader implements Closeable {
     private AppendEntriesReplyProto send(AppendEntriesRequestProto.Builder request, int timeoutMs) throws IOException {
         return AppendEntriesReplyProto.parseFrom(
                 ask(APPEND, note.map(one -> one.addTo(request.build())).orElseGet(request::build), timeoutMs));
+    }
+
+    /** Reports this commit index of its own from now on. Like Ratis, it still commits only the entries that it has sent. */
+    void hasCommitted(long index) {
+        ownCommit = index;
     }
 
     /** Adds this note to all further requests with entries and heartbeats. */

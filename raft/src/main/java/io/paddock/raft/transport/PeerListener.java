@@ -5,6 +5,7 @@ import io.paddock.raft.ProofExchange;
 import io.paddock.raft.ratis.RaftThreads;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import io.paddock.ratis.proto.RaftProtos.CommitInfoProto;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.raftlog.RaftLog;
@@ -205,7 +206,7 @@ final class PeerListener implements Closeable {
         long term = request.getLeaderTerm();
         CompletableFuture<AppendEntriesReplyProto> flushed = server.appendEntriesAsync(vouched(request));
         if (!flushed.isCompletedExceptionally()) {
-            handlers.following().received(term, request.getLeaderCommit(), LeaderNote.in(request));
+            handlers.following().received(term, commitOfSender(request), LeaderNote.in(request));
         }
         flushed.whenComplete((reply, failure) -> {
             appended(channel, question, reply, failure);
@@ -213,6 +214,16 @@ final class PeerListener implements Closeable {
                 handlers.following().acknowledged(term, reply);
             }
         });
+    }
+
+    /** Ratis lowers the commit index of a request to its last entry, so only this list shows how far a follower lags. */
+    private static long commitOfSender(AppendEntriesRequestProto request) {
+        for (CommitInfoProto known : request.getCommitInfosList()) {
+            if (known.getServer().getId().equals(request.getServerRequest().getRequestorId())) {
+                return Math.max(known.getCommitIndex(), request.getLeaderCommit());
+            }
+        }
+        return request.getLeaderCommit();
     }
 
     /**

@@ -1,0 +1,33 @@
+package io.paddock.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+final class LaggingFollowerTest {
+
+    @Test
+    void aFollowerHasNotCaughtUpAfterTheFirstOfSeveralRequests(@TempDir Path directory) throws IOException {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS);
+                PlayedLeader leader = new PlayedLeader(1, 1, index -> 1, ensemble.node())) {
+            RaftNode raft = ensemble.node().raft();
+            leader.hasCommitted(9);
+
+            leader.append(0, 2, 2);
+            Wait.until("two entries", () -> ensemble.node().state().entries().size() == 2);
+
+            assertThat(raft.leaderEnd(1)).hasValue(9);
+            assertThat(raft.view(UnaryOperator.identity()).isCurrent()).isFalse();
+            leader.append(3, 9, 9);
+            Wait.until(
+                    "the follower to catch up",
+                    () -> raft.view(UnaryOperator.identity()).isCurrent());
+        }
+    }
+}
