@@ -69,7 +69,7 @@ final class Adversary {
         long reported = System.nanoTime();
         do {
             long seed = firstSeed + totals.runs();
-            Run run = new Run(fault.map(kind -> Plan.of(seed, kind)).orElseGet(() -> Plan.of(seed)));
+            Run run = new Run(fault.map(kind -> Plan.of(seed, kind)).orElseGet(() -> randomPlan(seed)));
             Run.Result result = run.run();
             totals = totals.plus(result);
             hasFound |= !result.violations().isEmpty();
@@ -84,6 +84,11 @@ final class Adversary {
         } while (System.nanoTime() < end && totals.runs() < last && !(hasFound && fault.isPresent()));
         System.out.println(totals);
         return hasFound;
+    }
+
+    /** Three of five runs have disasters. */
+    private static Plan randomPlan(long seed) {
+        return Math.floorMod(seed, 5) < 3 ? Plan.withDisasters(seed) : Plan.of(seed);
     }
 
     private void print(long seed, Run run, Run.Result result) throws IOException {

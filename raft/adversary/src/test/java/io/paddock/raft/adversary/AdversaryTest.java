@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Looks for violations of Raft's guarantees in simulated ensembles whose network, disks and clocks fail.
+ * Looks for violations of the guarantees of Raft and admission in simulated ensembles whose network, disks and clocks fail.
  * CONTRIBUTING.md describes longer runs and how to repeat a run.
  */
 @Tag("long")
 class AdversaryTest {
 
-    private static final int SECONDS = Integer.getInteger("paddock.adversary.seconds", 60);
+    private static final int SECONDS = Integer.getInteger("paddock.adversary.seconds", 150);
     /** All bugs are found in far less time, unless the machine is very slow. */
     private static final int SEARCH_SECONDS = 600;
 

@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -50,7 +51,20 @@ final class Faults {
         /** The leader fails while it sends a snapshot. */
         LOSE_LEADER_DURING_SNAPSHOT,
         /** Entries of an earlier term reach a majority, and another leader replaces them (figure 3.7 of the thesis). */
-        REPLACE_OLD_ENTRIES
+        REPLACE_OLD_ENTRIES,
+        /** The links of a server carry few bytes per second. */
+        NARROW_NETWORK,
+        /** The server crashes several times during its start, each time before another change to its disk. */
+        CRASH_WHILE_STARTING,
+        /** This one and the following ones are {@link Disasters}. */
+        EMPTY_DISK,
+        OLD_COPY,
+        OLD_COPIES,
+        LOSE_STORE,
+        LOSE_LOG,
+        LOSE_RECORD,
+        UPDATE_LINES,
+        MISTYPE_LINE
     }
 
     /** Faults that control for some time which servers can communicate. Only one of them is active at a time. */
@@ -86,9 +100,9 @@ final class Faults {
     private final Map<Fault, Consumer<Server>> actions = new EnumMap<>(Fault.class);
     private final Map<Fault, Integer> counts = new EnumMap<>(Fault.class);
     private final List<Fault> kinds;
-    /**
-     * Raft does not survive the loss of two disks of three, so a run loses at most one, and none if the members change.
-     */
+    private final Optional<Disasters> disasters;
+    private final List<Fault> disasterKinds = new ArrayList<>();
+    /** A run has at most one {@link Fault#WIPE}, and none if the members change. {@link Disasters} have no such bounds. */
     private boolean hasWiped;
 
     private final int pairMsMax;
@@ -139,14 +153,21 @@ final class Faults {
         actions.put(Fault.REPEAT_ENTRIES, this::repeatEntries);
         actions.put(Fault.LOSE_LEADER_DURING_SNAPSHOT, this::loseLeaderDuringSnapshot);
         actions.put(Fault.REPLACE_OLD_ENTRIES, server -> replaceOldEntries());
-        kinds = plan.kinds().isEmpty() ? someKinds() : new ArrayList<>(plan.kinds());
+        actions.put(Fault.NARROW_NETWORK, server -> links(server, link -> link.narrow(16_000L << random.nextInt(5))));
+        actions.put(Fault.CRASH_WHILE_STARTING, this::crashWhileStarting);
+        kinds = plan.kinds().isEmpty() ? someOf(actions.keySet()) : new ArrayList<>(plan.kinds());
         if (!plan.outsiders().isEmpty()) {
             kinds.add(Fault.CHANGE_MEMBERS);
         }
+        disasters = plan.hasDisasters() ? Optional.of(new Disasters(world, plan, servers, random)) : Optional.empty();
+        disasters.ifPresent(more -> {
+            more.addTo(actions);
+            disasterKinds.addAll(someOf(EnumSet.range(Fault.EMPTY_DISK, Fault.MISTYPE_LINE)));
+        });
     }
 
-    private List<Fault> someKinds() {
-        List<Fault> all = new ArrayList<>(actions.keySet());
+    private List<Fault> someOf(Set<Fault> choice) {
+        List<Fault> all = new ArrayList<>(choice);
         Collections.shuffle(all, random);
         return new ArrayList<>(all.subList(0, KINDS_MIN + (int) (all.size() * Math.pow(random.nextDouble(), 2))));
     }
@@ -162,9 +183,10 @@ final class Faults {
 
     /** Causes a fault at one server, repairs it, or starts it. */
     void strike() {
+        disasters.ifPresent(Disasters::backUp);
         Server server = victim();
         if (!server.isUp()) {
-            restart(server);
+            server.start();
             return;
         }
         if (!isBusy && random.nextInt(STRIKES_PER_REPAIR) == 0) {
@@ -172,13 +194,21 @@ final class Faults {
             repair(server);
             return;
         }
-        Fault fault = kinds.get(random.nextInt(kinds.size()));
+        Fault fault = nextKind();
         if (isBusy && IN_STEPS.contains(fault)) {
             return;
         }
         counts.merge(fault, 1, Integer::sum);
         server.note("-- " + fault);
         actions.get(fault).accept(server);
+    }
+
+    /** With disasters, a third of the faults are those, and a third are membership changes. */
+    private Fault nextKind() {
+        List<Fault> choice = disasters.isEmpty()
+                ? kinds
+                : List.of(kinds, disasterKinds, List.of(Fault.CHANGE_MEMBERS)).get(random.nextInt(3));
+        return choice.get(random.nextInt(choice.size()));
     }
 
     /** Returns a random server, often a leader. */
@@ -189,9 +219,7 @@ final class Faults {
     }
 
     private List<Server> leaders() {
-        return servers.stream()
-                .filter(server -> server.isStarted() && server.raft().isLeaderReady())
-                .toList();
+        return servers.stream().filter(Server::leads).toList();
     }
 
     /**
@@ -345,10 +373,9 @@ final class Faults {
         });
     }
 
-    private void restart(Server server) {
-        if (!server.process().isDead()) {
-            server.kill(true);
-        }
+    private void crashWhileStarting(Server server) {
+        server.kill(false);
+        server.crashSoon(1 + random.nextInt(3));
         server.start();
     }
 
@@ -467,18 +494,17 @@ final class Faults {
         }
     }
 
-    /** Ends all faults and starts every server that is down. */
+    /** Ends all faults. Servers that are down stay so. */
     void end() {
         atNextVote = () -> {};
         atNextFetch = leader -> {};
         atNextTerm = leader -> {};
         hasEnded = true;
         for (Server server : servers) {
+            server.crashSoon(0);
             repair(server);
             if (server.isUp()) {
                 world.simulation().resume(server.process());
-            } else {
-                restart(server);
             }
         }
     }

@@ -1,64 +1,137 @@
 package io.paddock.raft.adversary;
 
+import io.paddock.raft.LogPosition;
 import io.paddock.raft.MembersInUse;
 import io.paddock.raft.RaftMember;
-import io.paddock.simulation.Timeline;
-import io.paddock.simulation.disk.Marks;
-import java.nio.ByteBuffer;
+import io.paddock.server.ensemble.admission.AdmissionState;
+import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.Rollback;
+import io.paddock.server.ensemble.admission.ServerRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Records the actions of all servers and checks Raft's guarantees. */
+/** Records the actions of the servers of one ensemble, and checks their safety. */
 final class Ledger {
+
+    /*
+     * The applied entries form a tree. All that servers apply under one cluster ID must lie on one path, whose end is
+     * the head of that ID. Only a reported rollback moves a head to another path, and only an operator adds an ID.
+     */
 
     private static final int VIOLATIONS_MAX = 20;
     private static final int RECENT = 50;
 
-    private record Applied(long term, int number) {}
+    /** An applied entry, with the states before and after it. */
+    private record Applied(int number, Store before, Store after) {
+        long index() {
+            return after.position().index();
+        }
+    }
 
-    private final Timeline timeline;
-    private final List<Server> servers;
-    private final Map<Long, Applied> applied = new HashMap<>();
-    private final Map<Integer, Long> places = new HashMap<>();
-    private final Map<Long, Integer> leaders = new HashMap<>();
+    /** A branch may use the terms of its parent again. */
+    private record Term(long branch, long number) {}
+
+    private final World world;
+    private final List<RaftMember> founders;
+    private final List<Server> servers = new ArrayList<>();
+    private final Losses losses = new Losses(this);
+    private final Electorates electorates;
+    private final Map<Store, Applied> byState = new HashMap<>();
+    private final Map<Integer, Applied> byNumber = new HashMap<>();
+    private final Map<Long, Store> heads = new HashMap<>();
+    private final Map<Integer, Long> acknowledgedNanos = new HashMap<>();
+    private final Map<Term, Integer> leaders = new HashMap<>();
     private final NavigableMap<Long, List<RaftMember>> committedMembers = new TreeMap<>();
-    private final Set<Set<Integer>> electorates = new HashSet<>();
+    /** With the number of the first entry after each. */
+    private final Map<Rollback, Integer> rollbacks = new LinkedHashMap<>();
+
+    private final Set<Long> branches = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
-    private long newest;
-    private long firstChecked;
+    private Store newest = Store.EMPTY;
+    private boolean hasOrders;
+    private boolean wantsWrites = true;
+    private boolean isBeyondLimits;
+    private boolean isVoid;
+    private int firstChecked;
     private int written;
-    private int acknowledged;
+    private int terms;
 
-    Ledger(Timeline timeline, List<Server> servers) {
-        this.timeline = timeline;
-        this.servers = servers;
+    Ledger(World world, List<RaftMember> founders) {
+        this.world = world;
+        this.founders = founders;
+        electorates = new Electorates(founders);
     }
 
-    /** Returns a new entry of this size, but with room for its mark and number. */
-    byte[] newEntry(int bytes) {
-        return ByteBuffer.allocate(Math.max(Marks.BYTES, bytes))
-                .putInt(Marks.MARK)
-                .putInt(written++)
-                .array();
+    void add(Server server) {
+        servers.add(server);
+        world.servers().put(server.member().host(), server);
     }
 
-    private static int numberOf(byte[] entry) {
-        return ByteBuffer.wrap(entry).getInt(Integer.BYTES);
+    List<Server> servers() {
+        return servers;
     }
 
-    /** Records a violation. */
+    List<RaftMember> founders() {
+        return founders;
+    }
+
+    Electorates electorates() {
+        return electorates;
+    }
+
+    Entry newEntry(long clusterId) {
+        return new Entry(written++, clusterId);
+    }
+
+    boolean wantsWrites() {
+        return wantsWrites;
+    }
+
+    void setWrites(boolean wanted) {
+        wantsWrites = wanted;
+    }
+
+    /** Returns the number of the next entry. */
+    int written() {
+        return written;
+    }
+
+    /** Records a violation. Beyond the limits, it only ends the run. */
     void violated(String what) {
-        timeline.note("VIOLATION", what);
-        if (violations.size() < VIOLATIONS_MAX) {
+        if (isVoid) {
+            return;
+        }
+        look();
+        world.timeline().note(isBeyondLimits ? "exempt" : "VIOLATION", what);
+        isVoid |= isBeyondLimits;
+        if (!isBeyondLimits && violations.size() < VIOLATIONS_MAX) {
             violations.add(what);
         }
+    }
+
+    /** Called when a documented limit of the admission applies. */
+    void reachesLimit(String which) {
+        world.timeline().note("limit", which);
+        isBeyondLimits = true;
+    }
+
+    boolean isBeyondLimits() {
+        return isBeyondLimits;
+    }
+
+    /** Whether the rest of the run would prove nothing. */
+    boolean isClosed() {
+        return isVoid || !violations.isEmpty();
     }
 
     List<String> violations() {
@@ -66,29 +139,88 @@ final class Ledger {
     }
 
     int acknowledged() {
-        return acknowledged;
+        return acknowledgedNanos.size();
     }
 
     int terms() {
-        return leaders.size();
+        return terms;
+    }
+
+    boolean hasRollbacks() {
+        return !rollbacks.isEmpty();
+    }
+
+    boolean hasOrders() {
+        return hasOrders;
+    }
+
+    /** Called before an operator gives a recovery order. */
+    void orders() {
+        hasOrders = true;
+    }
+
+    /** Called when a server has lost data. The entries so far may be on too few disks until it has caught up. */
+    void lost(Server server) {
+        firstChecked = written;
+        losses.lost(server);
+    }
+
+    boolean hasData(Server server) {
+        return losses.hasData(server);
+    }
+
+    /** Reads what the servers have decided and reported since the last look. */
+    void look() {
+        world.simulation()
+                .quietly(() -> servers.forEach(server -> server.admission().ifPresent(state -> look(server, state))));
+    }
+
+    private void look(Server server, AdmissionState state) {
+        ServerRecord record = state.record();
+        losses.look(server, state);
+        if (record.branch().isPresent() && hasOrders && branches.add(record.clusterId())) {
+            electorates.beginAgain(record.membership());
+        }
+        if (record.rollback().isPresent()
+                && rollbacks.putIfAbsent(record.rollback().get(), written) == null) {
+            server.note("reports " + record.rollback().get());
+            leaders.clear();
+            electorates.beginAgain(record.membership());
+            checkBestCopy(record);
+        }
+        boolean isAstray = world.servers().values().stream()
+                .anyMatch(
+                        other -> other.ledger() != this && other.ledger().heads.containsKey(record.clusterId()));
+        if (isAstray && !isVoid && server.data().store().equals(Store.EMPTY)) {
+            reachesLimit(server + " is empty, and believes a line that names a server of another ensemble");
+            isVoid = true;
+        }
+    }
+
+    /** A rollback must keep what any of its voters has applied. */
+    private void checkBestCopy(ServerRecord record) {
+        LogPosition from = record.rollback().orElseThrow().from();
+        for (Server server : servers) {
+            Store store = server.data().store();
+            if (record.membership().hasVoter(server.id())
+                    && store.clusterId() == record.clusterId()
+                    && from.isBefore(store.position())) {
+                violated("a rollback to " + from + " discards the copy of " + server + " at " + store.position());
+            }
+        }
     }
 
     /** Called when a server acts as the leader of a term. Returns whether it is the first to do so. */
-    boolean leads(int server, long term) {
-        Integer known = leaders.putIfAbsent(term, server);
+    boolean leads(Server server, long term) {
+        long branch = hasOrders && branches.contains(server.clusterId()) ? server.clusterId() : ClusterId.NONE;
+        Integer known = leaders.putIfAbsent(new Term(branch, term), server.id());
         if (known == null) {
-            timeline.note("server" + server, "leads term " + term);
-        } else if (known != server) {
-            violated("term " + term + " has two leaders, servers " + known + " and " + server);
+            terms++;
+            server.note("leads term " + term);
+        } else if (known != server.id()) {
+            violated("term " + term + " has two leaders, servers " + known + " and " + server.id());
         }
         return known == null;
-    }
-
-    /** Called when a server learns of these members, which may never be committed. */
-    void heardOf(List<RaftMember> members) {
-        Set<Integer> voters = new TreeSet<>();
-        members.stream().filter(member -> !member.observer()).forEach(member -> voters.add(member.id()));
-        electorates.add(voters);
     }
 
     /** Called when a server applies an entry with members. */
@@ -99,79 +231,112 @@ final class Ledger {
     /** Checks that a server which applies an entry does not use members that were replaced before that entry. */
     void uses(Server server, long index, MembersInUse used) {
         Map.Entry<Long, List<RaftMember>> due = committedMembers.floorEntry(index);
-        if (due != null && used.index() < due.getKey() && !used.members().equals(due.getValue())) {
+        boolean isOneLog = !hasOrders && !hasRollbacks();
+        if (isOneLog
+                && due != null
+                && used.index() < due.getKey()
+                && !used.members().equals(due.getValue())) {
             violated(server + " applies the entry at " + index + " without the members of entry " + due.getKey());
         }
     }
 
     /** Called when a server applies an entry. */
-    void applied(Server server, long term, long index, byte[] entry) {
-        Applied now = new Applied(term, numberOf(entry));
-        Applied known = applied.putIfAbsent(index, now);
+    void applied(Server server, Entry entry, Store before, Store after) {
+        Applied now = new Applied(entry.number(), before, after);
+        Applied known = byNumber.putIfAbsent(now.number(), now);
+        byState.put(after, now);
         if (known == null) {
-            newest = Math.max(newest, index);
-            Long place = places.putIfAbsent(now.number(), index);
-            if (place != null) {
-                violated("entry " + now.number() + " is applied at " + place + " and at " + index);
-            }
-            checkFlushed(index, now.number());
+            look();
+            newest = after;
+            checkFlushed(now);
         } else if (!known.equals(now)) {
-            violated(server + " applies " + now + " at " + index + ", and others " + known);
+            violated(server + " applies " + now + ", and others " + known);
+        }
+        long clusterId = Math.max(server.clusterId(), after.clusterId());
+        if (!heads.containsKey(clusterId) && !heads.isEmpty() && !branches.contains(clusterId)) {
+            violated(server + " has begun a second ensemble");
+        }
+        Store head = heads.getOrDefault(clusterId, Store.EMPTY);
+        if (isOnPath(after, head)) {
+            return;
+        }
+        if (pathTo(head).takeWhile(last -> !isOnPath(last.after(), after)).allMatch(this::isRolledBack)) {
+            heads.put(clusterId, after);
+        } else if (!isRolledBack(now)) {
+            violated(server + " applies " + after.position() + ", and others another log up to " + head.position());
         }
     }
 
-    /**
-     * Called when a server loses its disk. It lacks older entries until it has caught up, and does not vote until then,
-     * so these entries are not checked any more.
-     */
-    void forgive() {
-        firstChecked = newest + 1;
+    /** Returns the entries of a state, the last one first. */
+    private Stream<Applied> pathTo(Store state) {
+        return Stream.iterate(byState.get(state), Objects::nonNull, entry -> byState.get(entry.before()));
     }
 
-    /** Checks that a wiped server has every entry again that any server had applied, even if no leader knew of it. */
-    void votesAgain(Server server, long appliedIndex) {
-        if (firstChecked > 1 && appliedIndex < firstChecked - 1) {
-            violated(server + " votes again at entry " + appliedIndex + ", before entry " + (firstChecked - 1));
+    private boolean isOnPath(Store earlier, Store later) {
+        return pathTo(later)
+                .takeWhile(entry -> entry.index() >= earlier.position().index())
+                .anyMatch(entry -> entry.after().equals(earlier));
+    }
+
+    private boolean isRolledBack(Applied entry) {
+        return rollbacks.entrySet().stream()
+                .anyMatch(rollback -> entry.number() < rollback.getValue()
+                        && rollback.getKey().from().isBefore(entry.after().position()));
+    }
+
+    /** Whether a server has applied an acknowledged entry with at least this number. */
+    boolean hasWriteSince(Server server, int number) {
+        return pathTo(server.state().store())
+                .takeWhile(entry -> entry.number() >= number)
+                .anyMatch(entry -> acknowledgedNanos.containsKey(entry.number()));
+    }
+
+    /** Checks that a server which begins to serve has every write that leaders up to this term acknowledged before its start. */
+    void serves(Server server, long term, long startNanos) {
+        Store store = server.state().store();
+        pathTo(heads.getOrDefault(server.clusterId(), Store.EMPTY))
+                .filter(entry -> entry.after().position().term() <= term && !isRolledBack(entry))
+                .filter(entry -> acknowledgedNanos.getOrDefault(entry.number(), startNanos) < startNanos)
+                .findFirst()
+                .filter(due -> !isOnPath(due.after(), store))
+                .ifPresent(due -> violated(server + " serves at " + store.position() + " without "
+                        + due.after().position()));
+    }
+
+    /** Checks that a server has a cause to go out of service. */
+    void fenced(Server server, String reason) {
+        look();
+        if (!hasRollbacks() && !isBeyondLimits) {
+            violated(server + " is fenced, although no write was lost: " + reason);
         }
     }
 
     /** Checks that a majority still has the newest committed entries on disk. */
     void checkRecent() {
-        for (long index = Math.max(firstChecked, newest - RECENT); index <= newest; index++) {
-            Applied entry = applied.get(index);
-            if (entry != null) {
-                checkFlushed(index, entry.number());
-            }
-        }
+        pathTo(newest)
+                .limit(RECENT)
+                .filter(entry -> entry.number() >= firstChecked)
+                .forEach(this::checkFlushed);
     }
 
     /** Checks that a majority would still have the entry if all servers lost power. */
-    private void checkFlushed(long index, int number) {
+    private void checkFlushed(Applied entry) {
         Set<Integer> holders = new TreeSet<>();
         for (Server server : servers) {
-            if (server.hasOnDisk(index, number)) {
+            if (server.hasOnDisk(entry.index(), entry.number())) {
                 holders.add(server.id());
             }
         }
-        boolean isSafe = electorates.stream().anyMatch(voters -> {
-            long count = voters.stream().filter(holders::contains).count();
-            return count > voters.size() / 2;
-        });
-        if (!isSafe) {
-            violated("the entry at " + index + " is applied, and on disk only at servers " + holders);
+        if (!electorates.wasEverMajority(holders)) {
+            violated("the entry at " + entry.index() + " is applied, and on disk only at servers " + holders);
         }
     }
 
     /** Called when a server reports to a client that its entry is written. */
-    void acknowledged(Server server, byte[] entry) {
-        acknowledged++;
-        if (!places.containsKey(numberOf(entry))) {
-            violated(server + " acknowledges entry " + numberOf(entry) + ", which nobody has applied");
+    void acknowledged(Server server, Entry entry) {
+        acknowledgedNanos.put(entry.number(), world.simulation().now());
+        if (!byNumber.containsKey(entry.number())) {
+            violated(server + " acknowledges entry " + entry.number() + ", which nobody has applied");
         }
-    }
-
-    /** Returns the index of an acknowledged entry. */
-    long placeOf(byte[] entry) {
-        return places.get(numberOf(entry));
     }
 }

@@ -16,12 +16,14 @@ import java.util.stream.Stream;
  *
  * @param members the founders of the ensemble
  * @param outsiders servers that can be added
+ * @param strangers the only server of a second ensemble, in runs with disasters
  * @param kinds the faults to choose from; if empty, the seed chooses some
  */
 record Plan(
         long seed,
         List<RaftMember> members,
         List<RaftMember> outsiders,
+        List<RaftMember> strangers,
         RaftTimeouts timeouts,
         List<LogLimits> limits,
         Interference interference,
@@ -47,6 +49,7 @@ record Plan(
                 seed,
                 members(1, founders, voters),
                 members(founders + 1, founders + outsiders, founders + outsiders),
+                List.of(),
                 new RaftTimeouts(300, 600 << random.nextInt(3), 75, 300),
                 Stream.concat(
                                 Stream.generate(() -> limits(random, segment)).limit(founders),
@@ -58,6 +61,31 @@ record Plan(
                 (64 * KIB) >> (2 * random.nextInt(3)),
                 random.nextBoolean(),
                 10 + random.nextInt(40),
+                List.of());
+    }
+
+    /** Returns a plan in which {@link Disasters} coincide with membership changes and all other faults. */
+    static Plan withDisasters(long seed) {
+        // The first values of Random hardly differ for adjacent seeds.
+        Random random = new Random(seed * 0x9e3779b97f4a7c15L);
+        int voters = 1 + random.nextInt(5);
+        int founders = voters + (random.nextInt(3) == 0 ? 1 : 0);
+        int all = Math.max(3, founders + random.nextInt(founders < 5 ? 3 : 2));
+        int stranger = 1 + random.nextInt(all);
+        boolean keepsLogs = random.nextBoolean();
+        return new Plan(
+                seed,
+                members(1, founders, voters),
+                members(founders + 1, all, all),
+                List.of(new RaftMember(stranger, "127.0.1.1", 2888, 3888, false, "127.0.1.1:2181")),
+                new RaftTimeouts(600, 1_200, 200, 600),
+                Stream.generate(() -> keepsLogs ? LONG_LOG : limits(random, 16 * KIB))
+                        .limit(all)
+                        .toList(),
+                new Interference(200 << random.nextInt(5), random.nextInt(4) * 0.01, 1_000_000L << random.nextInt(8)),
+                4 * KIB,
+                random.nextBoolean(),
+                8 + random.nextInt(20),
                 List.of());
     }
 
@@ -86,6 +114,7 @@ record Plan(
                 seed,
                 members(1, founders, founders),
                 members(founders + 1, limits.size(), limits.size()),
+                List.of(),
                 timeouts,
                 limits,
                 new Interference(400, 0.01, 16_000_000),
@@ -114,6 +143,23 @@ record Plan(
                 .mapToObj(id ->
                         new RaftMember(id, "127.0.0." + id, 2888, 3888, id > lastVoter, "127.0.0." + id + ":2181"))
                 .toList();
+    }
+
+    boolean hasDisasters() {
+        return !strangers.isEmpty();
+    }
+
+    int votersMin() {
+        return hasDisasters() ? 1 : 3;
+    }
+
+    /** Recoveries take longer than elections, and need fewer writes. */
+    int faultPauseMsMax() {
+        return hasDisasters() ? 2_500 : 1_000;
+    }
+
+    int writePauseMsMax() {
+        return hasDisasters() ? 800 : 150;
     }
 
     /** Whether followers commit early. In the other runs, the ensemble has not finalised its upgrade. */

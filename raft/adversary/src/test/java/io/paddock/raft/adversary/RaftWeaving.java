@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentMap;
 import org.slf4j.LoggerFactory;
 
-/** Weaves Raft: Paddock's part and Ratis. */
+/** Weaves Ratis, Paddock's part of Raft, and the admission. */
 public final class RaftWeaving implements WeavingPlan {
 
     @Override
@@ -49,7 +49,7 @@ public final class RaftWeaving implements WeavingPlan {
 
     @Override
     public List<String> product() {
-        return List.of("io/paddock/raft/", "io/paddock/ratis/");
+        return List.of("io/paddock/raft/", "io/paddock/ratis/", "io/paddock/server/ensemble/admission/");
     }
 
     @Override

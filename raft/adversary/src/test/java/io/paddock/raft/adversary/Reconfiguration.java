@@ -12,18 +12,24 @@ import java.util.concurrent.CompletionStage;
 /** Asks a leader to add, remove or replace a server, or to change whether one votes. */
 record Reconfiguration(Server leader, List<Server> all, Random random) implements Runnable {
 
-    private static final int VOTERS_MIN = 3;
-
     @Override
     public void run() {
         Optional<List<RaftMember>> settled = leader.raft().settledMembers();
         if (settled.isPresent() && leader.raft().isLeaderReady()) {
             List<RaftMember> wanted = wanted(settled.get());
-            if (wanted.stream().filter(member -> !member.observer()).count() >= VOTERS_MIN) {
+            if (wanted.stream().filter(member -> !member.observer()).count()
+                    >= leader.plan().votersMin()) {
+                Electorates electorates = leader.ledger().electorates();
+                int proposal = electorates.proposed(wanted);
                 leader.note("-- changes the members to " + ids(wanted));
                 CompletionStage<MembersOutcome> unused = leader.raft()
                         .setMembers(settled.get(), wanted)
-                        .whenComplete((outcome, failure) -> leader.note("the change of members: " + outcome));
+                        .whenComplete((outcome, failure) -> {
+                            leader.note("the change of members: " + outcome);
+                            if (outcome == MembersOutcome.CHANGED) {
+                                electorates.committed(proposal);
+                            }
+                        });
             }
         }
     }
@@ -34,7 +40,7 @@ record Reconfiguration(Server leader, List<Server> all, Random random) implement
                 .map(Server::member)
                 .filter(member -> members.stream().noneMatch(known -> known.id() == member.id()))
                 .toList();
-        if (outsiders.isEmpty() || random.nextInt(3) > 0) {
+        if (outsiders.isEmpty() || random.nextInt(3) > (members.size() < 3 ? 1 : 0)) {
             RaftMember changed = wanted.remove(random.nextInt(wanted.size()));
             if (random.nextInt(4) == 0) {
                 wanted.add(withRole(changed, !changed.observer()));
@@ -47,7 +53,7 @@ record Reconfiguration(Server leader, List<Server> all, Random random) implement
         return wanted;
     }
 
-    private static RaftMember withRole(RaftMember member, boolean isObserver) {
+    static RaftMember withRole(RaftMember member, boolean isObserver) {
         return new RaftMember(
                 member.id(), member.host(), member.raftPort(), member.peerPort(), isObserver, member.clientAddress());
     }

@@ -13,12 +13,12 @@ final class RequestTap {
     private static final int VOTE = 2;
     private static final int HEADER_BYTES = Integer.BYTES + 1 + Long.BYTES;
 
-    private final Ledger ledger;
+    private final Server sender;
     private final Faults faults;
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
 
-    RequestTap(Ledger ledger, Faults faults) {
-        this.ledger = ledger;
+    RequestTap(Server sender, Faults faults) {
+        this.sender = sender;
         this.faults = faults;
     }
 
@@ -47,11 +47,8 @@ final class RequestTap {
     }
 
     private void appends(AppendEntriesRequestProto request) {
-        if (request.getLeaderTerm() > 0) {
-            String sender = request.getServerRequest().getRequestorId().toStringUtf8();
-            if (ledger.leads(Integer.parseInt(sender), request.getLeaderTerm())) {
-                faults.termBegins(Integer.parseInt(sender));
-            }
+        if (request.getLeaderTerm() > 0 && sender.ledger().leads(sender, request.getLeaderTerm())) {
+            faults.termBegins(sender.id());
         }
     }
 

@@ -1,34 +1,32 @@
 package io.paddock.raft.adversary;
 
-import io.paddock.raft.LogPosition;
 import io.paddock.raft.MembersInUse;
-import io.paddock.raft.MembershipCallbacks;
-import io.paddock.raft.PeerGuard;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.SnapshotFiles;
-import io.paddock.raft.StartMode;
-import io.paddock.raft.SubmitOutcome;
+import io.paddock.server.ensemble.admission.AdmissionState;
+import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.OrderFile;
+import io.paddock.server.ensemble.admission.RecoveryOrder;
+import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.simulation.SimulatedProcess;
 import io.paddock.simulation.Simulation;
 import io.paddock.simulation.disk.Disk;
 import io.paddock.simulation.disk.Trouble;
 import io.paddock.simulation.net.Host;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
-/** A server of the ensemble, with a disk that outlives its processes. */
-final class Server implements MembershipCallbacks {
-
-    private static final int IN_FLIGHT_MAX = 8;
-    private static final int PAUSE_MS_MAX = 150;
+/** A machine of an ensemble, with a disk and a configuration that outlive its processes. */
+final class Server {
 
     private final World world;
     private final Plan plan;
@@ -37,33 +35,31 @@ final class Server implements MembershipCallbacks {
     private final Host host;
     private final Trouble trouble = new Trouble();
     private final Disk disk;
-    private final List<Server> all;
-    private Store stored = Store.EMPTY;
-    private LogPosition fetched = LogPosition.START;
+    private final ServerFiles data;
+    private List<RaftMember> lines;
     private SimulatedProcess process;
-    private RaftNode raft;
-    private SimulatedState state;
-    private SnapshotFiles snapshots;
+    private Optional<ServerStart> start = Optional.empty();
+    private Optional<RecoveryOrder> order = Optional.empty();
     /** Whether it has lost its disk and no leader can know of this yet. */
     private boolean hasLostAll;
 
     private Consumer<Server> onFetch = leader -> {};
     private boolean hasClients;
-    private boolean isStarted;
-    private boolean isWriting;
-    private int underway;
+    private boolean isRestartDue;
+    private int crashes;
     private int installed;
 
-    /** Creates a server without starting it. {@code all} contains all servers, later including this one. */
-    Server(World world, Plan plan, Ledger ledger, RaftMember member, List<Server> all) {
+    /** Creates a server without starting it. */
+    Server(World world, Plan plan, Ledger ledger, RaftMember member) {
         this.world = world;
         this.plan = plan;
         this.ledger = ledger;
         this.member = member;
-        this.all = all;
-        this.host = world.network().host(member.host());
-        this.disk = new Disk(world.simulation(), "server" + member.id(), trouble, true);
+        host = world.network().host(member.host());
+        disk = new Disk(world.simulation(), member.host(), trouble, true);
         disk.onCut(ledger::checkRecent);
+        data = new ServerFiles(disk, ledger);
+        list(ledger.founders());
     }
 
     int id() {
@@ -72,6 +68,10 @@ final class Server implements MembershipCallbacks {
 
     Plan plan() {
         return plan;
+    }
+
+    Ledger ledger() {
+        return ledger;
     }
 
     Host host() {
@@ -86,28 +86,58 @@ final class Server implements MembershipCallbacks {
         return trouble;
     }
 
+    ServerFiles data() {
+        return data;
+    }
+
     SimulatedProcess process() {
         return process;
     }
 
+    /** Returns its {@code server.N} lines. */
+    List<RaftMember> lines() {
+        return lines;
+    }
+
+    /** Replaces its lines. It always has one for itself. */
+    void list(List<RaftMember> servers) {
+        Map<Integer, RaftMember> byId = new TreeMap<>(Map.of(id(), member));
+        servers.forEach(line -> byId.put(line.id(), line));
+        lines = List.copyOf(byId.values());
+    }
+
+    /** Returns the start of its process, once that has read its files. */
+    Optional<ServerStart> running() {
+        return start.filter(any -> isUp());
+    }
+
+    /** Returns the state of its admission, also if the process has halted. */
+    Optional<AdmissionState> admission() {
+        return start.map(last -> last.admission().state());
+    }
+
+    Optional<ServerReport> report() {
+        return running().map(now -> world.read(now.admission()::report));
+    }
+
+    long clusterId() {
+        return start.map(last -> world.read(last.admission()::clusterId)).orElse(ClusterId.NONE);
+    }
+
+    boolean hasMissed(Server peer) {
+        return start.orElseThrow().calls().hasMissed(peer.id());
+    }
+
     SnapshotFiles snapshots() {
-        return snapshots;
+        return start.orElseThrow().snapshots();
     }
 
     SimulatedState state() {
-        return state;
+        return start.orElseThrow().state();
     }
 
     RaftNode raft() {
-        return raft;
-    }
-
-    Store stored() {
-        return stored;
-    }
-
-    void store(Store now) {
-        stored = now;
+        return start.orElseThrow().raft();
     }
 
     boolean hasClients() {
@@ -120,7 +150,7 @@ final class Server implements MembershipCallbacks {
 
     void countInstalled() {
         installed++;
-        note("has installed the snapshot at " + stored.position());
+        note("has installed the snapshot at " + data.store().position());
     }
 
     int installed() {
@@ -136,27 +166,30 @@ final class Server implements MembershipCallbacks {
         return process != null && !process.isDead() && process.haltReason() == null;
     }
 
-    /** Whether it has started. */
+    /** Whether Raft has started. */
     boolean isStarted() {
-        return isUp() && isStarted;
+        return running().filter(ServerStart::runsRaft).isPresent();
+    }
+
+    boolean isServing() {
+        return running().filter(ServerStart::isServing).isPresent();
+    }
+
+    boolean leads() {
+        return isStarted() && world.read(raft()::isLeaderReady);
     }
 
     /** Returns the members that Raft uses here, unless it is starting or closed. */
     Optional<MembersInUse> membersInUse() {
-        AtomicReference<Optional<MembersInUse>> members = new AtomicReference<>(Optional.empty());
-        if (isStarted()) {
-            world.simulation().quietly(() -> members.set(MembersInUse.of(raft)));
-        }
-        return members.get();
+        return isStarted() ? world.read(() -> MembersInUse.of(raft())) : Optional.empty();
     }
 
     /**
-     * Whether the entry survives a power loss here, in the log or in the state. A server that has lost its disk counts
-     * until a leader can know of this.
+     * Whether the entry survives a power loss here, or a leader may believe so. If the run has no other loss, a wiped
+     * server counts only until a leader can know better.
      */
     boolean hasOnDisk(long index, int number) {
-        boolean isCounted = !isKnownToBeWiped();
-        return stored.position().includes(index) || fetched.includes(index) || disk.isDurable(number) || isCounted;
+        return (plan.hasDisasters() ? data.mayHaveLost(number) : !isKnownToBeWiped()) || data.has(index, number);
     }
 
     /** Whether a leader can know that this server was wiped. Always true for a server that was not wiped. */
@@ -165,15 +198,66 @@ final class Server implements MembershipCallbacks {
         return !hasLostAll;
     }
 
+    /** Starts a process, unless one runs. Founders need the same lines, so any other server waits for the first write. */
     void start() {
-        StartMode mode = isFounder() ? (hasLostAll ? StartMode.REJOINING : StartMode.FOUNDING) : StartMode.JOINING;
-        Random random = world.simulation().random();
-        isStarted = false;
-        underway = 0;
-        process = world.simulation().process(toString(), plan.clockRate(random));
+        isRestartDue = !ledger.founders().contains(member) && ledger.acknowledged() == 0;
+        if (isUp() || isRestartDue) {
+            return;
+        }
+        kill(true);
+        process = world.simulation()
+                .process(toString(), plan.clockRate(world.simulation().random()));
         host.run(process);
         note("starts");
-        world.simulation().begin(process, "main", () -> serve(mode));
+        armCrash();
+        world.simulation().begin(process, "main", this::serve);
+    }
+
+    /** Starts the server if it is waiting for that. */
+    void startIfDue() {
+        if (isRestartDue) {
+            kill(world.simulation().random().nextBoolean());
+            start();
+        }
+    }
+
+    /** Lets the server crash so many times before one of its next changes to the disk, and start again at once. */
+    void crashSoon(int times) {
+        crashes = times;
+        armCrash();
+    }
+
+    private void armCrash() {
+        Random random = world.simulation().random();
+        if (crashes > 0) {
+            trouble.haltAfter(random.nextInt(12 << random.nextInt(4)), () -> {
+                crashes--;
+                isRestartDue = true;
+            });
+        }
+    }
+
+    /** Does what {@code paddock recover} does on this machine. */
+    void give(RecoveryOrder given) {
+        note("-- gets " + given);
+        order = Optional.of(given);
+        if (isUp()) {
+            world.simulation().begin(process, "recover", this::writeOrder);
+        } else {
+            start();
+        }
+    }
+
+    private void writeOrder() {
+        Optional<RecoveryOrder> due = order;
+        order = Optional.empty();
+        try {
+            if (due.isPresent()) {
+                new OrderFile(data.root()).write(due.get());
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     /** Calls {@code listener} with the leader whenever this server begins to fetch a snapshot. */
@@ -186,30 +270,16 @@ final class Server implements MembershipCallbacks {
         onFetch.accept(leader);
     }
 
-    /** Called when a snapshot is on disk. The server installs it later, even after a crash. */
-    void hasFetched(LogPosition position) {
-        fetched = position;
-    }
-
-    private boolean isFounder() {
-        return plan.members().contains(member);
-    }
-
-    private void serve(StartMode mode) {
+    private void serve() {
         try {
-            snapshots = SnapshotFiles.open(disk.path().resolve("snapshots"));
-            state = new SimulatedState(this, ledger, world.simulation().random());
-            raft = new RaftNode(
-                    settings(),
-                    state,
-                    snapshots,
-                    new SnapshotTransfer(world, this, all),
-                    this,
-                    (reason, cause) -> halt(reason, cause));
-            raft.start(mode);
-            isStarted = true;
-            note("has started");
-            write();
+            writeOrder();
+            ServerStart begun = new ServerStart(world, this);
+            start = Optional.of(begun);
+            ledger.look();
+            begun.run();
+            world.simulation().checkAlive();
+            isRestartDue = begun.isRestarting();
+            world.simulation().halt("it has stopped");
         } catch (IOException refused) {
             halt("it does not start", refused);
         } catch (InterruptedException e) {
@@ -217,16 +287,13 @@ final class Server implements MembershipCallbacks {
         }
     }
 
-    private RaftSettings settings() {
+    RaftSettings settings() {
         return new RaftSettings(
                 id(),
                 "simulated",
-                isFounder()
-                        ? plan.members()
-                        : Stream.concat(plan.members().stream(), Stream.of(member))
-                                .toList(),
+                lines,
                 true,
-                disk.path().resolve("log"),
+                data.log(),
                 "",
                 plan.timeouts(),
                 plan.limits().get(id() - 1),
@@ -234,10 +301,10 @@ final class Server implements MembershipCallbacks {
     }
 
     /** Halts the process. This is a violation unless the disk has failed. */
-    private void halt(String reason, Throwable cause) {
+    void halt(String reason, Throwable cause) {
         Simulation simulation = world.simulation();
         simulation.checkAlive();
-        note("halts: " + reason + ": " + cause);
+        LoggerFactory.getLogger(Server.class).error("halts: {}", reason, cause);
         if (!trouble.hasFailed()) {
             note("has these threads:" + process.describeThreads());
             ledger.violated(this + " halts though its disk works: " + reason + ": " + cause);
@@ -245,40 +312,16 @@ final class Server implements MembershipCallbacks {
         simulation.halt(reason);
     }
 
-    /** Stops writing until the next start. */
-    void stopWriting() {
-        isWriting = false;
-    }
-
-    /** Writes entries while it leads. */
-    private void write() throws InterruptedException {
-        Random random = world.simulation().random();
-        isWriting = true;
-        while (isWriting) {
-            Thread.sleep(random.nextInt(PAUSE_MS_MAX));
-            while (raft.isLeaderReady() && underway < IN_FLIGHT_MAX && random.nextInt(3) > 0) {
-                submit(ledger.newEntry(plan.entryBytes(random)));
-            }
-        }
-    }
-
-    private void submit(byte[] entry) {
-        SimulatedProcess submitting = process;
-        underway++;
-        raft.submit(entry, outcome -> {
-            if (submitting == process) {
-                underway--;
-            }
-            if (outcome == SubmitOutcome.APPLIED) {
-                ledger.acknowledged(this, entry);
-            }
-        });
-    }
-
     /** Kills the process, or cuts the power of the machine, which loses unflushed data. */
     void kill(boolean isPowerLost) {
-        note(isPowerLost ? "loses its power" : "is killed");
+        isRestartDue = false;
+        if (process == null || process.isDead()) {
+            return;
+        }
+        ledger.look();
+        note((isPowerLost ? "loses its power" : "is killed") + (isUp() ? "" : ": " + process.haltReason()));
         world.simulation().kill(process);
+        start = Optional.empty();
         world.network().end(host, isPowerLost);
         disk.release();
         if (isPowerLost) {
@@ -287,66 +330,22 @@ final class Server implements MembershipCallbacks {
         trouble.end();
     }
 
+    /** Cuts the power, and lets the server lose data. */
+    void lose(String what, Consumer<ServerFiles> loss) {
+        kill(true);
+        note("has lost " + what);
+        loss.accept(data);
+        ledger.lost(this);
+    }
+
     /** Cuts the power and wipes the disk. */
     void wipe() {
-        kill(true);
-        note("has lost its disk");
-        disk.wipe();
+        lose("its disk", ServerFiles::wipe);
         hasLostAll = true;
-        stored = Store.EMPTY;
-        fetched = LogPosition.START;
-        ledger.forgive();
-    }
-
-    @Override
-    public void membersChanged(List<RaftMember> members) {
-        ledger.heardOf(members);
-    }
-
-    @Override
-    public void membersRemembered(List<RaftMember> members) {
-        // All servers know each other's addresses.
-    }
-
-    @Override
-    public PeerGuard guard() {
-        return new PeerGuard() {
-            @Override
-            public void caughtUp() {
-                ledger.votesAgain(Server.this, state.applied().index());
-            }
-        };
-    }
-
-    @Override
-    public boolean confirmsRemoval() {
-        return othersWho(true) == 0 && othersWho(false) > 0;
-    }
-
-    @Override
-    public boolean confirmsMembership() {
-        return othersWho(true) > 0;
-    }
-
-    /** Returns the number of other servers that are reachable and have this server among their members, or do not. */
-    private long othersWho(boolean haveIt) {
-        AtomicLong count = new AtomicLong();
-        world.simulation()
-                .quietly(() -> count.set(all.stream()
-                        .filter(other -> other != this && other.isStarted())
-                        .filter(other -> !world.network().isCut(host, other.host)
-                                && !world.network().isCut(other.host, host))
-                        .filter(other -> other.raft.isMember() && other.knows(member) == haveIt)
-                        .count()));
-        return count.get();
-    }
-
-    private boolean knows(RaftMember wanted) {
-        return raft.members().stream().anyMatch(known -> known.id() == wanted.id());
     }
 
     @Override
     public String toString() {
-        return "server" + id();
+        return (plan.strangers().contains(member) ? "stranger" : "server") + id();
     }
 }

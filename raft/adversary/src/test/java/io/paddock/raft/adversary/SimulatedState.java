@@ -6,7 +6,6 @@ import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.ReplicatedState;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,12 +22,18 @@ final class SimulatedState implements ReplicatedState {
     private final Ledger ledger;
     private final Random random;
     private Store store;
+    private long leaderTerm;
 
     SimulatedState(Server server, Ledger ledger, Random random) {
         this.server = server;
         this.ledger = ledger;
         this.random = random;
-        this.store = server.stored();
+        this.store = server.data().store();
+    }
+
+    /** Returns the term of the first leader of this start, or 0. Later ones have committed at least as much. */
+    long leaderTerm() {
+        return leaderTerm;
     }
 
     Store store() {
@@ -46,11 +51,13 @@ final class SimulatedState implements ReplicatedState {
             throw new IllegalStateException(
                     "expected an entry after " + store.position() + " but got " + term + "/" + index);
         }
-        ledger.applied(server, term, index, entry);
+        Entry content = Entry.decode(entry);
+        Store next = store.with(term, index, content);
+        ledger.applied(server, content, store, next);
         server.membersInUse().ifPresent(members -> ledger.uses(server, index, members));
-        store = store.with(term, index, ByteBuffer.wrap(entry).getInt(Integer.BYTES));
+        store = next;
         if (random.nextInt(ENTRIES_PER_WRITE) == 0) {
-            server.store(store);
+            server.data().store(store);
         }
     }
 
@@ -65,19 +72,22 @@ final class SimulatedState implements ReplicatedState {
         Files.createDirectory(target);
         Files.writeString(target.resolve(FILE), copied.asText());
         DurableFiles.forceTree(target);
-        server.store(copied);
+        server.data().store(copied);
         return copied.position();
     }
 
     @Override
     public void install(Checkpoint checkpoint) throws IOException {
         store = Store.parse(Files.readString(checkpoint.directory().resolve(FILE)));
-        server.store(store);
+        server.data().store(store);
         server.countInstalled();
     }
 
     @Override
     public void leaderChanged(OptionalInt leader, long term) {
+        if (leaderTerm == 0 && leader.isPresent()) {
+            leaderTerm = term;
+        }
         server.note(leader.isPresent() ? "follows server " + leader.getAsInt() + " in term " + term : "has no leader");
     }
 

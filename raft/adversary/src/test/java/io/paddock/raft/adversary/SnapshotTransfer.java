@@ -56,7 +56,7 @@ record SnapshotTransfer(World world, Server receiver, List<Server> all) implemen
             }
             DurableFiles.forceTree(target);
             travel(sender);
-            receiver.hasFetched(pin.get().checkpoint().position());
+            receiver.data().hasFetched(pin.get().checkpoint().position());
             return Optional.of(pin.get().checkpoint().position());
         } finally {
             // The pin belongs to the process of the sender.

@@ -1,20 +1,22 @@
 package io.paddock.raft.adversary;
 
 import io.paddock.raft.LogPosition;
+import io.paddock.server.ensemble.admission.ClusterId;
 
-/**
- * A server's state: its position in the log, the number of applied entries, and their checksum.
- */
-record Store(LogPosition position, long count, long checksum) {
+/** A server's state: its position in the log, its cluster ID, and the checksum of all applied entries. */
+record Store(LogPosition position, long clusterId, long checksum) {
 
-    static final Store EMPTY = new Store(LogPosition.START, 0, 0);
+    static final Store EMPTY = new Store(LogPosition.START, ClusterId.NONE, 0);
 
-    Store with(long term, long index, int number) {
-        return new Store(new LogPosition(term, index), count + 1, (checksum ^ number) * 0x9e3779b97f4a7c15L + index);
+    Store with(long term, long index, Entry entry) {
+        return new Store(
+                new LogPosition(term, index),
+                Math.max(clusterId, entry.clusterId()),
+                (checksum ^ entry.number()) * 0x9e3779b97f4a7c15L + index);
     }
 
     String asText() {
-        return position.term() + " " + position.index() + " " + count + " " + checksum;
+        return position.term() + " " + position.index() + " " + clusterId + " " + checksum;
     }
 
     static Store parse(String text) {

@@ -9,9 +9,18 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The sums over all runs of a test. */
-record Totals(int runs, int crashes, int leaderChanges, int snapshots, long entries, long simulatedMs) {
+record Totals(
+        int runs,
+        int crashes,
+        int leaderChanges,
+        int snapshots,
+        long entries,
+        long simulatedMs,
+        int rollbacks,
+        int orders,
+        int beyondLimits) {
 
-    static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0);
+    static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     private static final List<Fault> CRASHES =
             List.of(Fault.KILL, Fault.LOSE_POWER, Fault.LOSE_POWER_WHILE_WRITING, Fault.WIPE);
@@ -29,7 +38,10 @@ record Totals(int runs, int crashes, int leaderChanges, int snapshots, long entr
                 Integer.parseInt(sums[2]),
                 Integer.parseInt(sums[3]),
                 Long.parseLong(sums[4]),
-                Long.parseLong(sums[5]));
+                Long.parseLong(sums[5]),
+                Integer.parseInt(sums[6]),
+                Integer.parseInt(sums[7]),
+                Integer.parseInt(sums[8]));
     }
 
     void write(Path file) throws IOException {
@@ -37,7 +49,16 @@ record Totals(int runs, int crashes, int leaderChanges, int snapshots, long entr
                 file,
                 String.join(
                         " ",
-                        Stream.of(runs, crashes, leaderChanges, snapshots, entries, simulatedMs)
+                        Stream.of(
+                                        runs,
+                                        crashes,
+                                        leaderChanges,
+                                        snapshots,
+                                        entries,
+                                        simulatedMs,
+                                        rollbacks,
+                                        orders,
+                                        beyondLimits)
                                 .map(Object::toString)
                                 .toList()));
     }
@@ -49,19 +70,26 @@ record Totals(int runs, int crashes, int leaderChanges, int snapshots, long entr
                 leaderChanges + run.terms() - 1,
                 snapshots + run.installed(),
                 entries + run.acknowledged(),
-                simulatedMs + run.simulatedMs());
+                simulatedMs + run.simulatedMs(),
+                rollbacks + run.count(Run.Ending.ROLLBACK),
+                orders + run.count(Run.Ending.RECOVERY_ORDER),
+                beyondLimits + run.count(Run.Ending.BEYOND_LIMITS));
     }
 
     @Override
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%d runs, %d crashes, %d leader changes, %d snapshots installed, %d entries, %.1f simulated hours",
+                "%d runs, %d crashes, %d leader changes, %d snapshots installed, %d entries, %.1f simulated hours;"
+                        + " %d runs with a rollback, %d with a recovery order, %d beyond the limits",
                 runs,
                 crashes,
                 leaderChanges,
                 snapshots,
                 entries,
-                simulatedMs / MS_PER_HOUR);
+                simulatedMs / MS_PER_HOUR,
+                rollbacks,
+                orders,
+                beyondLimits);
     }
 }

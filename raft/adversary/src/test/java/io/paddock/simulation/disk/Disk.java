@@ -300,6 +300,50 @@ public final class Disk {
         return false;
     }
 
+    /** The files that programs saw at one moment. */
+    public static final class Image {
+        private final Directory root = new Directory();
+
+        private Image() {}
+    }
+
+    /** Copies all files at once. */
+    public Image image() {
+        Image image = new Image();
+        copy(root, image.root);
+        return image;
+    }
+
+    /** Replaces all files. */
+    public void restore(Image image) {
+        wipe();
+        copy(image.root, root);
+    }
+
+    private static Directory copy(Directory from, Directory to) {
+        from.names.forEach((name, node) -> to.names.put(
+                name, node instanceof StoredFile file ? file.copy() : copy((Directory) node, new Directory())));
+        to.durableNames.putAll(to.names);
+        return to;
+    }
+
+    /** Deletes a file or a whole directory at once, if it exists. */
+    public void lose(Path file) {
+        commit(change -> true);
+        if (find(file.getParent()) instanceof Directory parent) {
+            parent.names.remove(file.getFileName().toString());
+            parent.durableNames.remove(file.getFileName().toString());
+        }
+    }
+
+    /** Overwrites a file with zeros, if it exists. */
+    public void corrupt(Path file) {
+        if (find(file) instanceof StoredFile stored) {
+            stored.write(0, new byte[stored.length()]);
+            stored.flush(stored.unflushed());
+        }
+    }
+
     /** Deletes everything. */
     public void wipe() {
         unflushed.clear();

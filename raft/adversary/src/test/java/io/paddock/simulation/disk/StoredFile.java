@@ -140,6 +140,14 @@ final class StoredFile implements Node {
         }
     }
 
+    /** Returns a file that has on disk what programs see in this one. */
+    StoredFile copy() {
+        StoredFile copy = new StoredFile();
+        copy.write(0, Arrays.copyOf(seen.bytes, seen.length));
+        copy.flush(1);
+        return copy;
+    }
+
     boolean hasEntries() {
         return !durable.marks.isEmpty();
     }

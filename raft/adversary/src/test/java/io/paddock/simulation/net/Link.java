@@ -13,6 +13,8 @@ public final class Link {
     private long latencyNanosMin = 50_000;
     private long latencyNanosMax = 500_000;
     private double lossChance;
+    private long nanosPerByte;
+    private long busyUntilNanos;
     private long resendNanos = 200_000_000;
     private boolean isCut;
     private boolean isCutForRequests;
@@ -33,10 +35,23 @@ public final class Link {
         resendNanos = nanos;
     }
 
+    /** Limits the bandwidth, which all connections share. */
+    public void narrow(long bytesPerSecond) {
+        nanosPerByte = 1_000_000_000 / bytesPerSecond;
+    }
+
+    /** Returns when the last of these bytes has left the sender. */
+    long transmit(long nowNanos, int bytes) {
+        busyUntilNanos = Math.max(busyUntilNanos, nowNanos) + bytes * nanosPerByte;
+        return busyUntilNanos;
+    }
+
     /** Ends delays and losses. */
     public void heal() {
         delay(50_000, 500_000);
         lossChance = 0;
+        nanosPerByte = 0;
+        busyUntilNanos = 0;
     }
 
     void cut() {

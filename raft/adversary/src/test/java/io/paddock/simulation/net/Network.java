@@ -87,6 +87,16 @@ public final class Network {
         simulation.after(delay, () -> held.forEach(Runnable::run));
     }
 
+    /** Sends a short message without a socket. It is lost if the link is cut or the receiver has no power. */
+    public void send(Host from, Host to, boolean isRequest, Runnable onArrival) {
+        Link link = link(from, to);
+        simulation.after(link.latency(simulation.random()), () -> {
+            if (to.isOn && !link.holds(isRequest)) {
+                onArrival.run();
+            }
+        });
+    }
+
     /** Breaks all connections between two hosts. */
     public void reset(Host one, Host other) {
         for (SimulatedSocket socket : List.copyOf(one.sockets)) {

@@ -59,7 +59,7 @@ final class Pipe {
 
     private void send(byte[] message) {
         long now = simulation.now();
-        lastArrival = Math.max(lastArrival, now + link.latency(simulation.random()));
+        lastArrival = Math.max(lastArrival, link.transmit(now, message.length) + link.latency(simulation.random()));
         simulation.after(lastArrival - now, () -> arrive(message));
     }
 

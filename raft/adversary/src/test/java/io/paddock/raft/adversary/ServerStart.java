@@ -1,0 +1,243 @@
+package io.paddock.raft.adversary;
+
+import io.paddock.raft.DamagedLogException;
+import io.paddock.raft.RaftMember;
+import io.paddock.raft.RaftNode;
+import io.paddock.raft.RaftSettings;
+import io.paddock.raft.SnapshotFiles;
+import io.paddock.raft.SubmitOutcome;
+import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.ensemble.admission.AdmissionSettings;
+import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.LocalFacts;
+import io.paddock.server.ensemble.admission.Phase;
+import io.paddock.server.ensemble.admission.RecordFile;
+import io.paddock.server.ensemble.admission.ServerRecord;
+import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+
+/** One start of a server. It connects the product's admission and Raft node in the same order as a real server. */
+final class ServerStart implements Admission.Host, Admission.Replica {
+
+    private static final int IN_FLIGHT_MAX = 8;
+    private static final int AWAIT_MS = 10_000;
+    /** Shorter than in the product, as all times of a run. */
+    private static final int MARKS_MS = 1_500;
+
+    private final World world;
+    private final Server server;
+    private final Ledger ledger;
+    private final Random random;
+    private final long startNanos;
+    private final long newClusterId;
+    private final Admission admission;
+    private final PeerCalls calls;
+    private SnapshotFiles snapshots;
+    private SimulatedState state;
+    private RaftNode raft;
+    private boolean runsRaft;
+    private boolean isServing;
+    private boolean isRestarting;
+    private int underway;
+
+    /** Reads the files. The main thread of the process. */
+    ServerStart(World world, Server server) throws IOException {
+        this.world = world;
+        this.server = server;
+        ledger = server.ledger();
+        random = world.simulation().random();
+        startNanos = world.simulation().now();
+        newClusterId = ClusterId.after(ClusterId.NONE, random.nextLong());
+        RaftSettings settings = server.settings();
+        Store store = server.data().store();
+        admission = new Admission(
+                new RecordFile(server.data().root(), settings.storageDirectory(), settings.cluster(), server.id()),
+                new LocalFacts.Disk(
+                        RaftNode.logContent(settings), termOf(settings), store.position(), store.clusterId()),
+                this);
+        calls = new PeerCalls(world, server, admission);
+    }
+
+    private static long termOf(RaftSettings settings) throws IOException {
+        try {
+            return RaftNode.storedTerm(settings);
+        } catch (DamagedLogException reportedWhenRaftStarts) {
+            return 0;
+        }
+    }
+
+    /** Returns when the server has stopped in order to start again, or is fenced and does not start. */
+    void run() throws IOException, InterruptedException {
+        try {
+            join();
+            write();
+        } catch (IOException ended) {
+            if (!isRestarting && admission.state().phase() != Phase.FENCED) {
+                throw ended;
+            }
+        }
+        admission.close();
+        closeRaft();
+    }
+
+    private void join() throws IOException, InterruptedException {
+        snapshots = SnapshotFiles.open(server.data().snapshots());
+        admission.start(calls);
+        while (!admission.awaitRaft(AWAIT_MS)) {
+            server.note("still waits");
+        }
+        ServerRecord.Task task = admission.state().record().task();
+        if (task == ServerRecord.Task.SET_ASIDE_ALL || task == ServerRecord.Task.SET_ASIDE_LOG) {
+            server.data().setAside(task, snapshots);
+            admission.filesAreSetAside(task);
+        }
+        state = new SimulatedState(server, ledger, random);
+        raft = new RaftNode(
+                server.settings(),
+                state,
+                snapshots,
+                new SnapshotTransfer(world, server, ledger.servers()),
+                admission,
+                this::halt);
+        try {
+            admission.startRaft(raft, this);
+        } catch (DamagedLogException corrupt) {
+            if (server.data().isIntact()) {
+                ledger.violated(server + " takes its log for corrupt: " + corrupt.getMessage());
+            }
+            admission.logIsCorrupt();
+            throw corrupt;
+        }
+        runsRaft = true;
+        server.note("has started");
+        if (server.plan().hasDisasters()) {
+            world.simulation().begin(server.process(), "marks", this::exchangeMarks);
+        }
+    }
+
+    private void exchangeMarks() {
+        Store marked = state.store();
+        while (runsRaft) {
+            world.sleep(MARKS_MS);
+            if (!state.store().equals(marked)) {
+                marked = state.store();
+                admission.raiseMarks();
+            }
+            calls.fetchMarks();
+        }
+    }
+
+    /** Writes entries while it leads. */
+    private void write() {
+        while (!isRestarting) {
+            world.sleep(random.nextInt(server.plan().writePauseMsMax()));
+            while (runsRaft
+                    && ledger.wantsWrites()
+                    && raft.isLeaderReady()
+                    && underway < IN_FLIGHT_MAX
+                    && random.nextInt(3) > 0) {
+                long known = admission.clusterId();
+                Entry entry = ledger.newEntry(ClusterId.isNamed(known) ? known : newClusterId);
+                underway++;
+                raft.submit(entry.encode(server.plan().entryBytes(random)), outcome -> {
+                    underway--;
+                    if (outcome == SubmitOutcome.APPLIED) {
+                        ledger.acknowledged(server, entry);
+                    }
+                });
+            }
+        }
+    }
+
+    private void closeRaft() {
+        if (runsRaft) {
+            runsRaft = false;
+            try {
+                raft.close();
+            } catch (IOException slowDisk) {
+                server.note("does not stop in time: " + slowDisk);
+            }
+        }
+    }
+
+    Admission admission() {
+        return admission;
+    }
+
+    PeerCalls calls() {
+        return calls;
+    }
+
+    SnapshotFiles snapshots() {
+        return snapshots;
+    }
+
+    SimulatedState state() {
+        return state;
+    }
+
+    RaftNode raft() {
+        return raft;
+    }
+
+    boolean runsRaft() {
+        return runsRaft;
+    }
+
+    boolean isServing() {
+        return runsRaft && isServing;
+    }
+
+    boolean isRestarting() {
+        return isRestarting;
+    }
+
+    @Override
+    public AdmissionSettings settings() {
+        return new AdmissionSettings(server.id(), server.lines(), Set.of(AdmissionSettings.Option.RECONFIG));
+    }
+
+    @Override
+    public List<RaftMember> current(List<RaftMember> members) {
+        return members;
+    }
+
+    @Override
+    public void restart(String reason) {
+        server.note("restarts: " + reason);
+        if (isServing && !ledger.hasOrders()) {
+            ledger.violated(server + " ends its service: " + reason);
+        }
+        isRestarting = true;
+    }
+
+    @Override
+    public void halt(String reason, Throwable cause) {
+        server.halt(reason, cause);
+    }
+
+    @Override
+    public long clusterId() {
+        return state.store().clusterId();
+    }
+
+    @Override
+    public void serves(boolean servesNow) {
+        if (servesNow != isServing) {
+            server.note(servesNow ? "serves" : "serves no more");
+            isServing = servesNow;
+            if (servesNow) {
+                ledger.serves(server, state.leaderTerm(), startNanos);
+            }
+        }
+    }
+
+    @Override
+    public void fence(String reason) {
+        server.note("is fenced: " + reason);
+        ledger.fenced(server, reason);
+        closeRaft();
+    }
+}
