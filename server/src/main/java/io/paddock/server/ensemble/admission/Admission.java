@@ -304,7 +304,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     /** One write stores all marks that have come since the last step, however slow the disk is. */
     private AdmissionState withMarks() {
         RollbackCounters counters = state.record().counters();
-        for (int peer : heardMarks.keySet()) {
+        for (int peer : List.copyOf(heardMarks.keySet())) {
             long mark = heardMarks.remove(peer);
             counters = state.trusted().contains(peer) ? counters.withMarkOf(peer, mark) : counters;
         }
