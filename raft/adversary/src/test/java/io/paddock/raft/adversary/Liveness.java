@@ -29,12 +29,11 @@ final class Liveness {
     private static final int ORDER_DELAY_MS = 8_000;
     /** A crash can lose an order. */
     private static final int ORDERS_MAX = 6;
-    /** Ten times as many as a whole run needs. Servers that repeat a request without a pause reach this first. */
-    private static final long RECOVERY_SWITCHES_MAX = 300_000;
 
     private final World world;
     private final Ledger ledger;
     private final List<Server> servers;
+    private final Plan plan;
     private final Random random;
     private int firstWrite;
 
@@ -42,6 +41,7 @@ final class Liveness {
         this.world = world;
         this.ledger = ledger;
         servers = ledger.servers();
+        plan = servers.get(0).plan();
         random = world.simulation().random();
     }
 
@@ -90,7 +90,7 @@ final class Liveness {
         world.timeline().note("adversary", "-- starts all servers");
         servers.forEach(Server::start);
         firstWrite = ledger.written();
-        int ordersMax = servers.get(0).plan().hasDisasters() ? ORDERS_MAX : 0;
+        int ordersMax = plan.hasDisasters() ? ORDERS_MAX : 0;
         for (int i = 0; i < ordersMax && !await(this::allServe, ORDER_DELAY_MS); i++) {
             leader().ifPresentOrElse(this::bringBackOthers, this::branchIfNeeded);
         }
@@ -135,7 +135,7 @@ final class Liveness {
         List<RaftMember> lines = server.lines();
         if (server.clusterId() == ClusterId.NONE) {
             server.list(lines.stream()
-                    .map(line -> server.plan().strangers().contains(line)
+                    .map(line -> plan.strangers().contains(line)
                             ? servers.get(line.id() - 1).member()
                             : line)
                     .toList());
@@ -230,7 +230,7 @@ final class Liveness {
 
     /** Returns false if the time has passed. */
     private boolean await(BooleanSupplier condition, int ms) {
-        long lastSwitch = world.simulation().switches() + RECOVERY_SWITCHES_MAX * ms / RECOVERY_MS_MAX;
+        long lastSwitch = world.simulation().switches() + plan.recoverySwitchesMax() * ms / RECOVERY_MS_MAX;
         for (int waitedMs = 0; !ledger.isClosed() && !condition.getAsBoolean(); waitedMs += STEP_MS) {
             if (waitedMs > ms || world.simulation().switches() > lastSwitch) {
                 return false;

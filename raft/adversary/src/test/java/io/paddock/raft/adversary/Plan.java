@@ -158,6 +158,11 @@ record Plan(
         return hasDisasters() ? 2_500 : 1_000;
     }
 
+    /** Far more than a recovery needs. Servers that repeat a request without a pause reach this before any timeout. */
+    long recoverySwitchesMax() {
+        return kinds.isEmpty() ? 300_000 : 30_000;
+    }
+
     int writePauseMsMax() {
         return hasDisasters() ? 800 : 150;
     }
