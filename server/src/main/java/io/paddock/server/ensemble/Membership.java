@@ -158,12 +158,7 @@ public record Membership(
             OwnAddress.review(config.ensemble());
             peers.start();
             admission.start(peers);
-            if (admission.mayWait() && !config.ensemble().isStandalone()) {
-                startupPorts.open();
-            }
-            while (!admission.awaitRaft(LINES_MS)) {
-                file.follow();
-            }
+            awaitRaft(admission, file, startupPorts);
             return new Membership(
                     MembershipPlan.withLines(raft, listed.listed(), own.isKnownToBeNew()),
                     listed,
@@ -180,6 +175,16 @@ public record Membership(
             peers.close();
             Thread.currentThread().interrupt();
             throw new IOException("the start was interrupted while this server waited for its ensemble", stopped);
+        }
+    }
+
+    private static void awaitRaft(Admission admission, ListedFile file, ProbePorts startupPorts)
+            throws IOException, InterruptedException {
+        if (admission.mayWait() && !admission.settings().isStandalone()) {
+            startupPorts.open();
+        }
+        while (!admission.awaitRaft(LINES_MS)) {
+            file.follow();
         }
     }
 
