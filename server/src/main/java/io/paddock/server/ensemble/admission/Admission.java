@@ -412,7 +412,18 @@ public final class Admission implements PeerGuard, AutoCloseable {
         if (calls.filter(open -> open.probes().hasAppeared(asker)).isPresent()) {
             wakeups.release();
         }
-        return PeerAnswer.of(state, facts(Optional.empty()), asker);
+        AdmissionState now = state;
+        boolean wasRestarting = isRaftClosed();
+        LocalFacts facts = facts(Optional.empty());
+        if (now.phase() != Phase.FENCED && (wasRestarting || isRaftClosed())) {
+            // The last view of a closed log may lack entries, and would give a peer too low a floor.
+            now = new AdmissionState(now.record(), Phase.ASKING, Set.of(), Set.of(), true, now.hasServed(), 0);
+        }
+        return PeerAnswer.of(now, facts, asker);
+    }
+
+    private boolean isRaftClosed() {
+        return running.filter(parts -> !parts.raft().isRunning()).isPresent();
     }
 
     /** Stores the start of a peer that has probed this server. Returns whether it is on disk. */
