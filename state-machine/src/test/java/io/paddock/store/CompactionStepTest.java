@@ -8,6 +8,7 @@ import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeStat;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +43,10 @@ class CompactionStepTest {
 
             store.compact(MIB);
             assertThat(store.footprint().tableBytes()).as("without room").isGreaterThan(600L * MIB);
-            for (int step = 0; step < 30; step++) {
+            // A step does nothing while a throttled compaction of RocksDB's own has its tables.
+            long begin = System.nanoTime();
+            while (store.footprint().tableBytes() > 405L * MIB
+                    && System.nanoTime() - begin < TimeUnit.MINUTES.toNanos(3)) {
                 store.compact(500L * MIB);
             }
 

@@ -1,6 +1,7 @@
 package io.paddock.server.scripts;
 
 import io.paddock.cluster.ensemble.ClassLocation;
+import io.paddock.raft.DurableFiles;
 import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -114,11 +115,12 @@ final class Installation implements AutoCloseable {
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream entries = new JarOutputStream(file)) {
             addAll(entries, classes, classes);
-            Path formats = ClassLocation.of(TextFile.class);
-            if (Files.isDirectory(formats)) {
-                addAll(entries, formats, formats);
-            } else {
-                Files.copy(formats, jar.resolveSibling("lib").resolve(formats.getFileName()));
+            for (Path module : List.of(ClassLocation.of(TextFile.class), ClassLocation.of(DurableFiles.class))) {
+                if (Files.isDirectory(module)) {
+                    addAll(entries, module, module.resolve("io"));
+                } else {
+                    Files.copy(module, jar.resolveSibling("lib").resolve(module.getFileName()));
+                }
             }
             for (String part : List.of("config", "storage", "process", "DataDirectoryMain.class", "QueryMain.class")) {
                 addAll(entries, built, built.resolve("io/paddock/server").resolve(part));
