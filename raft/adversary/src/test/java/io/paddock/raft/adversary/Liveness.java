@@ -160,7 +160,10 @@ final class Liveness {
             return;
         }
         List<RaftMember> members = servers.stream()
-                .filter(server -> server.id() == source || (reports.containsKey(server.id()) && random.nextInt(4) > 0))
+                .filter(server -> server.id() == source
+                        || (reports.containsKey(server.id())
+                                && (random.nextInt(4) > 0
+                                        || reports.get(server.id()).hasLog())))
                 .map(server ->
                         server.id() == source ? Reconfiguration.withRole(server.member(), false) : server.member())
                 .toList();

@@ -110,11 +110,22 @@ public final class AdmissionRule {
                     .abandonedFor(order.clusterId(), "an operator has chosen the copy of server " + order.source()));
         }
         boolean isAsSeen = !own.isServing()
-                && (record.condition() == Condition.FENCED || survey.reports().noneMatch(ServerReport::isServing))
+                && (record.condition() == Condition.FENCED
+                        || survey.peers().keySet().stream().allMatch(peer -> isCoveredBy(order, peer)))
                 && record.condition() != Condition.ABANDONED
                 && record.task() == Task.NONE
                 && (order.clusterId() == own.clusterId() || !ClusterId.isNamed(record.clusterId()));
         return isAsSeen ? Optional.of(recovery().source(order.members(), order.accepted())) : Optional.empty();
+    }
+
+    /** An order for a stopped server can be old. It does not cover voters that have returned, or have served since. */
+    private boolean isCoveredBy(RecoveryOrder order, int peer) {
+        ServerReport report = survey.report(peer);
+        boolean isLeftOut =
+                !settings.isStandalone() && order.members().stream().noneMatch(member -> member.id() == peer);
+        boolean hasChanged = isLeftOut || order.accepted().isBefore(report.last());
+        return !report.isServing()
+                && !(hasChanged && report.hasLog() && survey.membership().hasVoter(peer));
     }
 
     /** The operator's decision covers the members of a branch, with the copies that they had then. */

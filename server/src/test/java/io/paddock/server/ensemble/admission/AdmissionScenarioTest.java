@@ -225,6 +225,16 @@ final class AdmissionScenarioTest {
     }
 
     @Test
+    void anOrderThatLeavesOutAVoterWhichHasReturnedIsIgnored() {
+        Scenario run = serving("1 2 3 4").stop(1, 2, 3, 4).start(1, 2);
+
+        run.then(Event.recover("1"), 1).settle();
+
+        assertThat(run.servingIds()).isEmpty();
+        assertThat(run.start(3).servingIds()).containsExactly(1, 2, 3);
+    }
+
+    @Test
     void startAloneWorksOnlyOnce() {
         Scenario run = serving("1 2 3").then(wipe(), 2, 3).then(configure("1:standalone"), 1);
         assertThat(run.then(consent(START_ALONE), 1).start(1).servingIds()).containsExactly(1);
