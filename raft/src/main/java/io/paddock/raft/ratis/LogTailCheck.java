@@ -89,11 +89,7 @@ final class LogTailCheck {
                 }
             }
             if (newest.last().isEmpty()) {
-                // A truncation for a later leader also ends before the mark, but with a whole record.
-                boolean endsWithRecord = reader.bytes() == Files.size(newest.file()) && reader.bytes() > 0;
-                if (reader.bytes() < FlushMark.of(newest.file()) && !endsWithRecord) {
-                    throw damaged(newest, reader);
-                }
+                requireFlushedPart(newest, reader);
                 if (reader.isDamaged()) {
                     cut(newest, reader);
                 }
@@ -107,6 +103,15 @@ final class LogTailCheck {
         }
     }
 
+    /** Fails if a reader that has reached the last readable entry of the open segment is still before its flushed end. */
+    static void requireFlushedPart(Segment open, SegmentReader reader) throws IOException {
+        // A truncation for a later leader also ends before the mark, but with a whole record.
+        boolean endsWithRecord = reader.bytes() == Files.size(open.file()) && reader.bytes() > 0;
+        if (reader.bytes() < FlushMark.of(open.file()) && !endsWithRecord) {
+            throw damaged(open, reader);
+        }
+    }
+
     private void rename(Segment segment, long last) throws IOException {
         Path name = LogFiles.closedName(directory, segment.first(), last);
         LOG.info("{} ends with entry {}: renaming it to {}", segment.file(), last, name.getFileName());
@@ -114,7 +119,7 @@ final class LogTailCheck {
         DurableFiles.forceDirectory(directory);
     }
 
-    private IOException damaged(Segment segment, SegmentReader reader) {
+    private static IOException damaged(Segment segment, SegmentReader reader) {
         return new DamagedLogException("the log is damaged: " + segment.file() + " is not readable after entry "
                 + reader.lastIndex() + ", although later entries were flushed");
     }

@@ -95,6 +95,9 @@ public final class StoppedLog {
                     }
                     last = last.includes(entry.getIndex()) ? last : new LogPosition(entry.getTerm(), entry.getIndex());
                 }
+                if (segment.last().isEmpty()) {
+                    LogTailCheck.requireFlushedPart(segment, reader);
+                }
             }
         }
         return new RaftView(

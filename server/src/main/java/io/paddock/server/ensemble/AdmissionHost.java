@@ -11,17 +11,17 @@ import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
 import io.paddock.server.ensemble.reconfig.ListedServers;
 import io.paddock.server.ensemble.reconfig.RaftMembers;
 import io.paddock.server.process.RestartHandler;
+import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /** Gives the admission this server's settings and its current {@code server.N} lines. Thread-safe. */
 record AdmissionHost(
         RaftSettings raft,
         Set<Option> options,
         ListedServers listed,
-        BooleanSupplier isStoreCorrupt,
+        StoreHealth store,
         FatalHandler fatal,
         RestartHandler restarts)
         implements Admission.Host {
@@ -57,7 +57,12 @@ record AdmissionHost(
 
     @Override
     public boolean hasCorruptStore() {
-        return isStoreCorrupt.getAsBoolean();
+        return store.isCorrupt();
+    }
+
+    @Override
+    public void verifyStore() throws IOException {
+        store.verify();
     }
 
     @Override

@@ -48,15 +48,12 @@ public record Membership(
     private static final long LINES_MS = 200;
 
     /** The facts about the data of this server that admission needs. */
-    public interface OwnData {
+    public interface OwnData extends StoreHealth {
         /** Returns the last entry in the store, which is {@link LogPosition#START} for a new one. Empty if no store is sound. */
         Optional<LogPosition> soundPosition();
 
         /** Whether the attempt to rebuild the store has found the log corrupt. */
         boolean isLogDamaged();
-
-        /** Whether the store is known to be corrupt. Any thread. */
-        boolean isCorrupt();
 
         /** Returns the cluster ID in the sound store. */
         long clusterId();
@@ -139,12 +136,7 @@ public record Membership(
                 new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId()),
                 diskOf(raft, own),
                 new AdmissionHost(
-                        raft,
-                        AdmissionHost.options(config, own.isKnownToBeNew()),
-                        listed,
-                        own::isCorrupt,
-                        fatal,
-                        restart));
+                        raft, AdmissionHost.options(config, own.isKnownToBeNew()), listed, own, fatal, restart));
         if (own.isLogDamaged()) {
             admission.logIsCorrupt();
         }

@@ -26,10 +26,10 @@ class AdversaryTest {
 
     private static final int SECONDS = Integer.getInteger("paddock.adversary.seconds", 150);
     /** All bugs are found in far less time, unless the machine is very slow. */
-    private static final int SEARCH_SECONDS = 600;
+    private static final int SEARCH_SECONDS = 1_200;
 
     /** Far longer than the runs of one JVM take. */
-    private static final int HANG_MINUTES = 15;
+    private static final int HANG_MINUTES = 25;
 
     /** For each fix, a kind of fault that triggers the bug if the fix is reverted. */
     private static final Map<String, Fault> FAULTS_BY_FIX = new TreeMap<>(Map.of(

@@ -74,6 +74,9 @@ public final class Admission implements PeerGuard, AutoCloseable {
             return false;
         }
 
+        /** Reads the whole store, so that {@link #hasCorruptStore} is current. */
+        default void verifyStore() throws IOException {}
+
         /** Starts the server again. Must not block. */
         void restart(String reason);
 
@@ -216,8 +219,8 @@ public final class Admission implements PeerGuard, AutoCloseable {
 
     /** Makes one step, and returns the pause before the next. */
     private long round() throws IOException {
-        Probes.Results results = calls.orElseThrow().probes().results();
         Optional<RecoveryOrder> order = takeOrder();
+        Probes.Results results = calls.orElseThrow().probes().results();
         AdmissionState before;
         LocalFacts facts;
         Step step;
@@ -257,8 +260,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
 
     /** The members of a branch give up their copies, so its source cannot fetch a store from them. */
     private Optional<RecoveryOrder> takeOrder() throws IOException {
-        Optional<RecoveryOrder> order =
-                new OrderFile(file.dataDirectory()).take().or(() -> waitingOrder);
+        Optional<RecoveryOrder> taken = new OrderFile(file.dataDirectory()).take();
+        if (taken.filter(given -> given.source() == file.server()).isPresent()) {
+            host.verifyStore();
+        }
+        Optional<RecoveryOrder> order = taken.or(() -> waitingOrder);
         if (order.filter(given -> given.source() == file.server() && host.hasCorruptStore())
                 .isPresent()) {
             log.orderNeedsStore();

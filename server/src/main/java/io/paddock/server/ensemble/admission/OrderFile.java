@@ -21,16 +21,19 @@ public record OrderFile(Path dataDirectory) {
 
     /** Leaves an order for the running server, or for its next start. */
     public void write(RecoveryOrder order) throws IOException {
+        // The server may run as another user than the operator.
+        PrivateFiles.replace(
+                path(), encode(order), file -> file.setPermissions(PosixFilePermissions.fromString("rw-r--r--")));
+    }
+
+    /** Returns the content of the file. */
+    public static byte[] encode(RecoveryOrder order) {
         Fields fields = new Fields();
         fields.put("source", order.source());
         fields.put("clusterId", order.clusterId());
         fields.putServers(order.members());
         fields.putPosition("accepted", order.accepted());
-        // The server may run as another user than the operator.
-        PrivateFiles.replace(
-                path(),
-                fields.checkedBytes(),
-                file -> file.setPermissions(PosixFilePermissions.fromString("rw-r--r--")));
+        return fields.checkedBytes();
     }
 
     /** Returns the order and deletes it first: after a crash, it is lost rather than carried out twice. */

@@ -68,12 +68,16 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
             check(fields.get(), "cluster", cluster);
             check(fields.get(), "server", String.valueOf(server));
             return fields.get().has("condition")
-                    ? complete(common, fields.get())
+                    ? logMark().check(complete(common, fields.get()))
                     : earlierFiles().addTo(common);
         } catch (IllegalArgumentException corrupt) {
             return earlierFiles()
                     .addTo(ServerRecord.EMPTY.with(Condition.OUTDATED, "its file " + NAME + " is damaged"));
         }
+    }
+
+    private LogMark logMark() {
+        return new LogMark(dataDirectory, raftDirectory);
     }
 
     private EarlierFiles earlierFiles() {
@@ -149,6 +153,7 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
         record.branch().ifPresent(fields::putBranch);
         fields.putIds("spentAllowances", record.spentAllowances());
         fields.put("startedAlone", record.hasStartedAlone());
+        logMark().update(record);
         DurableFiles.replace(dataDirectory.resolve(NAME), fields.checkedBytes());
         earlierFiles().update(record);
     }

@@ -58,7 +58,7 @@ public final class StoreCondition implements Membership.OwnData {
     private final RestartHandler restart;
     private final StoredLog log;
     private final Set<Integer> voters;
-    private Optional<PublishedState> opened = Optional.empty();
+    private volatile Optional<PublishedState> opened = Optional.empty();
     private boolean isLogDamaged;
     private volatile boolean isBehind;
     private boolean isNew;
@@ -211,6 +211,15 @@ public final class StoreCondition implements Membership.OwnData {
     @Override
     public boolean isCorrupt() {
         return damage.isPresent();
+    }
+
+    @Override
+    public void verify() throws IOException {
+        Optional<String> result =
+                damage.or(() -> opened.flatMap(state -> state.read(store -> store.check(StoreCheck.COMPLETE))));
+        if (result.isPresent()) {
+            found(result.get());
+        }
     }
 
     @Override

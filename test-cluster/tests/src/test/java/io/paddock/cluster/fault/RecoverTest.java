@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import java.io.IOException;
@@ -97,6 +98,21 @@ final class RecoverTest {
                 other.lock();
                 assertThat(recover(server, 1, "--from", "1", "--yes")).contains("another run");
             }
+            recover(server, 0, "--from", "1", "--yes");
+            server.start();
+
+            assertKept(ensemble);
+        });
+    }
+
+    @Test
+    void aStandaloneServerWithACorruptLogContinuesFromItsStore() throws Exception {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), ensemble -> {
+            ServerProcess server = ensemble.server(1);
+            createAt(server, "/kept", DATA);
+            server.stop();
+            assertThat(LogDamage.in(server)).isPresent();
+
             recover(server, 0, "--from", "1", "--yes");
             server.start();
 
