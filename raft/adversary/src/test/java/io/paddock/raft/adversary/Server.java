@@ -1,5 +1,6 @@
 package io.paddock.raft.adversary;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.MembersInUse;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
@@ -253,7 +254,7 @@ final class Server {
         order = Optional.empty();
         try {
             if (due.isPresent()) {
-                new OrderFile(data.root()).write(due.get());
+                DurableFiles.replace(new OrderFile(data.root()).path(), OrderFile.encode(due.get()));
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
