@@ -114,7 +114,7 @@ record AdmissionCheck(Map<Integer, ServerReport> reports, Map<Integer, Long> for
                                 "The ensemble was rolled back to entry "
                                         + rollback.from().index() + " at "
                                         + Instant.ofEpochMilli(rollback.atMs()).truncatedTo(ChronoUnit.SECONDS)
-                                        + ", and later writes are lost.",
+                                        + ", and later writes may be lost.",
                                 "Check the data of your applications, and restart their clients. This warning ends after a day."));
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs {@link AdmissionRule} for one start of a server: gathers facts and answers, stores each record, and then acts. It
- * has no rules of its own.
+ * adds one check that needs the disk: no branch begins from a corrupt store.
  *
  * <p>The thread that starts the server calls {@link #start}, {@link #awaitRaft}, {@link #filesAreSetAside} and {@link
  * #startRaft} in this order. The other methods are thread-safe. Changes of the record are guarded by this and wait for the
@@ -235,6 +235,13 @@ public final class Admission implements PeerGuard, AutoCloseable {
                 end(step.notice());
                 return 0;
             }
+            if (!before.runsRaft()
+                    && order.isEmpty()
+                    && branchesFromCorruptStore(before.record(), step.state().record())) {
+                end(
+                        "the ensemble cannot continue from this server, because its store is corrupt; run 'paddock recover' on another one, or restore a backup");
+                return 0;
+            }
             commit(step.state());
             log.stepped(before, step, facts, results.replies());
             if (step.action() == Action.RESTART) {
@@ -271,6 +278,14 @@ public final class Admission implements PeerGuard, AutoCloseable {
             return Optional.empty();
         }
         return order;
+    }
+
+    private boolean branchesFromCorruptStore(ServerRecord before, ServerRecord after) throws IOException {
+        if (after.branch().isEmpty() || after.branch().equals(before.branch())) {
+            return false;
+        }
+        host.verifyStore();
+        return host.hasCorruptStore();
     }
 
     private void findSources(AdmissionState now, LocalFacts facts, Probes.Results results) {

@@ -85,7 +85,7 @@ final class AdmissionLog {
         if (!after.rollback().equals(before.rollback()) && after.rollback().isPresent()) {
             LOG.warn(
                     "the ensemble was rolled back: it continues from the newest log of its voters, which ends at entry"
-                            + " {}; later writes are lost",
+                            + " {}; later writes may be lost",
                     after.rollback().get().from().index());
         }
         if (!after.branch().equals(before.branch()) && after.branch().isPresent()) {

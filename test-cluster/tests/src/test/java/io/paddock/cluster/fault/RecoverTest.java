@@ -121,6 +121,21 @@ final class RecoverTest {
     }
 
     @Test
+    void allowWipedServerDoesNotContinueFromACorruptStore() throws Exception {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 2), ensemble -> {
+            loseAllLogs(ensemble);
+            for (ServerProcess server : ensemble.servers()) {
+                Files.writeString(server.dataFolder().resolve("store-1/CURRENT"), "");
+                server.startWith(List.of("-Dpaddock.allowWipedServer=true"));
+            }
+
+            awaitLog(ensemble.server(1), 0, "cannot continue from this server, because its store is corrupt");
+
+            assertThat(ensemble.server(2).words().role()).isEmpty();
+        });
+    }
+
+    @Test
     void aFencedObserverGivesUpItsCopyWhileItRuns() throws Exception {
         FaultTrial.run(
                 EnsembleSettings.of(ServerKind.PADDOCK, 1).withObservers(1).withConfig("standaloneEnabled", "false"),
