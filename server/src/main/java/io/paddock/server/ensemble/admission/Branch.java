@@ -9,4 +9,9 @@ import io.paddock.raft.LogPosition;
  * @param accepted the newest copy that the operator has given up. A server with a newer one keeps it
  * @param term the last term before the first leader under the new ID
  */
-public record Branch(long parent, LogPosition accepted, long term) {}
+public record Branch(long parent, LogPosition accepted, long term) {
+    /** Returns the floor of its members, which any entry of its first leader reaches. */
+    LogPosition floor() {
+        return new LogPosition(term + 1, 0);
+    }
+}

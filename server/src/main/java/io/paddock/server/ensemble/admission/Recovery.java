@@ -30,9 +30,18 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
     /** Nothing was promised under a new cluster ID before its first leader. */
     private Optional<ServerRecord> fromBranch() {
         return sourcesOfBranch().stream()
+                .filter(this::hasHadNoLeader)
                 .findFirst()
                 .flatMap(source -> survey.report(source).branch())
-                .map(branch -> learner(branch.term(), new LogPosition(branch.term() + 1, 0)));
+                .map(branch -> learner(branch.term(), branch.floor()));
+    }
+
+    /** A source that has campaigned may have lost its first entry in a crash, while others went on from it. */
+    private boolean hasHadNoLeader(int source) {
+        Branch branch = survey.report(source).branch().orElseThrow();
+        return survey.report(source).term() <= Math.max(1, branch.term())
+                || (absentVoters().isEmpty()
+                        && survey.reports().allMatch(report -> report.last().isBefore(branch.floor())));
     }
 
     private Set<Integer> sourcesOfBranch() {
@@ -152,7 +161,10 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
                 && others.size() == 1
                 && absentVoters().isEmpty()
                 && (hasWitnesses() || isLossAllowed());
-        return isOnlyLog ? others : sourcesOfBranch();
+        Set<Integer> sources = sourcesOfBranch();
+        sources.removeIf(
+                source -> survey.report(source).branch().orElseThrow().floor().isBefore(record.floor()));
+        return isOnlyLog ? others : sources;
     }
 
     private ServerRecord learner(long term, LogPosition floor) {
