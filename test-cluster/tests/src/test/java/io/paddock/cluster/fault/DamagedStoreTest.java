@@ -66,7 +66,7 @@ final class DamagedStoreTest {
 
     @Test
     void aDamagedLeaderDoesNotInfectARebuiltServerAndIsRepairedAlsoAtAStart() throws Exception {
-        FaultTrial.run(withShortLog(3), ensemble -> {
+        FaultTrial.run(withShortLog(3).withSteadyLeader(), ensemble -> {
             fill(ensemble);
             ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             ServerProcess rebuilt = ensemble.server(leader.id() % 3 + 1);
