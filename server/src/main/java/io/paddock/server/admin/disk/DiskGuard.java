@@ -9,6 +9,7 @@ import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.Replication;
 import io.paddock.server.ensemble.peer.PeerReport;
 import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.process.NamedThreads;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.request.pipeline.GrowthLimit;
@@ -21,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -74,8 +76,12 @@ public final class DiskGuard implements AutoCloseable {
         this.raft = replication.raft();
         this.published = published;
         this.isStoreCorrupt = membership.admission()::hasCorruptStore;
+        // A server without a leader takes no writes, and its TLS handshakes would delay those that find one.
         this.voters = new VoterDisks(
-                membership.id(), id -> membership.peers().status(id).thenApply(DiskGuard::spareBytesIn));
+                membership.id(),
+                id -> replication.leadership().standing() == Leadership.Standing.ALONE
+                        ? CompletableFuture.failedFuture(new IOException("this server has no leader"))
+                        : membership.peers().status(id).thenApply(DiskGuard::spareBytesIn));
         this.reclaimer = new SpaceReclaimer(replication, new Owner(membership.id(), 0), published);
         this.threads = Executors.newFixedThreadPool(2, new NamedThreads("disk-space", fatal));
     }
