@@ -150,8 +150,12 @@ final class FullDiskTest {
                 }
 
                 soon().await("the space is free", () -> directory.toFile().getUsableSpace() > 140 << 20);
-                awaitRejecting(server, "0");
-                assertThat(fill(zk, 0)).isGreaterThan(200);
+                // The server may still be freeing space, and reject a write meanwhile.
+                count = 0;
+                while (count <= 200) {
+                    awaitRejecting(server, "0");
+                    count = fill(zk, count);
+                }
                 assertThat(client.disconnections()).isZero();
             }
         });
