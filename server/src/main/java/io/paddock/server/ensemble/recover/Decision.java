@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.recover;
 
+import io.paddock.server.ensemble.admission.ClusterId;
 import static io.paddock.server.ensemble.recover.Inventory.names;
 
 import io.paddock.raft.LogPosition;
@@ -137,7 +138,12 @@ record Decision(Optional<RecoveryOrder> order, List<String> lines) {
             return rejected("The ensemble of server " + source.id() + " does not serve, so server " + loser.id()
                     + " keeps its copy. Run this command on server " + source.id() + " first.");
         }
-        if (!loser.isFenced() && !loser.isForeignTo(source)) {
+        // After a crash in the first moments of an ensemble, the cluster ID may be only in the log.
+        boolean isUnidentified = !loser.isRunning()
+                && loser.hasData()
+                && !ClusterId.isNamed(loser.clusterId())
+                && ClusterId.isNamed(source.clusterId());
+        if (!loser.isFenced() && !loser.isForeignTo(source) && !isUnidentified) {
             return rejected("Server " + loser.id() + " already belongs to the ensemble of server " + source.id()
                     + ", and catches up by itself while it runs.");
         }

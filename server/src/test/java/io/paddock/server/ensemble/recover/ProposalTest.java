@@ -104,6 +104,13 @@ final class ProposalTest {
         assertThat(decision.lines()).contains("Warning: a newer copy is on server 2, up to entry 9 of term 1.");
     }
 
+    @Test
+    void aServerThatWasKilledBeforeItStoredTheClusterIdCanGiveUpItsCopy() {
+        Decision decision = Decision.of(inventory("4 stopped nameless, 9 B branch serving, down"), 2);
+
+        assertThat(decision.order()).contains(new RecoveryOrder(2, B, List.of(), LogPosition.START));
+    }
+
     private static Inventory inventory(String row) {
         String[] servers = row.split(", ", -1);
         List<RaftMember> lines = IntStream.range(0, servers.length)
@@ -151,7 +158,7 @@ final class ProposalTest {
         Phase phase = server.contains("waiting") || server.contains("store") ? Phase.WAITING : Phase.MEMBER;
         Copy log = server.contains("unread") ? Copy.UNREAD_LOG : Copy.LOG;
         return new ServerReport(
-                server.contains("B") ? B : A,
+                clusterId(server),
                 server.contains("fenced") ? Phase.FENCED : phase,
                 server.contains("serving") ? Service.SERVING : Service.NOT_YET,
                 server.contains("store") ? Copy.STORE : log,
@@ -162,5 +169,10 @@ final class ProposalTest {
                 Optional.empty(),
                 server.contains("branch") ? Optional.of(new Branch(A, last, 1)) : Optional.empty(),
                 false);
+    }
+
+    private static long clusterId(String server) {
+        long named = server.contains("B") ? B : A;
+        return server.contains("nameless") ? ClusterId.NONE : named;
     }
 }
