@@ -1,10 +1,10 @@
 package io.paddock.server.ensemble.recover;
 
-import io.paddock.server.ensemble.admission.ClusterId;
 import static io.paddock.server.ensemble.recover.Inventory.names;
 
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.RecoveryOrder;
 import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.server.ensemble.recover.Inventory.Cause;
