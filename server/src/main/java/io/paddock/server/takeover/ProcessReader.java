@@ -1,0 +1,223 @@
+package io.paddock.server.takeover;
+
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads a process from {@code /proc}. Of another user's process, Linux shows only the command line, ids and limits. */
+record ProcessReader(long pid) {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessReader.class);
+    private static final Pattern MAIN_CLASS =
+            Pattern.compile("org\\.apache\\.zookeeper\\.server\\.(quorum\\.QuorumPeerMain|ZooKeeperServerMain)");
+    private static final Pattern LOG_NAME = Pattern.compile("log\\.[0-9a-f]+( \\(deleted\\))?");
+    private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    /** The position of the id for file access among the four that Linux lists. */
+    private static final int FILE_SYSTEM_ID = 3;
+
+    @FunctionalInterface
+    private interface Reading<T> {
+        T get() throws IOException;
+    }
+
+    /** ZooKeeper opens a log only with the first write after its start, so its configuration counts too. */
+    static Optional<ZooKeeperProcess> find(ZooKeeperFolders folders) {
+        List<ProcessReader> javas = ProcessHandle.allProcesses()
+                .map(process -> new ProcessReader(process.pid()))
+                .filter(process -> visible(process::isJava).orElse(false))
+                .toList();
+        return Stream.concat(
+                        javas.stream().filter(java -> visible(() -> java.writesLogIn(folders.logs())).orElse(false)),
+                        javas.stream().filter(java -> visible(() -> java.isConfiguredFor(folders)).orElse(false)))
+                .flatMap(java -> visible(java::read).stream())
+                .findFirst();
+    }
+
+    private static <T> Optional<T> visible(Reading<T> reading) {
+        try {
+            return Optional.of(reading.get());
+        } catch (IOException | UncheckedIOException | IllegalArgumentException hiddenOrGone) {
+            LOG.trace("cannot look at a process", hiddenOrGone);
+            return Optional.empty();
+        }
+    }
+
+    private Path entry(String name) {
+        return Path.of("/proc", Long.toString(pid), name);
+    }
+
+    private static String text(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
+    private boolean isJava() throws IOException {
+        return text(entry("comm")).startsWith("java");
+    }
+
+    private boolean writesLogIn(Path logs) throws IOException {
+        try (Stream<Path> descriptors = Files.list(entry("fd"))) {
+            return descriptors.anyMatch(
+                    descriptor -> visible(() -> isOpenLog(descriptor, logs)).orElse(false));
+        }
+    }
+
+    /** The permissions of the link are the mode in which the file was opened. */
+    private boolean isOpenLog(Path descriptor, Path logs) throws IOException {
+        Path file = Files.readSymbolicLink(descriptor);
+        return LOG_NAME.matcher(String.valueOf(file.getFileName())).matches()
+                && Files.isSameFile(reachable(file.getParent()), logs)
+                && Files.getPosixFilePermissions(descriptor, LinkOption.NOFOLLOW_LINKS)
+                        .contains(PosixFilePermission.OWNER_WRITE);
+    }
+
+    private boolean isConfiguredFor(ZooKeeperFolders folders) throws IOException {
+        if (!MAIN_CLASS.matcher(text(entry("cmdline"))).find()) {
+            return false;
+        }
+        JavaCommand command = command();
+        Optional<Path> file = configFile(command);
+        if (file.isEmpty() || command.program().stream().noneMatch(MAIN_CLASS.asMatchPredicate())) {
+            return false;
+        }
+        Properties lines = new Properties();
+        try (InputStream in = Files.newInputStream(file.get())) {
+            lines.load(in);
+        }
+        Path snapshots = Path.of(lines.getProperty("dataDir", "").trim(), DataDirectory.ZOOKEEPER);
+        return Files.isSameFile(reachable(snapshots), folders.snapshots());
+    }
+
+    private Optional<Path> configFile(JavaCommand command) {
+        return command.program().stream()
+                .skip(1)
+                .reduce((first, second) -> second)
+                .map(name -> reachable(Path.of(name)))
+                .filter(file -> Files.isRegularFile(file) && Files.isReadable(file));
+    }
+
+    /** Returns the path under which this process reaches a file of the other one, which may be in a container. */
+    private Path reachable(Path path) {
+        Path absolute = absolute(path);
+        Path inside = entry("root/" + absolute);
+        return visible(() -> Files.isSameFile(inside, absolute)).orElse(!Files.exists(inside)) ? absolute : inside;
+    }
+
+    private Path absolute(Path path) {
+        return link("cwd").map(directory -> directory.resolve(path)).orElse(path);
+    }
+
+    private Optional<Path> link(String name) {
+        return visible(() -> Files.readSymbolicLink(entry(name)));
+    }
+
+    private List<String> strings(String name) throws IOException {
+        return Pattern.compile("\0").splitAsStream(text(entry(name))).toList();
+    }
+
+    private JavaCommand command() throws IOException {
+        Map<String, String> environment = new HashMap<>();
+        for (String variable : visible(() -> strings("environ")).orElse(List.of())) {
+            String[] parts = variable.split("=", 2);
+            if (parts.length == 2 && parts[0].matches(".*JAVA.*_OPTIONS|CLASSPATH")) {
+                environment.put(parts[0], parts[1]);
+            }
+        }
+        return JavaCommand.parse(
+                strings("cmdline").stream().skip(1).toList(), environment, name -> text(reachable(Path.of(name))));
+    }
+
+    private ZooKeeperProcess read() throws IOException {
+        JavaCommand command = command();
+        List<Path> classPath = classPath(command);
+        // After an update of Java, the link names the deleted binary.
+        String java = link("exe").map(Path::toString).orElse(strings("cmdline").get(0));
+        var installation = new ZooKeeperProcess.Installation(
+                Path.of(java.replace(" (deleted)", "")),
+                classPath,
+                link("cwd").map(Path::toString).orElse(""),
+                configFile(command).map(Path::toString).orElse(""),
+                classPath.stream()
+                        .filter(jar -> String.valueOf(jar.getFileName()).contains("zookeeper"))
+                        .flatMap(jar -> visible(() -> version(jar)).stream().flatMap(Optional::stream))
+                        .findFirst()
+                        .orElse(""));
+        return new ZooKeeperProcess(pid, user(), command, installation, openFilesMax());
+    }
+
+    private List<Path> classPath(JavaCommand command) {
+        List<Path> paths = new ArrayList<>();
+        for (String name : command.classPath().split(":", -1)) {
+            Path path = absolute(Path.of(name));
+            paths.addAll(
+                    path.endsWith("*")
+                            ? visible(() -> jarsIn(path.resolveSibling(""))).orElse(List.of())
+                            : List.of(path));
+        }
+        return List.copyOf(paths);
+    }
+
+    private List<Path> jarsIn(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(reachable(directory))) {
+            return files.filter(file -> file.toString().endsWith(".jar"))
+                    .map(file -> directory.resolve(file.getFileName()))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private Optional<String> version(Path path) throws IOException {
+        Path file = reachable(path);
+        try (JarFile jar = new JarFile(file.toFile())) {
+            Manifest manifest = jar.getManifest();
+            if (manifest == null || jar.getEntry("org/apache/zookeeper/server/ZooKeeperServer.class") == null) {
+                return Optional.empty();
+            }
+            String names = manifest.getMainAttributes().getValue(Attributes.Name.IMPLEMENTATION_VERSION) + " "
+                    + file.getFileName();
+            return VERSION.matcher(names).results().map(MatchResult::group).findFirst();
+        }
+    }
+
+    ZooKeeperProcess.User user() throws IOException {
+        int id = numbers("status", "Uid:").get(FILE_SYSTEM_ID).intValue();
+        return new ZooKeeperProcess.User(
+                ProcessHandle.of(pid).flatMap(process -> process.info().user()).orElse(Integer.toString(id)),
+                id,
+                numbers("status", "Gid:").get(FILE_SYSTEM_ID).intValue(),
+                numbers("status", "Groups:").stream().map(Long::intValue).toList());
+    }
+
+    long openFilesMax() throws IOException {
+        return numbers("limits", "Max open files").stream().findFirst().orElse(Long.MAX_VALUE);
+    }
+
+    private List<Long> numbers(String file, String label) throws IOException {
+        return text(entry(file))
+                .lines()
+                .filter(line -> line.startsWith(label))
+                .flatMap(line -> NUMBER.matcher(line).results())
+                .map(number -> Long.valueOf(number.group()))
+                .toList();
+    }
+}
