@@ -36,27 +36,25 @@ public record AdminServerSettings(
     static final String CLIENT_AUTH = "admin.needClientAuth";
 
     private static final String ENABLE = "admin.enableServer";
+    private static final String COMMAND_PATH = "admin.commandURL";
     private static final String API = "paddock.httpApi";
     private static final String CONSOLE = "paddock.console";
     private static final String PORT = "admin.serverPort";
     private static final String ADDRESS = "admin.serverAddress";
     private static final String FORCE_HTTPS = "admin.forceHttps";
     private static final String UNIFICATION = "admin.portUnification";
-    private static final int USUAL_PORT = 8080;
-    private static final int IDLE_TIMEOUT_MS = 30_000;
 
     static AdminServerSettings from(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {
         boolean isPlaced = source.find(PORT).isPresent() || source.find(ADDRESS).isPresent();
-        boolean servesApi = source.flag(API, false);
+        boolean servesApi = source.flag(API);
         boolean isWanted = source.flag(ENABLE, isPlaced || servesApi);
         if (servesApi && !isWanted) {
             source.warn(source.find(API).orElseThrow(), "has no effect: " + ENABLE + " is false");
         }
-        HostPort place = new HostPort(
-                source.text(ADDRESS, HostPort.ANY_HOST), source.number(PORT, USUAL_PORT, 0, HostPort.PORT_MAX));
+        HostPort place = new HostPort(source.text(ADDRESS), source.number(PORT));
         Encryption encryption = encryption(source);
         String asksForKeys = encryption == Encryption.ALWAYS ? FORCE_HTTPS : UNIFICATION;
-        boolean needsClientAuth = source.flag(CLIENT_AUTH, false);
+        boolean needsClientAuth = source.flag(CLIENT_AUTH);
         if (isWanted && needsClientAuth && encryption == Encryption.NONE) {
             throw SettingSource.wrong(
                     source.find(CLIENT_AUTH).orElseThrow(),
@@ -65,30 +63,33 @@ public record AdminServerSettings(
         return new AdminServerSettings(
                 isWanted ? place : HostPort.NONE,
                 commandPath(source),
-                source.number("admin.idleTimeout", IDLE_TIMEOUT_MS, Integer.MIN_VALUE, Integer.MAX_VALUE),
+                source.number("admin.idleTimeout"),
                 encryption,
                 isWanted && encryption != Encryption.NONE
                         ? TlsSettings.ofOperators(source, files, asksForKeys, needsClientAuth)
                         : TlsSettings.NONE,
                 servesApi,
-                source.flag(CONSOLE, true) && servesApi);
+                source.flag(CONSOLE) && servesApi);
     }
 
     private static Encryption encryption(SettingSource source) throws ConfigException {
-        boolean isForced = source.flag(FORCE_HTTPS, false);
-        boolean isChosen = source.flag(UNIFICATION, false);
+        boolean isForced = source.flag(FORCE_HTTPS);
+        boolean isChosen = source.flag(UNIFICATION);
         if (isForced) {
             return Encryption.ALWAYS;
         }
         return isChosen ? Encryption.CHOSEN : Encryption.NONE;
     }
 
-    private static String commandPath(SettingSource source) throws ConfigException {
-        String path = source.text("admin.commandURL", "/commands");
+    private static String commandPath(SettingSource source) {
+        String path = source.text(COMMAND_PATH);
         if (!path.startsWith("/") || path.endsWith("/")) {
-            throw SettingSource.wrong(
-                    source.find("admin.commandURL").orElseThrow(),
-                    "expected a path that begins with / and does not end with /");
+            String inner = path.replaceAll("^/+|/+$", "");
+            String usable = inner.isEmpty() ? SettingTable.get(COMMAND_PATH).defaultValue() : "/" + inner;
+            source.warn(
+                    source.find(COMMAND_PATH).orElseThrow(),
+                    "must begin with / and not end with /; the server uses " + usable);
+            return usable;
         }
         return path;
     }

@@ -33,8 +33,8 @@ public record AdminSettings(
 
     static AdminSettings from(SettingSource source, ConfigEnvironment environment) throws ConfigException {
         return new AdminSettings(
-                SettingValues.words(source.text("4lw.commands.whitelist", "").toLowerCase(Locale.ROOT)),
-                source.flag("audit.enable", false),
+                SettingValues.words(source.text("4lw.commands.whitelist").toLowerCase(Locale.ROOT)),
+                source.flag("audit.enable"),
                 AdminServerSettings.from(source, environment.files()),
                 MetricsSettings.from(source, environment.files()),
                 httpHosts(source),
@@ -42,7 +42,7 @@ public record AdminSettings(
     }
 
     private static List<String> httpHosts(SettingSource source) throws ConfigException {
-        List<String> hosts = SettingValues.words(source.text(HOSTS, ""));
+        List<String> hosts = SettingValues.words(source.text(HOSTS));
         if (!hosts.stream().allMatch(HOST.asMatchPredicate())) {
             throw SettingSource.wrong(
                     source.find(HOSTS).orElseThrow(),

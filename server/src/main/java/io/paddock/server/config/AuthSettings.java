@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The settings for authentication and access checks.
  *
- * @param superDigest {@code DigestAuthenticationProvider.superDigest}, {@code super:<base64>}; empty for no super user
+ * @param superDigest {@code DigestAuthenticationProvider.superDigest}, {@code NAME:<base64>}; empty for no super user
  * @param digestAlgorithm {@code DigestAuthenticationProvider.digestAlg}, a name of the Java platform
  * @param digestEnabled {@code DigestAuthenticationProvider.enabled}
  * @param skipsAcl {@code skipACL}: no access is refused
@@ -57,8 +58,6 @@ public record AuthSettings(
             PROVIDERS + "IPAuthenticationProvider", "ip",
             PROVIDERS + "EnsembleAuthenticationProvider", "ensemble");
     private static final String DIGEST_ALGORITHM = "DigestAuthenticationProvider.digestAlg";
-    private static final String USUAL_DIGEST = "SHA1";
-    private static final String SUPER = "super:";
     private static final String SKIP_ACL = "skipACL";
 
     private static final String SUPER_DIGEST = "DigestAuthenticationProvider.superDigest";
@@ -76,18 +75,18 @@ public record AuthSettings(
         return new AuthSettings(
                 superDigest(source, digestAlgorithm),
                 digestAlgorithm,
-                source.flag("DigestAuthenticationProvider.enabled", true),
+                source.flag("DigestAuthenticationProvider.enabled"),
                 skipsAcl(source),
                 enforcedSchemes(source),
-                source.flag("allowSaslFailedClients", false),
-                source.text("sasl.serverconfig", "Server"),
+                source.flag("allowSaslFailedClients"),
+                source.text("sasl.serverconfig"),
                 jaasFile,
                 KerberosSettings.from(source),
-                source.literal("SASLAuthenticationProvider.superPassword", ""),
+                source.text("SASLAuthenticationProvider.superPassword"),
                 superUsers(source),
-                source.text("letAnySaslUserDoX", ""),
-                source.literal("X509AuthenticationProvider.superUser", ""),
-                SettingValues.names(source.text("ensembleAuthName", "")),
+                source.text("letAnySaslUserDoX"),
+                source.text("X509AuthenticationProvider.superUser"),
+                SettingValues.names(source.text("ensembleAuthName")),
                 providedSchemes(source));
     }
 
@@ -109,14 +108,12 @@ public record AuthSettings(
 
     private static String superDigest(SettingSource source, String algorithm) throws ConfigException {
         var setting = source.find(SUPER_DIGEST);
-        String digest = source.text(SUPER_DIGEST, "");
-        if (!digest.isEmpty() && !digest.startsWith(SUPER)) {
-            throw SettingSource.wrong(setting.orElseThrow(), "expected super: and the base64 digest of super:password");
-        }
-        if (!digest.isEmpty() && !isDigest(digest.substring(SUPER.length()), algorithm)) {
+        String digest = source.text(SUPER_DIGEST);
+        int colon = digest.indexOf(':');
+        if (!digest.isEmpty() && (colon < 0 || !isDigest(digest.substring(colon + 1), algorithm))) {
             source.warn(
                     setting.orElseThrow(),
-                    "is not a digest, so the super user is disabled: expected super: followed by the output of:"
+                    "is not a digest, so the super user is disabled: expected a name, such as super, a colon and the output of:"
                             + " printf %s super:PASSWORD | openssl dgst -" + opensslNameOf(algorithm)
                             + " -binary | base64");
         }
@@ -137,7 +134,7 @@ public record AuthSettings(
     }
 
     private static String digestAlgorithm(SettingSource source) throws ConfigException {
-        String name = source.text(DIGEST_ALGORITHM, USUAL_DIGEST);
+        String name = source.text(DIGEST_ALGORITHM);
         try {
             return MessageDigest.getInstance(name).getAlgorithm();
         } catch (NoSuchAlgorithmException e) {
@@ -147,7 +144,7 @@ public record AuthSettings(
     }
 
     private static List<String> superUsers(SettingSource source) {
-        return source.withPrefix("superUser").values().stream()
+        return Stream.concat(source.find("superUser").stream(), source.withPrefix("superUser.").values().stream())
                 .map(SettingSource.Setting::plain)
                 .filter(user -> !user.isEmpty())
                 .toList();
@@ -169,9 +166,9 @@ public record AuthSettings(
     }
 
     private static List<String> enforcedSchemes(SettingSource source) throws ConfigException {
-        boolean isEnforced = source.flag("enforce.auth.enabled", false);
-        List<String> schemes = SettingValues.words(source.text("enforce.auth.schemes", ""));
-        if (source.flag("sessionRequireClientSASLAuth", false)) {
+        boolean isEnforced = source.flag("enforce.auth.enabled");
+        List<String> schemes = SettingValues.words(source.text("enforce.auth.schemes"));
+        if (source.flag("sessionRequireClientSASLAuth")) {
             return List.of("sasl");
         }
         if (!isEnforced) {

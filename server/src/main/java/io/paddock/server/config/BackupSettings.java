@@ -11,14 +11,12 @@ import java.nio.file.Path;
  */
 public record BackupSettings(Path folder, int intervalHours, int kept) {
     static final String INTERVAL = "paddock.backupIntervalHours";
-    private static final int INTERVAL_HOURS_MAX = 8760;
-    private static final int KEPT = 3;
 
     static BackupSettings from(SettingSource source, Path dataDir) throws ConfigException {
         return new BackupSettings(
                 source.path("paddock.backupDir", dataDir.resolve("backups")),
-                source.number(INTERVAL, 0, 0, INTERVAL_HOURS_MAX),
-                source.number("paddock.backupsKept", KEPT, 1, Integer.MAX_VALUE));
+                source.number(INTERVAL),
+                source.number("paddock.backupsKept"));
     }
 
     /** Returns whether backups are scheduled. */

@@ -24,20 +24,19 @@ public record ClientPortSettings(
 
     private static final String SECURE_PORT = "secureClientPort";
     private static final String UNIFICATION = "client.portUnification";
-    private static final int OUTBOX_BYTES_MAX = 64 << 20;
 
     static ClientPortSettings from(SettingSource source, ConfigEnvironment.TextFiles files, HostPort listen)
             throws ConfigException {
         HostPort secureListen = address(source, SECURE_PORT, "secureClientPortAddress");
-        boolean hasBothOnOnePort = source.flag(UNIFICATION, false);
+        boolean hasBothOnOnePort = source.flag(UNIFICATION);
         String unencrypted = hasBothOnOnePort ? UNIFICATION : "";
         String wanted = secureListen.isNone() ? unencrypted : SECURE_PORT;
         return new ClientPortSettings(
                 listen,
                 secureListen,
-                source.number("clientPortListenBacklog", -1, -1, Integer.MAX_VALUE),
-                source.number("paddock.eventLoopThreads", 0, 0, 1024),
-                (int) source.bytes("paddock.outboxBytesMax", OUTBOX_BYTES_MAX, 1 << 16, Integer.MAX_VALUE),
+                source.number("clientPortListenBacklog"),
+                source.number("paddock.eventLoopThreads", 0),
+                (int) source.longNumber("paddock.outboxBytesMax"),
                 hasBothOnOnePort,
                 TlsSettings.ofClients(source, files, wanted));
     }
@@ -52,7 +51,7 @@ public record ClientPortSettings(
         if (!isPortGiven && host.isPresent()) {
             throw SettingSource.wrong(host.get(), "expected " + portKey + " to be set as well");
         }
-        int port = source.number(portKey, 0, 0, HostPort.PORT_MAX);
-        return isPortGiven ? new HostPort(source.text(hostKey, HostPort.ANY_HOST), port) : HostPort.NONE;
+        int port = source.number(portKey, 0);
+        return isPortGiven ? new HostPort(source.text(hostKey), port) : HostPort.NONE;
     }
 }

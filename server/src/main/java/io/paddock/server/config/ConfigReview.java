@@ -98,7 +98,7 @@ final class ConfigReview {
         if (schemes.isEmpty() || schemes.stream().anyMatch(this::canBeProven)) {
             return;
         }
-        if (source.flag(SASL_REQUIRED, false)) {
+        if (source.flag(SASL_REQUIRED)) {
             throw SettingSource.wrong(
                     source.find(SASL_REQUIRED).orElseThrow(),
                     "no client could log in: expected a JAAS file that names the users"

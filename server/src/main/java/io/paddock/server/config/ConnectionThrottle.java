@@ -31,17 +31,17 @@ public record ConnectionThrottle(
 
     static ConnectionThrottle from(SettingSource source) throws ConfigException {
         return new ConnectionThrottle(
-                source.number(PREFIX + "tokens", 0, 0, Integer.MAX_VALUE),
-                source.number(PREFIX + "fill_time", 1, 1, Integer.MAX_VALUE),
-                source.number(PREFIX + "fill_count", 1, 0, Integer.MAX_VALUE),
-                source.number(PREFIX + "freeze_time", -1, -1, Integer.MAX_VALUE),
-                source.fraction(PREFIX + "drop_increase", 0.02),
-                source.fraction(PREFIX + "drop_decrease", 0.002),
-                source.fraction(PREFIX + "decrease_ratio", 0),
-                source.flag(PREFIX + "weight_enabled", false),
-                source.number(PREFIX + "global_session_weight", 3, 1, Integer.MAX_VALUE),
-                source.number(PREFIX + "local_session_weight", 1, 1, Integer.MAX_VALUE),
-                source.number(PREFIX + "renew_session_weight", 2, 1, Integer.MAX_VALUE));
+                source.number(PREFIX + "tokens"),
+                source.number(PREFIX + "fill_time"),
+                source.number(PREFIX + "fill_count"),
+                source.number(PREFIX + "freeze_time"),
+                source.fraction(PREFIX + "drop_increase"),
+                source.fraction(PREFIX + "drop_decrease"),
+                source.fraction(PREFIX + "decrease_ratio"),
+                source.flag(PREFIX + "weight_enabled"),
+                source.number(PREFIX + "global_session_weight"),
+                source.number(PREFIX + "local_session_weight"),
+                source.number(PREFIX + "renew_session_weight"));
     }
 
     /** Returns whether connections are throttled. */

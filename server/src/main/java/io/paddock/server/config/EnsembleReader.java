@@ -17,10 +17,6 @@ import java.util.Optional;
 final class EnsembleReader {
     private static final String SERVER_PREFIX = "server.";
     private static final String START_ALONE = "paddock.startAlone";
-    private static final List<String> ROLES = List.of("participant", "observer");
-    private static final int TICK_TIME_MS = 3000;
-    private static final int INIT_LIMIT_TICKS = 10;
-    private static final int SYNC_LIMIT_TICKS = 5;
 
     private final SettingSource source;
     private final ConfigEnvironment environment;
@@ -44,29 +40,40 @@ final class EnsembleReader {
         }
         Optional<Integer> number = myid.number();
         EnsembleSettings settings = new EnsembleSettings(
-                source.literal("paddock.clusterName", "paddock"),
+                source.text("paddock.clusterName"),
                 number.orElse(members.size() == 1 ? members.get(0).id() : EnsembleSettings.NO_ID),
                 members,
-                source.number("tickTime", TICK_TIME_MS, 1, Integer.MAX_VALUE),
-                source.number("initLimit", INIT_LIMIT_TICKS, 1, Integer.MAX_VALUE),
-                source.number("syncLimit", SYNC_LIMIT_TICKS, 1, Integer.MAX_VALUE),
-                source.flag(START_ALONE, false),
-                source.flag("paddock.finalizeUpgrades", false),
-                source.flag("standaloneEnabled", true),
-                source.flag("reconfigEnabled", false),
-                source.flag("readonlymode.enabled", false),
-                source.flag("quorumListenOnAllIPs", false),
+                source.number("tickTime"),
+                source.number("initLimit"),
+                source.number("syncLimit"),
+                source.flag(START_ALONE),
+                source.flag("paddock.finalizeUpgrades"),
+                source.flag("standaloneEnabled"),
+                source.flag("reconfigEnabled"),
+                source.flag("readonlymode.enabled"),
+                source.flag("quorumListenOnAllIPs"),
                 dynamicFile.isPresent() ? new MemberFile(source.path(dynamicFile.get()), true) : ownFile(),
-                source.flag("paddock.newEnsembleNeedsAll", false),
-                source.number("paddock.stopWaitSeconds", 0, 0, Integer.MAX_VALUE));
+                source.flag("paddock.newEnsembleNeedsAll"),
+                source.number("paddock.stopWaitSeconds"));
         check(settings, number.isPresent());
         return settings;
     }
 
     private MemberFile ownFile() {
-        boolean hasProperty = source.withPrefix(SERVER_PREFIX).values().stream()
+        boolean hasProperty = memberLines(source).values().stream()
                 .anyMatch(line -> line.origin().startsWith("-D"));
         return hasProperty ? MemberFile.NONE : new MemberFile(Path.of(source.file()), false);
+    }
+
+    /** Leaves out settings of clients, such as {@code server.principal}. */
+    private static Map<String, Setting> memberLines(SettingSource source) {
+        Map<String, Setting> lines = source.withPrefix(SERVER_PREFIX);
+        lines.entrySet()
+                .removeIf(
+                        line -> SettingTable.get(SERVER_PREFIX + line.getKey()).isIgnored()
+                                || (line.getValue().origin().startsWith("-D")
+                                        && !line.getKey().matches("\\d+")));
+        return lines;
     }
 
     static List<EnsembleMember> members(SettingSource source) throws ConfigException {
@@ -78,7 +85,7 @@ final class EnsembleReader {
         }
         List<EnsembleMember> members = new ArrayList<>();
         Map<Integer, Setting> lines = new HashMap<>();
-        for (Map.Entry<String, Setting> line : source.withPrefix(SERVER_PREFIX).entrySet()) {
+        for (Map.Entry<String, Setting> line : memberLines(source).entrySet()) {
             EnsembleMember member = member(line.getKey(), line.getValue());
             members.add(member);
             lines.put(member.id(), line.getValue());
@@ -130,7 +137,7 @@ final class EnsembleReader {
                 .read(path)
                 .orElseThrow(() -> SettingSource.wrong(setting, "expected the name of a file that exists"));
         String file = path.toString();
-        SettingSource dynamic = new SettingSource(file, SettingLines.read(file, text), Map.of(), environment.files());
+        SettingSource dynamic = new SettingSource(file, SettingLines.read(file, text));
         List<EnsembleMember> members = members(dynamic);
         dynamic.find("version");
         for (Setting stray : dynamic.unknown()) {
@@ -159,7 +166,7 @@ final class EnsembleReader {
         }
         if (settings.isStandalone()) {
             // ZooKeeper 3.9.5 accepts this setting too, and ignores it.
-            source.choice("peerType", "", ROLES);
+            source.value("peerType");
             return;
         }
         if (settings.startsAlone()) {
@@ -179,7 +186,7 @@ final class EnsembleReader {
     }
 
     private void checkRole(EnsembleMember self) throws ConfigException {
-        String role = source.choice("peerType", self.role().text(), ROLES);
+        String role = source.value("peerType", self.role().text());
         if (!role.equals(self.role().text())) {
             source.warn(
                     source.find("peerType").orElseThrow(),

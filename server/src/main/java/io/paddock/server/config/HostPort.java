@@ -58,7 +58,7 @@ public record HostPort(String host, int port) {
     }
 
     /** Returns whether only this machine can connect to the address. */
-    boolean isLoopback() {
+    public boolean isLoopback() {
         return host.equalsIgnoreCase("localhost") || host.startsWith("127.") || host.equals("::1");
     }
 

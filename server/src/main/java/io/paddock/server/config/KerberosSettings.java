@@ -11,8 +11,8 @@ public record KerberosSettings(String rules, boolean removesHost, boolean remove
 
     static KerberosSettings from(SettingSource source) throws ConfigException {
         return new KerberosSettings(
-                source.literal("security.auth_to_local", "DEFAULT"),
-                source.flag("kerberos.removeHostFromPrincipal", false),
-                source.flag("kerberos.removeRealmFromPrincipal", false));
+                source.text("security.auth_to_local"),
+                source.flag("kerberos.removeHostFromPrincipal"),
+                source.flag("kerberos.removeRealmFromPrincipal"));
     }
 }

@@ -1,7 +1,6 @@
 package io.paddock.server.config;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -26,8 +25,6 @@ public record KeyStoreSettings(Path file, String password, Path passwordFile, Ty
     /** No file. */
     public static final KeyStoreSettings NONE = new KeyStoreSettings(Path.of(""), "", Path.of(""), Type.PKCS12);
 
-    private static final List<String> TYPES = List.of("JKS", "PKCS12", "PEM");
-
     /** Returns whether there is no file. */
     public boolean isNone() {
         return file.toString().isEmpty();
@@ -44,7 +41,7 @@ public record KeyStoreSettings(Path file, String password, Path passwordFile, Ty
         Path file = source.path(prefix + "location", Path.of(""));
         Path passwordFile = source.path(prefix + "passwordPath", Path.of(""));
         String password = password(source, files, prefix);
-        String type = source.choice(prefix + "type", "", TYPES);
+        String type = source.value(prefix + "type");
         if (file.toString().isEmpty()) {
             return NONE;
         }
@@ -63,7 +60,7 @@ public record KeyStoreSettings(Path file, String password, Path passwordFile, Ty
 
     private static String password(SettingSource source, ConfigEnvironment.TextFiles files, String prefix)
             throws ConfigException {
-        String given = source.literal(prefix + "password", "");
+        String given = source.text(prefix + "password");
         Path path = source.path(prefix + "passwordPath", Path.of(""));
         if (path.toString().isEmpty()) {
             return given;

@@ -25,15 +25,6 @@ public record LimitSettings(
     /** ZooKeeper's default, one byte less than a MiB. */
     public static final int FRAME_BYTES_MAX = 0xfffff;
 
-    /**
-     * The highest value for {@code jute.maxbuffer}, because a request must fit into a log entry, which is sent as one
-     * message.
-     */
-    public static final int FRAME_BYTES_LARGEST = 128 << 20;
-
-    /** Higher than ZooKeeper's 1000, which would keep the log entries small when many clients write. */
-    private static final int OUTSTANDING_MAX = 20_000;
-
     private static final int UNBOUNDED = 0;
 
     private static final int HEAP_PARTS = 8;
@@ -54,21 +45,19 @@ public record LimitSettings(
 
     private static LimitSettings read(SettingSource source, long heapBytesMax) throws ConfigException {
         return new LimitSettings(
-                connections(source, "maxClientCnxns", 60),
-                connections(source, "maxCnxns", UNBOUNDED),
-                source.number("jute.maxbuffer", FRAME_BYTES_MAX, 1024, FRAME_BYTES_LARGEST),
-                source.number("globalOutstandingLimit", OUTSTANDING_MAX, 1, Integer.MAX_VALUE),
-                source.number("largeRequestMaxBytes", 100 << 20, 1, Integer.MAX_VALUE),
-                source.number("largeRequestThreshold", -1, -1, Integer.MAX_VALUE),
-                source.bytes(
+                connections(source, "maxClientCnxns"),
+                connections(source, "maxCnxns"),
+                source.number("jute.maxbuffer"),
+                source.number("globalOutstandingLimit"),
+                source.number("largeRequestMaxBytes"),
+                source.number("largeRequestThreshold"),
+                source.longNumber(
                         "paddock.clientBytesMax",
-                        Math.max(CLIENT_BYTES_MIN, heapBytesMax / HEAP_PARTS * CLIENT_PARTS),
-                        CLIENT_BYTES_MIN,
-                        Long.MAX_VALUE));
+                        Math.max(CLIENT_BYTES_MIN, heapBytesMax / HEAP_PARTS * CLIENT_PARTS)));
     }
 
     /** Like ZooKeeper, treats a negative number as no limit. */
-    private static int connections(SettingSource source, String key, int fallback) throws ConfigException {
-        return Math.max(UNBOUNDED, source.number(key, fallback, -1, Integer.MAX_VALUE));
+    private static int connections(SettingSource source, String key) throws ConfigException {
+        return Math.max(UNBOUNDED, source.number(key));
     }
 }

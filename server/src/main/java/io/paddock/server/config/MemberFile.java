@@ -4,8 +4,6 @@ import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * The file with the {@code server.N} lines, which may change while the server runs.
@@ -29,7 +27,6 @@ public record MemberFile(Path path, boolean isDynamic) {
      */
     public List<EnsembleMember> membersIn(String text) throws ConfigException {
         String name = path.toString();
-        return EnsembleReader.members(
-                new SettingSource(name, SettingLines.read(name, text), Map.of(), other -> Optional.empty()));
+        return EnsembleReader.members(new SettingSource(name, SettingLines.read(name, text)));
     }
 }

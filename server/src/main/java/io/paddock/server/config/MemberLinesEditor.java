@@ -6,7 +6,6 @@ import io.paddock.textfile.TextFile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -31,8 +30,7 @@ public final class MemberLinesEditor {
         List<EnsembleMember> added = new ArrayList<>(members);
         int end = lines.size();
         for (SettingLines.Line line : SettingLines.read(name, TextFile.decodeLeniently(content))) {
-            for (EnsembleMember old : EnsembleReader.members(
-                    new SettingSource(name, List.of(line), Map.of(), other -> Optional.empty()))) {
+            for (EnsembleMember old : EnsembleReader.members(new SettingSource(name, List.of(line)))) {
                 end = line.number();
                 while (end < lines.size()
                         && CONTINUED.matcher(lines.get(end - 1)).find()) {

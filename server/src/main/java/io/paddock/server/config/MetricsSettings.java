@@ -19,24 +19,21 @@ public record MetricsSettings(HostPort listen, boolean includesJvm, TlsSettings 
             "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider",
             "org.apache.zookeeper.metrics.impl.NullMetricsProvider");
 
-    private static final int USUAL_PORT = 7000;
-
     static MetricsSettings from(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {
-        String provider = source.text(CLASS, "");
-        if (!provider.isEmpty() && !provider.equals(PROMETHEUS) && !SILENT.contains(provider)) {
+        String provider = source.text(CLASS);
+        if (!provider.equals(PROMETHEUS) && !SILENT.contains(provider)) {
             source.warn(
                     source.find(CLASS).orElseThrow(),
                     "has no effect: metrics are exported to Prometheus, with " + PROMETHEUS
                             + ", and by the four-letter command mntr");
         }
-        HostPort place = new HostPort(
-                source.text("metricsProvider.httpHost", HostPort.ANY_HOST),
-                source.number("metricsProvider.httpPort", USUAL_PORT, 0, HostPort.PORT_MAX));
+        HostPort place =
+                new HostPort(source.text("metricsProvider.httpHost"), source.number("metricsProvider.httpPort"));
         boolean isWanted = provider.equals(PROMETHEUS);
         return new MetricsSettings(
                 isWanted ? place : HostPort.NONE,
-                source.flag("metricsProvider.exportJvmInfo", true),
-                isWanted && source.flag(AdminServerSettings.CLIENT_AUTH, false)
+                source.flag("metricsProvider.exportJvmInfo"),
+                isWanted && source.flag(AdminServerSettings.CLIENT_AUTH)
                         ? TlsSettings.ofOperators(source, files, AdminServerSettings.CLIENT_AUTH, true)
                         : TlsSettings.NONE);
     }

@@ -40,8 +40,8 @@ public record OperatorSettings(List<AclEntry> listed, boolean allowsSnapshots, b
         Optional<Setting> setting = source.find(OPERATORS);
         return new OperatorSettings(
                 setting.isPresent() ? listed(setting.get(), digestAlgorithm) : List.of(),
-                source.flag("admin.snapshot.enabled", true),
-                source.flag("admin.restore.enabled", true));
+                source.flag("admin.snapshot.enabled"),
+                source.flag("admin.restore.enabled"));
     }
 
     /** An empty value is refused: a template whose variable is not set must not widen the rights. */

@@ -30,12 +30,12 @@ public record PeerAuthSettings(
 
     static PeerAuthSettings from(SettingSource source) throws ConfigException {
         PeerAuthSettings settings = new PeerAuthSettings(
-                source.flag(ENABLED, false),
-                source.flag(OFFERED, false),
-                source.flag(REQUIRED, false),
-                source.text("quorum.auth.learner.saslLoginContext", "QuorumLearner"),
-                source.text("quorum.auth.server.saslLoginContext", "QuorumServer"),
-                source.text(PRINCIPAL, "zkquorum/localhost"));
+                source.flag(ENABLED),
+                source.flag(OFFERED),
+                source.flag(REQUIRED),
+                source.text("quorum.auth.learner.saslLoginContext"),
+                source.text("quorum.auth.server.saslLoginContext"),
+                source.text(PRINCIPAL));
         if (settings.isOffered() && !settings.isEnabled()) {
             throw needs(source, OFFERED, ENABLED);
         }
@@ -45,7 +45,8 @@ public record PeerAuthSettings(
         if (settings.isRequired() && !settings.isOffered()) {
             throw needs(source, REQUIRED, OFFERED);
         }
-        if (!PRINCIPAL_FORM.matcher(settings.servicePrincipal()).matches()) {
+        if (settings.isEnabled()
+                && !PRINCIPAL_FORM.matcher(settings.servicePrincipal()).matches()) {
             throw SettingSource.wrong(source.find(PRINCIPAL).orElseThrow(), "expected name/host or name/_HOST");
         }
         return settings;

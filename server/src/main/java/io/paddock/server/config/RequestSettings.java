@@ -19,11 +19,11 @@ public record RequestSettings(
         boolean keeperExtensions) {
     static RequestSettings from(SettingSource source) throws ConfigException {
         return new RequestSettings(
-                source.flag("paddock.linearizableReads", false),
-                (int) source.bytes("paddock.batchBytesMax", 512 << 10, 1 << 10, 4 << 20),
-                source.number("paddock.batchesInFlightMax", 8, 1, 1024),
-                source.number("paddock.leaderPriority", 0, 0, 1000),
-                source.longNumber("fsync.warningthresholdms", 1000, Long.MIN_VALUE),
-                source.flag("paddock.keeperExtensions", false));
+                source.flag("paddock.linearizableReads"),
+                (int) source.longNumber("paddock.batchBytesMax"),
+                source.number("paddock.batchesInFlightMax"),
+                source.number("paddock.leaderPriority"),
+                source.longNumber("fsync.warningthresholdms"),
+                source.flag("paddock.keeperExtensions"));
     }
 }

@@ -19,12 +19,12 @@ public record RequestThrottle(
         int operationWaitMs) {
     static RequestThrottle from(SettingSource source) throws ConfigException {
         return new RequestThrottle(
-                source.number("request_throttle_max_requests", 0, 0, Integer.MAX_VALUE),
-                source.number("request_throttle_stall_time", 100, 1, Integer.MAX_VALUE),
-                source.flag("request_throttle_drop_stale", true),
-                source.flag("request_stale_latency_check", false),
-                source.flag("request_stale_connection_check", true),
-                source.number("throttled_op_wait_time", 0, 0, Integer.MAX_VALUE));
+                source.number("request_throttle_max_requests"),
+                source.number("request_throttle_stall_time"),
+                source.flag("request_throttle_drop_stale"),
+                source.flag("request_stale_latency_check"),
+                source.flag("request_stale_connection_check"),
+                source.number("throttled_op_wait_time"));
     }
 
     /** Whether requests are throttled at all. */

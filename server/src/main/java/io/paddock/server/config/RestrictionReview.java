@@ -59,13 +59,13 @@ final class RestrictionReview {
 
     private void checkUnsupported() throws ConfigException {
         for (String name : List.of("ssl.clientHostnameVerification", "ssl.quorum.clientHostnameVerification")) {
-            refuseIf(source.flag(name, false), name, UNSUPPORTED);
+            refuseIf(source.flag(name), name, UNSUPPORTED);
         }
         // Behind a proxy, all callers would have the proxy's address in ACLs.
         String forwarded = "IPAuthenticationProvider.usexforwardedfor";
         AdminServerSettings admin = config.admin().server();
         if (admin.servesApi() && !admin.listen().isNone()) {
-            refuseIf(source.flag(forwarded, false), forwarded, "the HTTP API does not support it: expected false");
+            refuseIf(source.flag(forwarded), forwarded, "the HTTP API does not support it: expected false");
         }
         if (!config.admin().metrics().listen().isNone()) {
             checkMetrics();

@@ -21,6 +21,7 @@ import java.util.List;
  * @param peerTls what servers speak to each other, {@link TlsSettings#NONE} for plain text
  * @param peerAuth how servers authenticate to each other by SASL
  * @param admin what operators may ask
+ * @param effective the same values by their names, for comparing them with ZooKeeper's
  */
 public record ServerConfig(
         ClientPortSettings clientPort,
@@ -38,7 +39,8 @@ public record ServerConfig(
         OperatorSettings operators,
         TlsSettings peerTls,
         PeerAuthSettings peerAuth,
-        AdminSettings admin) {
+        AdminSettings admin,
+        EffectiveSettings effective) {
 
     /** Returns these settings with other {@code server.N} lines. */
     public ServerConfig withMembers(List<EnsembleMember> lines) {
@@ -58,6 +60,7 @@ public record ServerConfig(
                 operators,
                 peerTls,
                 peerAuth,
-                admin);
+                admin,
+                effective);
     }
 }

@@ -12,12 +12,11 @@ import java.util.Optional;
 public record SessionSettings(int timeoutMinMs, int timeoutMaxMs, int handshakeTimeoutMs) {
     private static final int TICKS_MIN = 2;
     private static final int TICKS_MAX = 20;
-    private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
     private static final int UNSET = -1;
 
     static SessionSettings from(SettingSource source, int tickTimeMs) throws ConfigException {
-        int min = source.number("minSessionTimeout", UNSET, UNSET, Integer.MAX_VALUE);
-        int max = source.number("maxSessionTimeout", UNSET, UNSET, Integer.MAX_VALUE);
+        int min = source.number("minSessionTimeout");
+        int max = source.number("maxSessionTimeout");
         int timeoutMin = min == UNSET ? ticks(TICKS_MIN, tickTimeMs) : min;
         int timeoutMax = max == UNSET ? ticks(TICKS_MAX, tickTimeMs) : max;
         if (timeoutMin > timeoutMax) {
@@ -28,7 +27,7 @@ public record SessionSettings(int timeoutMinMs, int timeoutMaxMs, int handshakeT
                     "expected minSessionTimeout (" + timeoutMin + ") to be at most maxSessionTimeout (" + timeoutMax
                             + ")");
         }
-        int handshake = source.number("nio.sessionlessCnxnTimeout", HANDSHAKE_TIMEOUT_MS, 1, Integer.MAX_VALUE);
+        int handshake = source.number("nio.sessionlessCnxnTimeout");
         return new SessionSettings(timeoutMin, timeoutMax, handshake);
     }
 

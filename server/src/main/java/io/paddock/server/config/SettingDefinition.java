@@ -38,7 +38,7 @@ public record SettingDefinition(
         NOWHERE
     }
 
-    /** What is special about a setting. */
+    /** A peculiarity of a setting. */
     public enum Trait {
         /** It decides who has access, and any change may widen that. */
         ACCESS,
@@ -56,7 +56,7 @@ public record SettingDefinition(
         TOLERANT,
         /** ZooKeeper removes blanks around the system property. */
         TRIMMED,
-        /** What ZooKeeper makes of an empty value. */
+        /** ZooKeeper's value for an empty string. */
         EMPTY,
         /** ZooKeeper's default, if it differs. */
         DEFAULT,

@@ -1,12 +1,14 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.SettingDefinition.Place;
+import io.paddock.server.config.SettingDefinition.Trait;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,7 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Returns settings by name from the file and the system properties, with their origin for messages. It records which
+ * Returns settings by name from the file and the system properties, with their origin for messages. Syntax, range and
+ * default come from the {@link SettingTable}. It records which
  * names are requested, and {@link #notices} reports the others. Not thread-safe.
  *
  * <p>As in ZooKeeper, a line in the file takes precedence over a system property. In the file, {@code zookeeper.x}
@@ -36,13 +39,6 @@ final class SettingSource {
     static final String ZOOKEEPER_PREFIX = "zookeeper.";
     static final String PADDOCK_PREFIX = "paddock.";
 
-    private static final Set<String> BARE_PROPERTIES = Set.of(
-            "jute.maxbuffer",
-            "readonlymode.enabled",
-            "znode.container.checkIntervalMs",
-            "znode.container.maxPerMinute",
-            "znode.container.maxNeverUsedIntervalMs");
-
     private final String file;
     private final ConfigEnvironment.TextFiles files;
     private final TreeMap<String, Setting> settings = new TreeMap<>();
@@ -52,22 +48,36 @@ final class SettingSource {
     /** Accepted names with another spelling. */
     private final Set<String> understood = new TreeSet<>();
 
-    private final List<Notice> notices = new ArrayList<>();
+    private final Set<Notice> notices = new LinkedHashSet<>();
+    private final ZooKeeperSettings zooKeeper;
+
+    /** Reads a file that lists only members. */
+    SettingSource(String file, List<SettingLines.Line> lines) {
+        this(
+                file,
+                lines,
+                Map.of(),
+                path -> Optional.empty(),
+                ZooKeeperSettings.of("", Map.of(), ZooKeeperVersion.REFERENCE));
+    }
 
     /**
      * @param file the name of the file, or empty if there is none
      *
      * @param files checks whether a path exists
+     * @param zooKeeper ZooKeeper's reading of the same file and properties
      */
     SettingSource(
             String file,
             List<SettingLines.Line> lines,
             Map<String, String> systemProperties,
-            ConfigEnvironment.TextFiles files) {
+            ConfigEnvironment.TextFiles files,
+            ZooKeeperSettings zooKeeper) {
+        this.zooKeeper = zooKeeper;
         this.file = file;
         this.files = files;
         systemProperties.forEach((name, value) -> {
-            if (name.startsWith(PADDOCK_PREFIX) || BARE_PROPERTIES.contains(name)) {
+            if (name.startsWith(PADDOCK_PREFIX) || isReadBare(name)) {
                 settings.put(name, new Setting(name, SettingValues.strip(value), "-D" + name));
             }
         });
@@ -94,13 +104,34 @@ final class SettingSource {
         }
     }
 
-    private static String bareName(String name) {
+    private static boolean isReadBare(String name) {
+        return SettingTable.find(name)
+                .filter(row -> row.place() == Place.BARE || row.place() == Place.ANYWHERE)
+                .isPresent();
+    }
+
+    static String bareName(String name) {
         return name.startsWith(ZOOKEEPER_PREFIX) ? name.substring(ZOOKEEPER_PREFIX.length()) : name;
     }
 
     /** Returns the name of the file, or an empty text. */
     String file() {
         return file;
+    }
+
+    ZooKeeperSettings zooKeeper() {
+        return zooKeeper;
+    }
+
+    /** Returns the settings that are set for a row of the table, by their correct names. */
+    Map<String, Setting> given(SettingDefinition row) {
+        Map<String, Setting> given = new TreeMap<>();
+        if (row.isFamily()) {
+            withPrefix(row.name()).forEach((rest, setting) -> given.put(row.name() + rest, setting));
+        } else {
+            find(row.name()).ifPresent(setting -> given.put(row.name(), setting));
+        }
+        return given;
     }
 
     /** Returns the setting with this name, if it is set. */
@@ -154,14 +185,17 @@ final class SettingSource {
         throw new ConfigException(file + ": " + key + " is not set" + close);
     }
 
-    /** Returns a text that cannot contain a comment or quotes. */
-    String text(String key, String fallback) {
-        return find(key).map(Setting::plain).filter(value -> !value.isEmpty()).orElse(fallback);
+    /** Returns a string, or the default if it is empty. */
+    String text(String key) {
+        return text(key, SettingTable.get(key).defaultValue());
     }
 
-    /** Returns a text in which every character counts, such as a password. */
-    String literal(String key, String fallback) {
-        return find(key).map(Setting::value).filter(value -> !value.isEmpty()).orElse(fallback);
+    String text(String key, String fallback) {
+        boolean isLiteral = SettingTable.get(key).type().kind() == SettingType.Kind.LITERAL;
+        return find(key)
+                .map(isLiteral ? Setting::value : Setting::plain)
+                .filter(value -> !value.isEmpty())
+                .orElse(fallback);
     }
 
     Path path(String key, Path fallback) throws ConfigException {
@@ -198,96 +232,99 @@ final class SettingSource {
         }
     }
 
-    /** Returns an integer, which may be hexadecimal after {@code 0x}. */
-    int number(String key, int fallback, int min, int max) throws ConfigException {
-        Optional<Setting> setting = find(key);
-        return setting.isPresent() ? (int) parseNumber(setting.get(), min, max) : fallback;
+    int number(String key) throws ConfigException {
+        return Integer.parseInt(value(key));
     }
 
-    long longNumber(String key, long fallback, long min) throws ConfigException {
-        Optional<Setting> setting = find(key);
-        return setting.isPresent() ? parseNumber(setting.get(), min, Long.MAX_VALUE) : fallback;
+    int number(String key, int computedDefault) throws ConfigException {
+        return Integer.parseInt(value(key, Integer.toString(computedDefault)));
     }
 
-    private static long parseNumber(Setting setting, long min, long max) throws ConfigException {
-        String range = max == Long.MAX_VALUE ? "of at least " + min : "from " + min + " to " + max;
-        try {
-            String text = setting.plain();
-            boolean isHex = text.startsWith("0x") || text.startsWith("0X");
-            long value = isHex ? Long.parseLong(text.substring(2), 16) : Long.parseLong(text);
-            if (value >= min && value <= max) {
-                return value;
-            }
-        } catch (NumberFormatException e) {
-            throw wrong(setting, "expected a whole number " + range, e);
-        }
-        throw wrong(setting, "expected a whole number " + range);
+    long longNumber(String key) throws ConfigException {
+        return Long.parseLong(value(key));
     }
 
-    /** Returns a number of bytes: an integer, optionally followed by K, M or G for KiB, MiB or GiB. */
-    long bytes(String key, long fallback, long min, long max) throws ConfigException {
+    long longNumber(String key, long computedDefault) throws ConfigException {
+        return Long.parseLong(value(key, Long.toString(computedDefault)));
+    }
+
+    double fraction(String key) throws ConfigException {
+        return Double.parseDouble(value(key));
+    }
+
+    boolean flag(String key) throws ConfigException {
+        return Boolean.parseBoolean(value(key));
+    }
+
+    boolean flag(String key, boolean computedDefault) throws ConfigException {
+        return Boolean.parseBoolean(value(key, Boolean.toString(computedDefault)));
+    }
+
+    String value(String key, String computedDefault) throws ConfigException {
+        String value = value(key);
+        return value.isEmpty() ? computedDefault : value;
+    }
+
+    /** Returns the effective value in its canonical form, or an empty string if there is none. */
+    String value(String key) throws ConfigException {
+        SettingDefinition row = SettingTable.get(key);
         Optional<Setting> found = find(key);
         if (found.isEmpty()) {
-            return fallback;
+            return row.defaultValue();
         }
-        Setting setting = found.get();
-        String text = setting.plain().toUpperCase(Locale.ROOT);
-        int shift = text.endsWith("K") ? 10 : text.endsWith("M") ? 20 : text.endsWith("G") ? 30 : 0;
-        String digits = shift == 0 ? text : text.substring(0, text.length() - 1).trim();
-        String expected = "expected bytes from " + min + " to " + max + ", as a number with or without K, M or G";
-        try {
-            long value = Math.multiplyExact(Long.parseLong(digits), 1L << shift);
-            if (value >= min && value <= max) {
-                return value;
-            }
-        } catch (NumberFormatException | ArithmeticException e) {
-            throw wrong(setting, expected, e);
-        }
-        throw wrong(setting, expected);
-    }
-
-    double fraction(String key, double fallback) throws ConfigException {
-        Optional<Setting> found = find(key);
-        if (found.isEmpty()) {
-            return fallback;
-        }
-        Setting setting = found.get();
-        try {
-            double value = Double.parseDouble(setting.plain());
-            if (value >= 0 && value <= 1) {
-                return value;
-            }
-        } catch (NumberFormatException e) {
-            throw wrong(setting, "expected a number from 0 to 1", e);
-        }
-        throw wrong(setting, "expected a number from 0 to 1");
-    }
-
-    boolean flag(String key, boolean fallback) throws ConfigException {
-        Optional<Setting> found = find(key);
-        if (found.isEmpty()) {
-            return fallback;
-        }
-        return switch (found.get().plain().toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw wrong(found.get(), "expected true or false");
+        return switch (row.type().kind()) {
+            case TEXT, LITERAL -> text(key);
+            case PATH -> path(found.get()).toString();
+            case FLAG, NUMBER, LONG, BYTES, FRACTION, CHOICE, LIST -> checked(row, found.get());
         };
     }
 
-    /** Returns one of these words. The setting may have any case. */
-    String choice(String key, String fallback, List<String> words) throws ConfigException {
-        Optional<Setting> found = find(key);
-        if (found.isEmpty()) {
-            return fallback;
+    private String checked(SettingDefinition row, Setting setting) throws ConfigException {
+        Optional<String> valid = row.type().canonical(setting.plain()).filter(row.type()::isInRange);
+        if (valid.isPresent()) {
+            return row.has(Trait.POSITIVE) && Long.parseLong(valid.get()) <= 0 ? row.defaultValue() : valid.get();
         }
-        Setting setting = found.get();
-        for (String word : words) {
-            if (word.equalsIgnoreCase(setting.plain())) {
-                return word;
+        String expected = "expected " + row.type().expected();
+        String substitute = zooKeeper
+                .value(row.name())
+                .flatMap(new InvalidValue(row, setting.plain())::substitute)
+                .orElseThrow(() -> wrong(setting, expected));
+        add(Notice.warning(message(setting, expected) + "; the server uses "
+                + (substitute.isEmpty() ? "the default" : substitute)));
+        return substitute;
+    }
+
+    /**
+     * Returns the values of ZooKeeper's settings.
+     *
+     * @param derived the values that do not follow from the table alone
+     */
+    EffectiveSettings effective(Map<String, String> derived, Map<String, String> systemProperties) {
+        Map<String, String> values = new HashMap<>(derived);
+        Map<String, String> origins = new HashMap<>();
+        for (SettingDefinition row : SettingTable.all()) {
+            if (row.place() == Place.NOWHERE || row.isIgnored()) {
+                continue;
+            }
+            given(row).forEach((name, setting) -> {
+                values.computeIfAbsent(name, absent -> valueOrText(name, setting));
+                origins.put(name, setting.origin());
+            });
+            if (!row.isFamily()) {
+                values.putIfAbsent(row.name(), row.defaultValue());
             }
         }
-        throw wrong(setting, "expected one of " + String.join(", ", words));
+        return new EffectiveSettings(file, systemProperties, values, origins);
+    }
+
+    /** Leaves the refusal of an invalid value to the part of the server that uses it. Keeps the slashes of a path. */
+    private String valueOrText(String name, Setting setting) {
+        try {
+            boolean isPath = SettingTable.get(name).type().kind() == SettingType.Kind.PATH;
+            return isPath && path(setting).equals(toPath(setting, setting.value())) ? setting.value() : value(name);
+        } catch (ConfigException invalid) {
+            return setting.value();
+        }
     }
 
     void warn(Setting setting, String text) {

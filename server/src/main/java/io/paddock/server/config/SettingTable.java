@@ -40,7 +40,8 @@ public final class SettingTable {
     public static Optional<SettingDefinition> findInAnySpelling(String name) {
         String letters = Spelling.bare(name).replace(".", "");
         return BY_NAME.values().stream()
-                .filter(row -> !row.isFamily() && Spelling.bare(row.name()).replace(".", "").equals(letters))
+                .filter(row -> !row.isFamily()
+                        && Spelling.bare(row.name()).replace(".", "").equals(letters))
                 .findFirst();
     }
 

@@ -43,16 +43,19 @@ public record SettingType(Kind kind, String min, String max, List<String> words)
         Kind kind = Kind.valueOf(parts.get(0).toUpperCase(Locale.ROOT));
         int dots = column.indexOf("..");
         if (dots < 0) {
-            return new SettingType(kind, "", "", kind == Kind.FLAG ? List.of("true", "false") : parts.subList(1, parts.size()));
+            return new SettingType(
+                    kind, "", "", kind == Kind.FLAG ? List.of("true", "false") : parts.subList(1, parts.size()));
         }
-        return new SettingType(kind, column.substring(column.indexOf(' ') + 1, dots), column.substring(dots + 2), List.of());
+        return new SettingType(
+                kind, column.substring(column.indexOf(' ') + 1, dots), column.substring(dots + 2), List.of());
     }
 
     /** Returns a value in the form in which values are compared, or empty if its syntax is wrong. */
     Optional<String> canonical(String text) {
         try {
             return switch (kind) {
-                case FLAG, CHOICE -> words.stream().filter(text::equalsIgnoreCase).findFirst();
+                case FLAG, CHOICE ->
+                    words.stream().filter(text::equalsIgnoreCase).findFirst();
                 case NUMBER, LONG, BYTES -> Optional.of(Long.toString(wholeNumber(text)));
                 case FRACTION -> Optional.of(Double.toString(Double.parseDouble(text)));
                 case LIST -> Optional.of(String.join(",", SettingValues.words(text)));
@@ -69,7 +72,8 @@ public record SettingType(Kind kind, String min, String max, List<String> words)
         }
         int last = text.length() - 1;
         int power = kind == Kind.BYTES && last > 0 ? "KMG".indexOf(Character.toUpperCase(text.charAt(last))) + 1 : 0;
-        return Math.multiplyExact(Long.parseLong(power == 0 ? text : text.substring(0, last).trim()), 1L << (10 * power));
+        return Math.multiplyExact(
+                Long.parseLong(power == 0 ? text : text.substring(0, last).trim()), 1L << (10 * power));
     }
 
     boolean isInRange(String canonical) {

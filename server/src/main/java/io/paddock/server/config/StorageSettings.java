@@ -29,20 +29,17 @@ public record StorageSettings(
         List<String> skippedEntries,
         boolean allowsWipedServer) {
     private static final int HEAP_PARTS = 4;
-    private static final long CACHE_BYTES_MIN = 1L << 20;
-    private static final long SNAPSHOT_LOG_BYTES = 256L << 20;
-    private static final long DISK_RESERVE_BYTES_MAX = 1L << 60;
 
     static StorageSettings from(SettingSource source, Path dataDir, long heapBytesMax) throws ConfigException {
         return new StorageSettings(
                 dataDir,
                 source.path("dataLogDir", dataDir),
-                source.bytes("paddock.cacheBytesMax", heapBytesMax / HEAP_PARTS, CACHE_BYTES_MIN, Long.MAX_VALUE),
-                source.bytes("paddock.snapshotLogBytes", SNAPSHOT_LOG_BYTES, 1L << 20, Long.MAX_VALUE),
-                source.number("paddock.logEntriesKept", 20_000, 0, Integer.MAX_VALUE),
-                source.bytes("paddock.diskReserveBytes", -1, 0, DISK_RESERVE_BYTES_MAX),
+                source.longNumber("paddock.cacheBytesMax", heapBytesMax / HEAP_PARTS),
+                source.longNumber("paddock.snapshotLogBytes"),
+                source.number("paddock.logEntriesKept"),
+                source.longNumber("paddock.diskReserveBytes", -1),
                 skippedEntries(source),
-                source.flag("paddock.allowWipedServer", false));
+                source.flag("paddock.allowWipedServer"));
     }
 
     private static List<String> skippedEntries(SettingSource source) throws ConfigException {

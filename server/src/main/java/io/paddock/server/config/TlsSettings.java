@@ -91,19 +91,21 @@ public record TlsSettings(
     static TlsSettings ofClients(SettingSource source, ConfigEnvironment.TextFiles files, String wanted)
             throws ConfigException {
         var provider = source.find(CLIENTS + "authProvider");
-        if (provider.isPresent() && !provider.get().value().equals("x509")) {
+        if (provider.isPresent() && !source.text(CLIENTS + "authProvider").equals("x509")) {
             throw SettingSource.wrong(provider.get(), "expected x509, the only supported one,");
         }
-        TlsSettings settings = from(source, files, CLIENTS, "client.certReload");
-        return wanted.isEmpty() ? NONE : settings.orMissing(source, wanted, CLIENTS + "keyStore.location");
+        return wanted.isEmpty()
+                ? unused(source, files, CLIENTS, "client.certReload")
+                : from(source, files, CLIENTS, "client.certReload")
+                        .orMissing(source, wanted, CLIENTS + "keyStore.location");
     }
 
     /** Returns the settings for connections between servers. */
     static TlsSettings ofPeers(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {
-        TlsSettings settings = from(source, files, PEERS, "sslQuorumReloadCertFiles");
-        if (!source.flag("sslQuorum", false)) {
-            return NONE;
+        if (!source.flag("sslQuorum")) {
+            return unused(source, files, PEERS, "sslQuorumReloadCertFiles");
         }
+        TlsSettings settings = from(source, files, PEERS, "sslQuorumReloadCertFiles");
         if (settings.clientAuth() != ClientAuth.NEED) {
             throw SettingSource.wrong(
                     source.find(PEERS + "clientAuth").orElseThrow(),
@@ -141,6 +143,17 @@ public record TlsSettings(
                 peers.revocation);
     }
 
+    /** Without TLS, a mistake in its settings endangers nothing. */
+    private static TlsSettings unused(
+            SettingSource source, ConfigEnvironment.TextFiles files, String prefix, String follow) {
+        try {
+            from(source, files, prefix, follow);
+        } catch (ConfigException invalid) {
+            source.add(Notice.warning(invalid.getMessage() + "; no connection uses this setting"));
+        }
+        return NONE;
+    }
+
     private TlsSettings orMissing(SettingSource source, String wanted, String key) throws ConfigException {
         if (isNone()) {
             throw missing(source, wanted, key);
@@ -158,26 +171,26 @@ public record TlsSettings(
             throws ConfigException {
         for (String key : NOT_SUPPORTED) {
             var setting = source.find(prefix + key);
-            if (setting.isPresent() && !setting.get().value().equalsIgnoreCase("false")) {
+            if (setting.isPresent() && !source.text(prefix + key, "false").equalsIgnoreCase("false")) {
                 throw SettingSource.wrong(setting.get(), "is not supported: expected this setting to be absent");
             }
         }
-        String protocol = source.text(prefix + "protocol", "");
+        String protocol = source.text(prefix + "protocol");
         List<String> protocols = SettingValues.words(source.text(prefix + "enabledProtocols", protocol));
         return new TlsSettings(
                 KeyStoreSettings.from(source, files, prefix + "keyStore."),
                 KeyStoreSettings.from(source, files, prefix + "trustStore."),
-                protocols.isEmpty() ? PROTOCOLS : protocols,
-                SettingValues.words(source.text(prefix + "ciphersuites", "")),
-                ClientAuth.valueOf(source.choice(prefix + "clientAuth", "NEED", List.of("NEED", "WANT", "NONE"))),
-                source.flag(prefix + "hostnameVerification", true),
-                source.flag(follow, false),
+                protocols.isEmpty() || protocols.equals(List.of("TLS")) ? PROTOCOLS : protocols,
+                SettingValues.words(source.text(prefix + "ciphersuites")),
+                ClientAuth.valueOf(source.value(prefix + "clientAuth")),
+                source.flag(prefix + "hostnameVerification"),
+                source.flag(follow),
                 revocation(source, prefix));
     }
 
     private static Revocation revocation(SettingSource source, String prefix) throws ConfigException {
-        boolean asksLists = source.flag(prefix + "crl", false);
-        boolean asksResponder = source.flag(prefix + "ocsp", false);
+        boolean asksLists = source.flag(prefix + "crl");
+        boolean asksResponder = source.flag(prefix + "ocsp");
         if (asksResponder) {
             return Revocation.RESPONDER;
         }

@@ -17,10 +17,10 @@ public record ZnodeSettings(
         long containerNeverUsedMs) {
     static ZnodeSettings from(SettingSource source) throws ConfigException {
         return new ZnodeSettings(
-                source.flag("extendedTypesEnabled", false),
-                source.flag("enforceQuota", false),
-                source.number("znode.container.checkIntervalMs", 60_000, 1, Integer.MAX_VALUE),
-                source.number("znode.container.maxPerMinute", 10_000, 1, Integer.MAX_VALUE),
-                source.longNumber("znode.container.maxNeverUsedIntervalMs", 0, 0));
+                source.flag("extendedTypesEnabled"),
+                source.flag("enforceQuota"),
+                source.number("znode.container.checkIntervalMs"),
+                source.number("znode.container.maxPerMinute"),
+                source.longNumber("znode.container.maxNeverUsedIntervalMs"));
     }
 }

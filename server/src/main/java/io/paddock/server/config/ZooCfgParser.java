@@ -5,6 +5,7 @@ import io.paddock.server.process.Launcher;
 import io.paddock.server.process.StartReport;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -48,7 +49,14 @@ public final class ZooCfgParser {
 
     static ZooCfgParser of(String file, String text, ConfigEnvironment environment) throws ConfigException {
         List<SettingLines.Line> lines = SettingLines.read(file, text);
-        SettingSource source = new SettingSource(file, lines, environment.systemProperties(), environment.files());
+        return of(file, text, lines, environment);
+    }
+
+    private static ZooCfgParser of(
+            String file, String text, List<SettingLines.Line> lines, ConfigEnvironment environment) {
+        Map<String, String> properties = environment.systemProperties();
+        ZooKeeperSettings zooKeeper = ZooKeeperSettings.of(text, properties, ZooKeeperVersion.REFERENCE);
+        SettingSource source = new SettingSource(file, lines, properties, environment.files(), zooKeeper);
         return new ZooCfgParser(file, source, environment);
     }
 
@@ -63,8 +71,7 @@ public final class ZooCfgParser {
     }
 
     static ZooCfgParser of(ConfigEnvironment environment) {
-        SettingSource source = new SettingSource("", List.of(), environment.systemProperties(), environment.files());
-        return new ZooCfgParser("", source, environment);
+        return of("", "", List.of(), environment);
     }
 
     ParsedConfig parsed() throws ConfigException {
@@ -76,6 +83,7 @@ public final class ZooCfgParser {
         }
         AuthSettings auth =
                 AuthSettings.from(source, environment.systemProperties().getOrDefault(JAAS_FILE, ""));
+        AdminSettings admin = AdminSettings.from(source, environment);
         ServerConfig config = new ServerConfig(
                 clientPort,
                 ensemble,
@@ -92,7 +100,11 @@ public final class ZooCfgParser {
                 OperatorSettings.from(source, auth.digestAlgorithm()),
                 TlsSettings.ofPeers(source, environment.files()),
                 PeerAuthSettings.from(source),
-                AdminSettings.from(source, environment));
+                admin,
+                effective(auth, admin));
+        if (hasFile()) {
+            new SpellingReview(config, source, environment.files()).run();
+        }
         new ConfigReview(config, source).run();
         IgnoredSettings.note(source);
         LAUNCHER_PROPERTIES.forEach(source::find);
@@ -100,6 +112,18 @@ public final class ZooCfgParser {
         new RestrictionReview(config, source, environment.systemProperties()).run();
         new JmxReview(environment.systemProperties()).run();
         return new ParsedConfig(config, source.notices());
+    }
+
+    private EffectiveSettings effective(AuthSettings auth, AdminSettings admin) {
+        return source.effective(
+                Map.of(
+                        "skipACL",
+                        auth.skipsAcl() ? "yes" : "no",
+                        ZooKeeperSettings.ADMIN_SERVER,
+                        String.valueOf(!admin.server().listen().isNone()),
+                        ZooKeeperSettings.WHITELIST,
+                        String.join(",", admin.fourLetterWords())),
+                environment.systemProperties());
     }
 
     private ConfigException noClientPort() {
@@ -149,7 +173,7 @@ public final class ZooCfgParser {
                 ? ClientPortSettings.address(source, "clientPort", "clientPortAddress")
                 : new HostPort(
                         source.text("clientPortAddress", LOOPBACK),
-                        source.number("clientPort", ClientPortSettings.CLIENT_PORT, 0, HostPort.PORT_MAX));
+                        source.number("clientPort", ClientPortSettings.CLIENT_PORT));
         HostPort fromLine = ensemble.self().map(EnsembleMember::clientAddress).orElse(HostPort.NONE);
         if (fromLine.isNone()) {
             return fromKeys;

@@ -15,7 +15,8 @@ public final class ConfigFixture {
     private final Map<Path, String> files = new HashMap<>();
     private final Map<String, String> properties = new HashMap<>();
 
-    ConfigFixture file(String path, String text) {
+    /** Adds a file. */
+    public ConfigFixture file(String path, String text) {
         files.put(Path.of(path), text);
         return this;
     }

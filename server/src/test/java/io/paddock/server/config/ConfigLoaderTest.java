@@ -64,7 +64,11 @@ class ConfigLoaderTest {
 
         assertThat(asItIs.notices()).isEmpty();
         assertThat(uncommented.notices()).isEmpty();
-        assertThat(uncommented.config()).isEqualTo(asItIs.config());
+        assertThat(uncommented.config())
+                .usingRecursiveComparison()
+                .withEqualsForType(Path::equals, Path.class)
+                .ignoringFields("effective")
+                .isEqualTo(asItIs.config());
     }
 
     @Test

@@ -77,10 +77,8 @@ class OperatorSettingsTest {
 
     @ParameterizedTest
     @CsvSource({"commands", "/", "/commands/"})
-    void theCommandUrlBeginsWithASlashAndDoesNotEndWithOne(String path) {
-        assertThatThrownBy(() -> server("admin.commandURL=" + path))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith("conf/zoo.cfg:3: admin.commandURL: expected a path");
+    void theCommandUrlBeginsWithASlashAndDoesNotEndWithOne(String path) throws ConfigException {
+        assertThat(server("admin.commandURL=" + path).commandPath()).isEqualTo("/commands");
     }
 
     @Test

@@ -2,13 +2,17 @@ package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.config.SettingDefinition.Place;
+import io.paddock.server.config.SettingDefinition.Trait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -26,22 +30,31 @@ class SettingsPageTest {
 
             Settings are lines `name=value` in `zoo.cfg`. [The sample](../conf/zoo_sample.cfg) shows them by subject. Each can also be a Java system property, with `zookeeper.` in front unless it begins with `paddock.`: `SERVER_JVMFLAGS="-Dzookeeper.maxCnxns=1000"`. A line in the file wins.
 
-            At its start, a server logs unknown settings and those without effect. It exits if a value is invalid, or if a restriction of access would have no effect, and names the file, line and setting. [Install and run](install.md#environment-variables) lists the environment variables. This page is generated from the code.
+            At its start, a server logs unknown settings and those without effect. If a value is invalid and ZooKeeper would start with it, the server warns and names the value that it uses. It exits at other invalid values, or if a restriction of access would have no effect, and names the file, line and setting. [Install and run](install.md#environment-variables) lists the environment variables. This page is generated from the table by which the server reads its settings.
 
             ## Paddock's own settings
 
             Bytes may have the suffix K, M or G.
 
-            | setting | default | meaning |
-            |---|---|---|
+            | setting | default | values | meaning |
+            |---|---|---|---|
             """;
     private static final String ZOOKEEPERS = """
 
             ## ZooKeeper's settings
 
-            These are all settings that ZooKeeper 3.9.5 documents or reads.
+            The last column matters for a [migration](migrate.md): ZooKeeper reads some settings only from the file, and some only from a system property. It also ignores a line with `zookeeper.` in front or in another letter case, which Paddock accepts. The server warns if such a spelling widens access or moves data.
 
-            | setting | Paddock |
+            | setting | default | values | meaning | ZooKeeper reads it from |
+            |---|---|---|---|---|
+            """;
+    private static final String IGNORED = """
+
+            ## Settings without effect
+
+            The server accepts these settings of ZooKeeper, and logs that it ignores them.
+
+            | settings | reason |
             |---|---|
             """;
     private static final Pattern OWN = Pattern.compile("\"(paddock\\.\\w+)\"");
@@ -59,17 +72,15 @@ class SettingsPageTest {
      * @param key its name
      * @param value a value other than the default
      * @param needed other lines that it needs
-     * @param remark additional text for the page
      */
-    record Known(String key, String value, List<String> needed, String remark) {
+    record Known(String key, String value, List<String> needed) {
         static Known parse(String line) {
             String[] parts = line.split("\\|", -1);
             int equals = parts[0].indexOf('=');
             return new Known(
                     parts[0].substring(0, equals),
                     parts[0].substring(equals + 1),
-                    parts.length < 2 || parts[1].isEmpty() ? List.of() : List.of(parts[1].split(";", -1)),
-                    parts.length < 3 ? "" : parts[2]);
+                    parts.length < 2 || parts[1].isEmpty() ? List.of() : List.of(parts[1].split(";", -1)));
         }
 
         /** The configuration without it; what the setting itself replaces is left out. */
@@ -91,7 +102,7 @@ class SettingsPageTest {
         return read("zookeeper-settings.txt");
     }
 
-    /** All settings that ZooKeeper does not have. The remark is the default, the meaning follows. */
+    /** All settings that ZooKeeper does not have. */
     static List<Known> ownSettings() throws IOException {
         return read("paddock-settings.txt");
     }
@@ -124,6 +135,10 @@ class SettingsPageTest {
         inCode.remove("paddock.logFile");
 
         assertThat(ownSettings()).extracting(Known::key).containsExactlyElementsOf(inCode);
+        assertThat(SettingTable.all())
+                .filteredOn(row -> row.place() == Place.NOWHERE)
+                .extracting(SettingDefinition::name)
+                .containsExactlyElementsOf(inCode);
     }
 
     @ParameterizedTest
@@ -159,15 +174,21 @@ class SettingsPageTest {
     @Test
     void thePageMatchesTheCode() throws IOException {
         StringBuilder page = new StringBuilder(INTRODUCTION);
-        lines("paddock-settings.txt")
-                .map(line -> line.split("\\|", -1))
-                .forEach(parts -> page.append("| `")
-                        .append(parts[0], 0, parts[0].indexOf('='))
-                        .append("` | " + parts[2] + " | " + parts[3] + " |\n"));
-        page.append(ZOOKEEPERS);
-        for (Known known : settings()) {
-            page.append("| `" + known.key().replaceFirst("\\.1$", ".N") + "` | " + description(known) + " |\n");
+        StringBuilder zooKeepers = new StringBuilder(ZOOKEEPERS);
+        Map<String, List<String>> ignored = new LinkedHashMap<>();
+        for (SettingDefinition row : SettingTable.all()) {
+            if (row.isIgnored()) {
+                ignored.computeIfAbsent(row.ignoredBecause(), reason -> new ArrayList<>())
+                        .add("`" + row.name() + (row.isFamily() ? "*`" : "`")
+                                + (row.meaning().isEmpty() ? "" : " (" + row.meaning() + ")"));
+            } else if (row.place() == Place.NOWHERE) {
+                page.append(cells(row) + "\n");
+            } else {
+                zooKeepers.append(cells(row) + " " + place(row) + " |\n");
+            }
         }
+        page.append(zooKeepers).append(IGNORED);
+        ignored.forEach((reason, names) -> page.append("| " + String.join(", ", names) + " | " + reason + " |\n"));
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.writeString(PAGE, page);
         }
@@ -175,14 +196,51 @@ class SettingsPageTest {
         assertThat(PAGE).hasContent(page.toString());
     }
 
-    /** A refusal concerns the test's value, so the remark must document which values work. */
-    private static String description(Known known) {
+    private static String cells(SettingDefinition row) {
+        String fallback =
+                row.defaultText().isEmpty() ? "not set" : row.defaultText().replaceAll("^\\(|\\)$", "");
+        return "| `" + row.name() + (row.isFamily() ? "N" : "") + "` | " + fallback + " | " + values(row.type()) + " | "
+                + row.meaning() + " |";
+    }
+
+    private static String values(SettingType type) {
+        String range = type.max().isEmpty() ? type.min() + " or more" : type.min() + " to " + type.max();
+        return switch (type.kind()) {
+            case FLAG, CHOICE -> String.join(", ", type.words());
+            case NUMBER, LONG, BYTES -> type.min().isEmpty() ? "a whole number" : range;
+            case FRACTION, LIST, PATH, TEXT, LITERAL -> type.expected();
+        };
+    }
+
+    private static String place(SettingDefinition row) {
+        String place = switch (row.place()) {
+            case FILE -> "the file";
+            case BOTH -> "the file or `-Dzookeeper.NAME`";
+            case BARE -> "`-DNAME`";
+            case ANYWHERE -> "the file, `-Dzookeeper.NAME` or `-DNAME`";
+            case NOWHERE -> "nowhere";
+        };
+        return place
+                + row.trait(Trait.EXACT)
+                        .map(word -> "; only exactly `" + word + "` counts")
+                        .orElse("")
+                + row.trait(Trait.DEFAULT)
+                        .map(value -> "; its default is " + value)
+                        .orElse("");
+    }
+
+    @ParameterizedTest
+    @MethodSource("settings")
+    void theTableDocumentsWhetherASettingIsIgnoredOrRefused(Known known) {
+        SettingDefinition row = SettingTable.get(known.key());
+
         String verdict = verdict(known, fixture(), known.key() + "=" + known.value());
+
         if (verdict.startsWith("refused")) {
-            assertThat(known.remark()).as(known.key()).contains("refused");
-            return known.remark();
+            assertThat(row.meaning()).contains("refused");
+        } else {
+            assertThat(verdict).isEqualTo(row.isIgnored() ? "no effect: " + row.ignoredBecause() : "");
         }
-        return (verdict.isEmpty() ? "as ZooKeeper" : verdict) + (known.remark().isEmpty() ? "" : "; " + known.remark());
     }
 
     /** Returns an empty text if the setting is honoured, otherwise the reason why it is ignored or refused. */
@@ -191,6 +249,7 @@ class SettingsPageTest {
             return fixture.parse(text(known, line)).notices().stream()
                     .filter(notice ->
                             notice.text().contains(known.key()) || notice.text().contains("autopurge.*"))
+                    .filter(notice -> !notice.text().contains("although ZooKeeper reads"))
                     .map(notice -> noEffect(notice.text()))
                     .reduce("", (one, other) -> one + other);
         } catch (ConfigException refused) {

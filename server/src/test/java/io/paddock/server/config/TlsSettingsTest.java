@@ -96,7 +96,7 @@ class TlsSettingsTest {
                 "ssl.keyStore.passwordPath=/none|ssl.keyStore.passwordPath: expected the name of a file that exists but found '/none'"
             })
     void anUnsupportedValueIsRefusedWithFileLineAndKey(String line, String message) {
-        assertThatThrownBy(() -> fixture.parseMore(line))
+        assertThatThrownBy(() -> fixture.parseMore(line.startsWith("ssl.") ? line + "\nsecureClientPort=2281" : line))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("conf/zoo.cfg:3: " + message);
     }

@@ -232,8 +232,9 @@ class ZooCfgParserTest {
 
         for (ParsedConfig parsed : List.of(plain, prefixed, property)) {
             assertThat(reading.apply(parsed.config())).isEqualTo(expected);
-            assertThat(parsed.notices()).isEmpty();
+            assertThat(parsed.notices()).allMatch(notice -> notice.text().contains("although ZooKeeper reads"));
         }
+        assertThat(plain.notices()).isEmpty();
     }
 
     @ParameterizedTest
@@ -334,7 +335,7 @@ class ZooCfgParserTest {
                 "tickTime=abc|conf/zoo.cfg:3: tickTime: expected a whole number from 1 to 2147483647 but found 'abc'",
                 "tickTime=0|conf/zoo.cfg:3: tickTime: expected a whole number from 1 to 2147483647 but found '0'",
                 "syncLimit=|conf/zoo.cfg:3: syncLimit: expected a whole number from 1 to 2147483647 but found ''",
-                "maxCnxns=99999999999|conf/zoo.cfg:3: maxCnxns: expected a whole number from -1 to 2147483647 but found '99999999999'",
+                "minSessionTimeout=99999999999|conf/zoo.cfg:3: minSessionTimeout: expected a whole number from -1 to 2147483647 but found '99999999999'",
                 "secureClientPort=70000|conf/zoo.cfg:3: secureClientPort: expected a whole number from 0 to 65535 but found '70000'",
                 "reconfigEnabled=yes|conf/zoo.cfg:3: reconfigEnabled: expected true or false but found 'yes'",
                 "secureClientPortAddress=h|conf/zoo.cfg:3: secureClientPortAddress: expected secureClientPort to be set as well but found 'h'",
@@ -342,7 +343,7 @@ class ZooCfgParserTest {
                 "enforce.auth.enabled=true|conf/zoo.cfg:3: enforce.auth.enabled: expected enforce.auth.schemes to be set as well but found 'true'",
                 "DigestAuthenticationProvider.digestAlg=SHA7|conf/zoo.cfg:3: DigestAuthenticationProvider.digestAlg: expected a digest algorithm that Java supports but found 'SHA7'",
                 "paddock.cacheBytesMax=1x|conf/zoo.cfg:3: paddock.cacheBytesMax: expected bytes from 1048576 to 9223372036854775807, as a number with or without K, M or G but found '1x'",
-                "connection_throttle_drop_increase=2|conf/zoo.cfg:3: connection_throttle_drop_increase: expected a number from 0 to 1 but found '2'",
+                "connection_throttle_drop_increase=x|conf/zoo.cfg:3: connection_throttle_drop_increase: expected a number from 0 to 1 but found 'x'",
                 "group.1=1:2|conf/zoo.cfg:3: group.1: hierarchical quorums are not supported: expected this setting to be absent but found '1:2'",
                 "dynamicConfigFile=/none|conf/zoo.cfg:3: dynamicConfigFile: expected the name of a file that exists but found '/none'",
                 "server.x=h:1:2|conf/zoo.cfg:3: server.x: expected a number after server. but found 'h:1:2'",
@@ -371,8 +372,8 @@ class ZooCfgParserTest {
 
     @Test
     void anInvalidSystemPropertyIsNamedAsASystemProperty() {
-        assertThatThrownBy(() -> fixture.property("zookeeper.maxCnxns", "x").withoutFile())
-                .hasMessageStartingWith("-Dzookeeper.maxCnxns: maxCnxns: expected a whole number");
+        assertThatThrownBy(() -> fixture.property("zookeeper.clientPort", "x").withoutFile())
+                .hasMessageStartingWith("-Dzookeeper.clientPort: clientPort: expected a whole number");
     }
 
     @Test
@@ -444,7 +445,12 @@ class ZooCfgParserTest {
         ServerConfig config = fixture.parseMore(secrets).config();
 
         assertThat(config.toString()).doesNotContain("hush").contains("password=<hidden>");
-        assertThatThrownBy(() -> fixture.parseMore("DigestAuthenticationProvider.superDigest=hush4"))
+        assertThat(fixture.parseMore("zookeeper.DigestAuthenticationProvider.superDigest=hush4")
+                        .notices()
+                        .toString())
+                .contains("<hidden>", "is not a digest")
+                .doesNotContain("hush4");
+        assertThatThrownBy(() -> fixture.parseMore("paddock.operators=hush4"))
                 .hasMessageContaining("<hidden>")
                 .hasMessageNotContaining("hush4");
     }

@@ -3,6 +3,7 @@ package io.paddock.server.security.auth;
 import io.paddock.acl.AclScheme;
 import io.paddock.server.config.AuthSettings;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.TlsSettings;
 import io.paddock.server.metrics.ServerStatistics;
 import java.io.IOException;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class AccessPlan {
     }
 
     /**
-     * The schemes that an ACL may name: those with which a client can authenticate here. ZooKeeper 3.9.5 needs an {@code authProvider.*} line for
+     * The schemes that an ACL may name. ZooKeeper 3.9.5 needs an {@code authProvider.*} line for
      * sasl, and that or a {@code secureClientPort} for x509. Here, users in a JAAS file or TLS on any port are enough.
      */
     public static Set<String> aclSchemes(ServerConfig config, AccessPolicy policy) {
@@ -71,5 +72,36 @@ public final class AccessPlan {
             schemes.add(AclScheme.X509);
         }
         return schemes;
+    }
+
+    /**
+     * Returns those of the {@link #aclSchemes} with which a client can authenticate. A provider without users or
+     * certificates only makes ACLs valid.
+     */
+    public static Set<String> usableSchemes(ServerConfig config, Set<String> aclSchemes) throws IOException {
+        Set<String> schemes = new TreeSet<>(aclSchemes);
+        if (clientSection(config.auth()).isEmpty()) {
+            schemes.remove(AclScheme.SASL);
+        }
+        if (config.clientPort().tls().clientAuth() == TlsSettings.ClientAuth.NONE) {
+            schemes.remove(AclScheme.X509);
+        }
+        if (!config.auth().digestEnabled()) {
+            schemes.remove(AclScheme.DIGEST);
+        }
+        return schemes;
+    }
+
+    /** Returns a message for each spelling in the JAAS file that admits users here and not in ZooKeeper. */
+    public static List<String> usersUnknownToZooKeeper(AuthSettings auth) throws IOException {
+        return clientSection(auth).stream()
+                .flatMap(jaas -> jaas.lenientSpellings(auth.saslContext()).stream()
+                        .map(spelling -> "the JAAS section " + jaas.section() + " " + spelling))
+                .toList();
+    }
+
+    private static Optional<JaasFile> clientSection(AuthSettings auth) throws IOException {
+        return SaslPolicy.configuration(auth.saslContext(), auth.jaasFile())
+                .filter(jaas -> !jaas.section().isEmpty());
     }
 }

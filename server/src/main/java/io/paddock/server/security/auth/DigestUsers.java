@@ -20,7 +20,7 @@ import javax.security.sasl.SaslServer;
 /**
  * The users who can authenticate by DIGEST-MD5, with their passwords. Immutable.
  *
- * <p>They are listed in the JAAS section in ZooKeeper's format: an entry for {@value #LOGIN_MODULE} with options {@code
+ * <p>They are listed in the JAAS section in ZooKeeper's format: an entry, usually for {@value #LOGIN_MODULE}, with options {@code
  * user_NAME="PASSWORD"}. The entry is only read. No login module is loaded, so this class does not need to exist.
  *
  * @param passwords by user
@@ -34,7 +34,7 @@ record DigestUsers(Map<String, String> passwords) implements SaslMechanism {
     private static final String PROTOCOL = "zookeeper";
 
     private static final String SERVER = "zk-sasl-md5";
-    private static final String USER_PREFIX = "user_";
+    static final String USER_PREFIX = "user_";
     private static final String SUPER = "super";
 
     DigestUsers {
@@ -65,7 +65,7 @@ record DigestUsers(Map<String, String> passwords) implements SaslMechanism {
     }
 
     /** Returns whether an option names a user, in any spelling such as {@code User-bob}. */
-    private static boolean isUser(String option) {
+    static boolean isUser(String option) {
         return option.replace('-', '_').regionMatches(true, 0, USER_PREFIX, 0, USER_PREFIX.length());
     }
 

@@ -78,14 +78,37 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
     Method method() throws IOException {
         List<String> modules =
                 logins().stream().map(AppConfigurationEntry::getLoginModuleName).toList();
-        if (modules.stream().allMatch(DigestUsers.LOGIN_MODULE::equals)) {
-            return Method.DIGEST;
-        }
         if (modules.stream().allMatch(module -> module.endsWith(KERBEROS_MODULE))) {
             return Method.KERBEROS;
         }
-        throw new IOException("the JAAS section " + section + " names the login modules " + modules + ", but only "
-                + DigestUsers.LOGIN_MODULE + " or Java's Krb5LoginModule is supported");
+        if (logins().stream().allMatch(JaasFile::hasPasswords)) {
+            return Method.DIGEST;
+        }
+        throw new IOException("the JAAS section " + section + " names the login modules " + modules
+                + ", but only Java's Krb5LoginModule, or modules with options user_NAME=\"PASSWORD\", are supported");
+    }
+
+    /** ZooKeeper 3.9.5 takes the users from the options of any module. Kafka's users name its PlainLoginModule. */
+    private static boolean hasPasswords(AppConfigurationEntry login) {
+        String module = login.getLoginModuleName();
+        return module.equals(DigestUsers.LOGIN_MODULE)
+                || (!module.endsWith(KERBEROS_MODULE)
+                        && login.getOptions().keySet().stream()
+                                .anyMatch(option -> DigestUsers.isUser(option) || option.equals("username")));
+    }
+
+    /** Returns the spellings in the section that admit users here and not in ZooKeeper. */
+    List<String> lenientSpellings(String wantedSection) {
+        Stream<String> options = logins().stream()
+                .flatMap(login -> login.getOptions().keySet().stream())
+                .filter(option -> DigestUsers.isUser(option) && !option.startsWith(DigestUsers.USER_PREFIX))
+                .sorted()
+                .map(option -> "has the option " + option + ", which ZooKeeper ignores and which admits a user here:"
+                        + " remove it, or begin it with " + DigestUsers.USER_PREFIX);
+        Stream<String> name = section.equals(wantedSection)
+                ? Stream.empty()
+                : Stream.of("admits users here, although ZooKeeper ignores it: remove it, or name it " + wantedSection);
+        return Stream.concat(name, options).toList();
     }
 
     private static JaasFile of(Configuration entries, String section, List<String> sections) {

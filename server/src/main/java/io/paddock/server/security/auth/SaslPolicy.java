@@ -50,6 +50,8 @@ public record SaslPolicy(SaslMechanism mechanism, List<String> superUsers, Strin
     }
 
     private static SaslMechanism mechanism(JaasFile jaas, AuthSettings settings) throws IOException {
+        jaas.lenientSpellings(settings.saslContext())
+                .forEach(spelling -> LOG.warn("the JAAS section {} {}", jaas.section(), spelling));
         return switch (jaas.method()) {
             case DIGEST -> {
                 DigestUsers users = DigestUsers.of(jaas.logins(), settings.saslSuperPassword());

@@ -7,12 +7,14 @@ import io.paddock.server.config.AuthSettings;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigFixture;
 import io.paddock.server.config.SavedText;
+import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.LogRecorder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.security.auth.login.Configuration;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +43,8 @@ class JaasFileTest {
                             .replace("    user_bob", "# Bob's\n    user_bob")
                             .replace('\n', '\r'),
             "another case of the section", SAMPLE.replace("Server {", "server {"),
+            "Kafka's module",
+                    SAMPLE.replace(DigestUsers.LOGIN_MODULE, "org.apache.kafka.common.security.plain.PlainLoginModule"),
             "single quotes", SAMPLE.replace('"', '\''),
             "another case of a user's option", SAMPLE.replace("user_bob", "User_bob"),
             "a hyphen in a user's option", SAMPLE.replace("user_bob", "user-bob"));
@@ -103,6 +107,24 @@ class JaasFileTest {
                             "the JAAS section Server has the option usr_bob, which has no effect: users are options"
                                     + " user_NAME=\"PASSWORD\"");
         }
+    }
+
+    @Test
+    void usersThatZooKeeperIgnoresAreNamed() throws IOException, ConfigException {
+        String file = SAMPLE.replace("user_bob", "User_bob").replace("Server {", "server {");
+
+        assertThat(AccessPlan.usersUnknownToZooKeeper(settings(file.getBytes(StandardCharsets.UTF_8))))
+                .satisfiesExactly(
+                        first -> assertThat(first).endsWith("name it Server"),
+                        second -> assertThat(second).contains("User_bob, which ZooKeeper ignores"));
+    }
+
+    @Test
+    void aProviderWithoutUsersOrCertificatesAuthenticatesNobody() throws IOException, ConfigException {
+        ServerConfig config = new ConfigFixture().parseMore("").config();
+
+        assertThat(AccessPlan.usableSchemes(config, Set.of("sasl", "x509", "digest")))
+                .containsExactly("digest");
     }
 
     @Test

@@ -51,7 +51,7 @@ class PeerSaslTest {
                 "quorum.auth.serverRequireSasl=true | expected quorum.auth.enableSasl=true",
                 "quorum.auth.enableSasl=true;quorum.auth.serverRequireSasl=true"
                         + " | expected quorum.auth.learnerRequireSasl=true",
-                "quorum.auth.kerberos.servicePrincipal=zookeeper | expected name/host"
+                "'quorum.auth.enableSasl=true\nquorum.auth.kerberos.servicePrincipal=zookeeper' | expected name/host"
             })
     void contradictorySettingsAreRefused(String lines, String reason) {
         assertThatThrownBy(() -> settings(lines.replace(';', '\n')))

@@ -107,7 +107,7 @@ class SaslConversationTest {
         "org.example.LoginModule,names the login modules [org.example.LoginModule]"
     })
     void anInvalidSectionIsRefusedByName(String module, String reason) {
-        install(module);
+        install(module, Map.of());
 
         assertThatThrownBy(() -> SaslPolicy.read(settings("", "")))
                 .isInstanceOf(IOException.class)
@@ -138,10 +138,11 @@ class SaslConversationTest {
     }
 
     private static void install(String loginModule) {
-        AppConfigurationEntry entry = new AppConfigurationEntry(
-                loginModule,
-                LoginModuleControlFlag.REQUIRED,
-                Map.of("user_bob", "bobsecret", "user_super", "adminsecret", "debug", "true"));
+        install(loginModule, Map.of("user_bob", "bobsecret", "user_super", "adminsecret", "debug", "true"));
+    }
+
+    private static void install(String loginModule, Map<String, String> options) {
+        AppConfigurationEntry entry = new AppConfigurationEntry(loginModule, LoginModuleControlFlag.REQUIRED, options);
         Configuration.setConfiguration(new Configuration() {
             @Override
             public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
