@@ -6,6 +6,7 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.process.Printable;
 import io.paddock.server.process.SystemErrors;
+import io.paddock.server.security.auth.AccessPlan;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.zookeeper.Fence;
 import io.paddock.server.storage.zookeeper.HistoryChangedException;
@@ -24,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds out what would prevent or change a takeover on this machine. Changes nothing. Not thread-safe. */
+/** Finds out what would prevent or change a takeover on this machine. Changes no file or znode. Not thread-safe. */
 public final class MigrationCheck {
 
     /** More than the longest time without service in docs/benchmarks.md. */
@@ -63,7 +64,7 @@ public final class MigrationCheck {
     /**
      * Returns the findings.
      *
-     * @param schemes the ACL schemes with which clients can authenticate under this configuration
+     * @param schemes the schemes that an ACL may name under this configuration
      */
     public List<Finding> run(List<Notice> notices, Set<String> schemes) throws IOException {
         Launcher.environmentFiles().ifPresent(files -> add(Level.OK, "the environment comes from " + files));
@@ -76,7 +77,7 @@ public final class MigrationCheck {
         notices.forEach(
                 notice -> add(notice.level() == Notice.Level.WARNING ? Level.CHANGES : Level.OK, notice.text()));
         if (checkFolders()) {
-            checkData(schemes);
+            checkData(AccessPlan.usableSchemes(config, schemes));
         }
         return List.copyOf(findings);
     }
@@ -121,6 +122,14 @@ public final class MigrationCheck {
                 runs.isPresent() ? Level.OK : Level.CHANGES,
                 runs.map(evidence -> "ZooKeeper runs (" + evidence + ")")
                         .orElse("no ZooKeeper runs here with this configuration, so a switch would begin at once"));
+        BehaviourCheck behaviour = new BehaviourCheck(config);
+        (runs.isPresent() ? behaviour.ofRunning() : behaviour.ofStopped())
+                .forEach(finding -> add(finding.level(), finding.text()));
+        if (runs.isPresent() && !new TakeoverFiles(data).isInProgress()) {
+            findings.add(new FreeMemory(Path.of("/"))
+                    .compareWith(
+                            Runtime.getRuntime().maxMemory() + config.storage().cacheBytesMax()));
+        }
         return true;
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.server.takeover;
 
+import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
@@ -43,15 +44,44 @@ record ProcessReader(long pid) {
 
     /** ZooKeeper opens a log only with the first write after its start, so its configuration counts too. */
     static Optional<ZooKeeperProcess> find(ZooKeeperFolders folders) {
-        List<ProcessReader> javas = ProcessHandle.allProcesses()
+        List<ProcessReader> javas = javas();
+        return Stream.concat(
+                        javas.stream()
+                                .filter(java -> visible(() -> java.writesLogIn(folders.logs()))
+                                        .orElse(false)),
+                        javas.stream()
+                                .filter(java -> visible(() -> java.isConfiguredFor(folders))
+                                        .orElse(false)))
+                .flatMap(java -> visible(java::read).stream())
+                .findFirst();
+    }
+
+    /** Returns the client port of another member of the ensemble that runs on this machine. */
+    static Optional<Integer> clientPortOf(EnsembleMember member) {
+        return javas().stream()
+                .flatMap(java ->
+                        visible(() -> java.clientPortAs(member)).stream().flatMap(Optional::stream))
+                .findFirst();
+    }
+
+    private Optional<Integer> clientPortAs(EnsembleMember member) throws IOException {
+        Properties lines = configuration();
+        String ports =
+                ":" + member.raftAddress().port() + ":" + member.peerAddress().port();
+        Path myid = Path.of(lines.getProperty("dataDir", "").trim(), "myid");
+        boolean isMember = lines.getProperty("server." + member.id(), "").contains(ports)
+                && text(reachable(myid)).strip().equals(Integer.toString(member.id()));
+        return isMember
+                ? Optional.of(
+                        Integer.valueOf(lines.getProperty("clientPort", "").trim()))
+                : Optional.empty();
+    }
+
+    private static List<ProcessReader> javas() {
+        return ProcessHandle.allProcesses()
                 .map(process -> new ProcessReader(process.pid()))
                 .filter(process -> visible(process::isJava).orElse(false))
                 .toList();
-        return Stream.concat(
-                        javas.stream().filter(java -> visible(() -> java.writesLogIn(folders.logs())).orElse(false)),
-                        javas.stream().filter(java -> visible(() -> java.isConfiguredFor(folders)).orElse(false)))
-                .flatMap(java -> visible(java::read).stream())
-                .findFirst();
     }
 
     private static <T> Optional<T> visible(Reading<T> reading) {
@@ -92,23 +122,27 @@ record ProcessReader(long pid) {
     }
 
     private boolean isConfiguredFor(ZooKeeperFolders folders) throws IOException {
-        if (!MAIN_CLASS.matcher(text(entry("cmdline"))).find()) {
-            return false;
-        }
-        JavaCommand command = command();
-        Optional<Path> file = configFile(command);
-        if (file.isEmpty() || command.program().stream().noneMatch(MAIN_CLASS.asMatchPredicate())) {
-            return false;
-        }
+        String dataDir = configuration().getProperty("dataDir", "").trim();
+        return !dataDir.isEmpty()
+                && Files.isSameFile(reachable(Path.of(dataDir, DataDirectory.ZOOKEEPER)), folders.snapshots());
+    }
+
+    /** Returns no lines unless the process is a ZooKeeper with a readable file. */
+    private Properties configuration() throws IOException {
         Properties lines = new Properties();
-        try (InputStream in = Files.newInputStream(file.get())) {
-            lines.load(in);
+        Optional<Path> file = configFile(command());
+        if (file.isPresent()) {
+            try (InputStream in = Files.newInputStream(file.get())) {
+                lines.load(in);
+            }
         }
-        Path snapshots = Path.of(lines.getProperty("dataDir", "").trim(), DataDirectory.ZOOKEEPER);
-        return Files.isSameFile(reachable(snapshots), folders.snapshots());
+        return lines;
     }
 
     private Optional<Path> configFile(JavaCommand command) {
+        if (command.program().stream().noneMatch(MAIN_CLASS.asMatchPredicate())) {
+            return Optional.empty();
+        }
         return command.program().stream()
                 .skip(1)
                 .reduce((first, second) -> second)
@@ -117,7 +151,7 @@ record ProcessReader(long pid) {
     }
 
     /** Returns the path under which this process reaches a file of the other one, which may be in a container. */
-    private Path reachable(Path path) {
+    Path reachable(Path path) {
         Path absolute = absolute(path);
         Path inside = entry("root/" + absolute);
         return visible(() -> Files.isSameFile(inside, absolute)).orElse(!Files.exists(inside)) ? absolute : inside;

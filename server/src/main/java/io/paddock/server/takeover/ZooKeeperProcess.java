@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What Linux shows of a running ZooKeeper. Immutable. Paths are those that the process sees, which in another container
+ * A running ZooKeeper, as Linux shows it. Immutable. Paths are those that the process sees, which in another container
  * may mean nothing here.
  */
 public final class ZooKeeperProcess {
@@ -30,7 +30,7 @@ public final class ZooKeeperProcess {
     }
 
     /**
-     * The files of the process. What is unknown is empty.
+     * The files of the process. An unknown part is empty.
      *
      * @param configFile a path under which this process can read it
      */

@@ -41,8 +41,10 @@ final class Site {
                 .withConfig("autopurge.purgeInterval", "1")
                 .withJvmArgument("-Dzookeeper.snapCount=300")
                 .withJvmArgument("-Dzookeeper.preAllocSize=64")
-                .withJvmArgument("-Dzookeeper.extendedTypesEnabled=true")
-                .withJvmArgument("-Dzookeeper.enforceQuota=true")
+                .withConfig("extendedTypesEnabled", "true")
+                .withConfig("enforceQuota", "true")
+                // ZooKeeper reads only the option, and the steps of the migration get only the line.
+                .withConfig("znode.container.checkIntervalMs", "500")
                 .withJvmArgument("-Dznode.container.checkIntervalMs=500");
     }
 
