@@ -106,13 +106,15 @@ unpack_libraries() {
 
 # Java archives the classes that a server has loaded when it stops. This one starts, serves two clients and stops.
 archive_classes() {
-  local archive=$PADDOCK_TARGET/server.jsa work pid i status
+  local archive=$PADDOCK_TARGET/server.jsa work pid i status plan
+  # This server runs next to others, so it takes no ports, files or large heap. The real start reports an invalid variable.
+  plan=$(PADDOCK_NEXT_TO_ZOOKEEPER=yes JMXDISABLE=true SERVER_JVMFLAGS='' JVMFLAGS='' launcher jvm 2>/dev/null) || return 0
+  eval "$plan"
   work=$(mktemp -d) || return 0
   # Java writes no archive while it uses another one.
   rm -f "$archive"
   printf 'dataDir=%s\nclientPort=0\nclientPortAddress=127.0.0.1\n' "$work/data" >"$work/zoo.cfg"
-  JMXDISABLE=true SERVER_JVMFLAGS='' JVMFLAGS='' \
-    server_command "$PADDOCK_ROOT/conf/log4j2-daemon.properties" "$work/data" "$work"
+  planned_command "$PADDOCK_ROOT/conf/log4j2-daemon.properties" "$work/data" "$work"
   "${SERVER_COMMAND[@]}" "-XX:ArchiveClassesAtExit=$archive.$$" io.paddock.server.Main "$work/zoo.cfg" </dev/null >/dev/null 2>&1 &
   pid=$!
   for ((i = 0; i < 300; i++)); do

@@ -40,7 +40,7 @@ replace_old_java() {
   home=$(type -P java) || true
   for home in "$1" "${home%/bin/java}" /usr/lib/jvm/*; do
     if [ -n "$home" ] && is_usable_java "$home/bin/java"; then
-      # shellcheck disable=SC2034 # choose_options reports it.
+      # shellcheck disable=SC2034 # The launcher reports it.
       PADDOCK_IGNORED_JAVA=$old
       JAVA_HOME=$home
       return

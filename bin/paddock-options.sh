@@ -1,4 +1,4 @@
-# Read by the scripts in this folder: combines the user's options for Java with Paddock's own. Not a program.
+# Read by the scripts in this folder: the JVM options of the shell and of tools, which run without the launcher. Not a program.
 # shellcheck shell=bash
 
 # Sets GIVEN_OPTIONS, an array. As in ZooKeeper's scripts, the arguments are split at blanks, also those between lines.

@@ -48,7 +48,12 @@ if [ -n "$is_version" ]; then
 fi
 build_server
 if [ -n "$is_preparation" ]; then exit; fi
-data_dir=$(data_directory --prepare "${PADDOCK_LOG_DIR:-}" ${arguments[@]+"${arguments[@]}"}) || exit $?
+# A container's entry point has asked the launcher already, but without the environment files.
+plan=${PADDOCK_START_PLAN:-}
+unset PADDOCK_START_PLAN
+if [ -z "$plan" ] || [ -n "${PADDOCK_FILES_READ:-}" ]; then plan=$(launcher start ${arguments[@]+"${arguments[@]}"}); fi
+eval "$plan"
+data_dir=${DATA_DIR:?}
 log_dir=$(cd "${PADDOCK_LOG_DIR:-$data_dir}" && pwd)
 log_file=$log_dir/${PADDOCK_LOG_FILE:-paddock.log}
 out_file=$log_dir/${PADDOCK_OUT_FILE:-paddock.out}
@@ -65,7 +70,7 @@ fi
 rm -f "$data_dir/paddock.status"
 
 if [ -z "$is_daemon" ]; then
-  server_command "$PADDOCK_ROOT/conf/log4j2.properties" "$data_dir" "$log_dir"
+  planned_command "$PADDOCK_ROOT/conf/log4j2.properties" "$data_dir" "$log_dir"
   printf '%s\n' "$$" >"$data_dir/paddock.pid"
   exec "${SERVER_COMMAND[@]}" io.paddock.server.Main ${arguments[@]+"${arguments[@]}"} 8>&-
 fi
@@ -78,7 +83,7 @@ if ! { exec 7<> <(:); } 2>/dev/null; then
   exec 7<>"$data_dir/paddock.pipe"
   rm "$data_dir/paddock.pipe"
 fi
-server_command "$PADDOCK_ROOT/conf/log4j2-daemon.properties" "$data_dir" "$log_dir"
+planned_command "$PADDOCK_ROOT/conf/log4j2-daemon.properties" "$data_dir" "$log_dir"
 # The server runs on when the terminal is closed: it inherits that this signal is ignored.
 trap '' HUP
 $(command -v setsid || true) "${SERVER_COMMAND[@]}" -Dpaddock.startPipe=/dev/fd/7 \

@@ -26,4 +26,8 @@ flags="-Xmx${ZK_CLIENT_HEAP:-256}m ${CLIENT_JVMFLAGS:-} ${GIVEN_OPTIONS[*]-}"
 if logs_in_with_password "$flags"; then flags="-Dzookeeper.fips-mode=false $flags"; fi
 # The server's log reports an old JAVA_HOME; scripts read this output.
 PADDOCK_IGNORED_JAVA='' shell_command "$flags"
+if [ -n "${PADDOCK_WITHOUT_JLINE:-}" ]; then
+  # The last class path counts.
+  SHELL_COMMAND+=(-cp "$(printf '%s\n' "$JAR" "$SHELL_TARGET"/lib/*.jar | grep -v '/jline[^/]*$' | paste -s -d : -)")
+fi
 exec "${SHELL_COMMAND[@]}" org.apache.zookeeper.ZooKeeperMain "$@"

@@ -160,7 +160,7 @@ ask_server() {
 
 print_status() {
   local address host port is_tls reply
-  if ! address=$(run_tool QueryMain address "$ZOOCFG"); then
+  if ! address=$(launcher address "$ZOOCFG"); then
     echo 'Unable to find either secure or unsecure client port in any configs. Terminating.'
     exit 1
   fi
@@ -205,7 +205,7 @@ case ${1:-} in
   stop) find_files; stop_daemon ;;
   restart) find_files; stop_daemon; start_daemon ;;
   status) print_status ;;
-  version) echo "Apache ZooKeeper, version $(run_tool QueryMain version | sed 's/, built on//')" ;;
+  version) echo "Apache ZooKeeper, version $(launcher version | sed 's/, built on//')" ;;
   print-cmd) find_files; print_command ;;
   # ZooKeeper's script exits with status 0 here.
   *) echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}" >&2 ;;

@@ -3,29 +3,36 @@
 # passes on where the container's configuration is, and which port and login its server has.
 set -euo pipefail
 SCRIPTS=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-. "$SCRIPTS/environment.sh"
-. "$SCRIPTS/folders.sh"
+. "$SCRIPTS/launcher.sh"
 
-# Prints the address for clients without TLS.
-client_address() {
-  local host='' port='' own
-  if [ -r "$CONFIG" ]; then
-    host=$(value_in_config clientPortAddress)
-    port=$(value_in_config clientPort)
-    own=$(value_in_config "server\.$(tr -d -c 0-9 2>/dev/null <"$DATA_DIR/myid" || true)")
-    if [[ -z $port && $own =~ \;((.+):)?([0-9]+)$ ]]; then
-      host=${BASH_REMATCH[2]}
-      port=${BASH_REMATCH[3]}
-    fi
+# Sets CONF_DIR, CONFIG, DATA_DIR, and ADDRESS for clients without TLS. A running server has them on its command line.
+locate_server() {
+  local file word
+  ADDRESS='' CONF_DIR=''
+  if is_in_image && file=$(server_command_line); then
+    while IFS= read -r -d '' word; do
+      case $word in
+        -Dpaddock.launcher.address=*) ADDRESS=${word#*=} ;;
+        -Dpaddock.launcher.confDir=*) CONF_DIR=${word#*=} ;;
+        -Dpaddock.statusFile=*) DATA_DIR=$(dirname "${word#*=}") ;;
+      esac
+      CONFIG=$word
+    done <"$file"
   fi
-  if [[ -z $host || $host == 0.0.0.0 ]]; then host=localhost; fi
-  printf '%s:%s\n' "$host" "${port:-2181}"
+  if [ -z "$CONF_DIR" ]; then locate_configuration; fi
+}
+
+locate_configuration() {
+  local places
+  places=$(ask_launcher locate) || exit
+  eval "$places"
 }
 
 # Lets the shell reach this container's server, and log in as ZOO_CLIENT_USER.
 prepare_shell() {
+  locate_server
   local file=$DATA_DIR/jaas.generated
-  export PADDOCK_SERVERS=${PADDOCK_SERVERS:-$(client_address)}
+  export PADDOCK_SERVERS=${PADDOCK_SERVERS:-$ADDRESS}
   if grep -q -s '^Client ' "$file"; then
     export CLIENT_JVMFLAGS="-Djava.security.auth.login.config=$file ${CLIENT_JVMFLAGS:-}"
   fi
@@ -42,6 +49,7 @@ add_kafka_properties() {
 }
 
 zk_server() {
+  local count=$#
   if [[ ${1:-} == --config && $# -gt 1 ]]; then
     export ZOO_CONF_DIR=$2
     shift 2
@@ -52,7 +60,7 @@ zk_server() {
     start) exec "$SCRIPTS/entrypoint.sh" start-daemon ;;
     restart) "$0" stop && exec "$SCRIPTS/entrypoint.sh" start-daemon ;;
   esac
-  find_folders
+  if [ "$count" -gt 1 ]; then locate_configuration; else locate_server; fi
   ZOOCFGDIR=$CONF_DIR ZOOCFG=$CONFIG exec "$PADDOCK_HOME/bin/zkServer.sh" "$@"
 }
 
@@ -64,9 +72,9 @@ paddock() {
     import) exec "$SCRIPTS/entrypoint.sh" import ;;
     'migrate check' | 'migrate prepare' | 'migrate switch' | 'migrate back' | 'migrate back --without-data') exec "$SCRIPTS/entrypoint.sh" "$@" ;;
     recover | 'recover '*) exec "$SCRIPTS/entrypoint.sh" "$@" ;;
-    stop) set -- stop "$CONFIG" ;;
   esac
   prepare_shell
+  if [ "$*" = stop ]; then set -- stop "$CONFIG"; fi
   PATH=$PADDOCK_HOME/bin:$PATH exec "$PADDOCK_HOME/bin/paddock" "$@"
 }
 
@@ -80,6 +88,8 @@ zookeeper_shell() {
   if [ $# -eq 0 ]; then usage 'zookeeper-shell HOST:PORT[/PATH] [-zk-tls-config-file FILE] [COMMAND]'; fi
   add_kafka_properties
   if [ "${2:-}" = -zk-tls-config-file ]; then set -- "$1" -client-configuration "${@:3}"; fi
+  # Kafka has no JLine, so scripts expect the answer in the last line, and no prompts.
+  if [ ! -t 0 ]; then export PADDOCK_WITHOUT_JLINE=yes; fi
   zk_cli -server "$@"
 }
 
@@ -95,8 +105,8 @@ cub() {
 
 # Like Bitnami's, it also succeeds while the server waits for its peers. srvr needs no entry in the whitelist.
 health_check() {
-  local address
-  address=$(client_address)
+  locate_server
+  local address=${ADDRESS//[][]/}
   if [ -n "$(printf srvr | nc -w "${ZOO_HC_TIMEOUT:-5}" "${address%:*}" "${address##*:}")" ]; then return; fi
   printf 'No server answers at %s.\n' "$address" >&2
   return 1
@@ -107,12 +117,10 @@ usage() {
   exit 1
 }
 
-read_environment
-find_folders
 case ${0##*/} in
   zkServer.sh) zk_server "$@" ;;
   zkCli.sh) zk_cli "$@" ;;
-  zkCleanup.sh) ZOOCFGDIR=$CONF_DIR ZOOCFG=$CONFIG exec "$PADDOCK_HOME/bin/zkCleanup.sh" "$@" ;;
+  zkCleanup.sh) locate_server && ZOOCFGDIR=$CONF_DIR ZOOCFG=$CONFIG exec "$PADDOCK_HOME/bin/zkCleanup.sh" "$@" ;;
   zookeeper-shell) zookeeper_shell "$@" ;;
   cub) cub "$@" ;;
   healthcheck.sh) health_check ;;

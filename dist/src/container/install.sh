@@ -14,9 +14,17 @@ link() {
 
 # The ids of the official and of Confluent's image.
 useradd --uid 1000 --user-group --home-dir /data --no-create-home paddock
+# Commands in manifests use the names that those images have for them.
+for name in zookeeper appuser; do
+  groupadd --non-unique --gid 1000 "$name"
+  useradd --non-unique --uid 1000 --gid 1000 --home-dir /data --no-create-home "$name"
+done
 install -d -o paddock -g paddock /conf
 # A new volume gets the mode of its folder in the image, and the container may run as any user.
 install -d -o paddock -g paddock -m 777 /data /datalog /logs /bitnami/zookeeper{,/data} /var/lib/zookeeper{,/data,/log}
+# The launcher recognises anonymous volumes by their copy of this file.
+install -o paddock -g paddock -m 644 /dev/null /data/.from-image
+cp -p /data/.from-image /datalog
 
 link "$home/container/entrypoint.sh" /usr/local/bin/entrypoint.sh /docker-entrypoint.sh /entrypoint.sh /run.sh \
   /opt/bitnami/scripts/zookeeper/{entrypoint,run}.sh /etc/confluent/docker/run
@@ -26,10 +34,10 @@ link "$home/container/commands.sh" /usr/local/bin/{paddock,paddock-shell,zkServe
 link /usr/local/bin "$home/container/bin" /opt/bitnami/zookeeper/bin
 link "$home/notices" /usr/share/doc/paddock/notices
 
-# With a read-only root, no start can unpack libraries or archive classes. The archive has the libraries of the machine that
-# built it, which may have another processor.
-rm -r "$home/lib/server/native"
+# With a read-only root, no start can unpack libraries or archive classes.
 "$home/bin/start-server.sh" --prepare
 "$home/bin/shell.sh" --version
-chmod -R a+rX "$home"
+java -cp "$home/lib/server/*" io.paddock.server.launch.LaunchMain variables >"$home/container/variables.txt"
+# Only where it is needed, because each changed file is copied into this layer.
+find "$home" ! -type l '(' ! -perm -444 -o -perm -100 ! -perm -111 ')' -exec chmod a+rX {} +
 rm -rf /tmp/hsperfdata_root "$home/.build.lock"

@@ -35,7 +35,7 @@ holds_no_data() {
 find_java
 find_server_jar
 # Parents come first.
-folders=$(run_tool QueryMain folders "$1" 2>/dev/null | LC_ALL=C sort) || exit 0
+folders=$(launcher directories "$1" 2>/dev/null | LC_ALL=C sort) || exit 0
 mkdir -p "${known%/*}"
 touch "$known"
 while IFS= read -r folder; do

@@ -128,6 +128,10 @@ public final class Main {
         Launcher.postponedOptions()
                 .ifPresent(options -> log.info(
                         "until the next restart, leaving the ports of these options to ZooKeeper: {}", options));
+        Launcher.withheldOptions()
+                .ifPresent(options -> log.info(
+                        "until the next restart, leaving the memory and files of these options to ZooKeeper: {}",
+                        options));
         Launcher.environmentFiles().ifPresent(files -> log.info("the environment comes from {}", files));
         Launcher.ignoredOptions()
                 .ifPresent(options -> log.warn(

@@ -21,6 +21,7 @@ class ServerBoundariesTest {
 
     /** The top-level packages. Each may use only those after it. */
     private static final List<String> ORDER = List.of(
+            "launch",
             "takeover",
             "http",
             "admin",

@@ -132,6 +132,10 @@ public final class ZooCfgParser {
                         + " server's server.N line");
     }
 
+    SettingSource source() {
+        return source;
+    }
+
     private boolean hasFile() {
         return !file.isEmpty();
     }

@@ -34,6 +34,11 @@ public final class Launcher {
         return property("postponed");
     }
 
+    /** Returns the JVM options that are left out, because ZooKeeper has their memory and files. */
+    public static Optional<String> withheldOptions() {
+        return property("withheld");
+    }
+
     /** Returns the files such as {@code java.env} that the script has read. */
     public static Optional<String> environmentFiles() {
         return property("files");

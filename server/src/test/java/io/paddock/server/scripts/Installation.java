@@ -122,7 +122,7 @@ final class Installation implements AutoCloseable {
                     Files.copy(module, jar.resolveSibling("lib").resolve(module.getFileName()));
                 }
             }
-            for (String part : List.of("config", "storage", "process", "DataDirectoryMain.class", "QueryMain.class")) {
+            for (String part : List.of("config", "storage", "process", "launch")) {
                 addAll(entries, built, built.resolve("io/paddock/server").resolve(part));
             }
         }

@@ -242,18 +242,11 @@ class StartScriptsTest {
         assertThat(outcome.status()).isEqualTo(text.startsWith("-") ? 0 : 1);
     }
 
-    @Test
-    void jmxLocalOnlyAlsoRestrictsThePortForJmx() throws Exception {
-        Installation.Outcome flags = installation.call("JMXPORT=9010; JMXLOCALONLY=true; jmx_flags");
-
-        assertThat(flags.text()).contains("-Dcom.sun.management.jmxremote.host=127.0.0.1");
-    }
-
     /** The server that is to be stopped has the port. */
     @Test
     void theScriptsThemselvesDoNotOpenThePortForJmx() throws Exception {
         Installation.Outcome command = installation.call(
-                "SERVER_JVMFLAGS='-Dcom.sun.management.jmxremote.port=1 -Done=more'; JAVA=echo; data_directory");
+                "SERVER_JVMFLAGS='-Dcom.sun.management.jmxremote.port=1 -Done=more'; JAVA=echo; run_tool RecoverMain; data_directory");
 
         assertThat(command.text()).contains("-Done=more").doesNotContain("jmxremote");
     }
@@ -263,35 +256,22 @@ class StartScriptsTest {
         Path options = installation.script("start-server.sh").resolveSibling("../conf/jvm.options");
         Files.writeString(options, "\ufeff# Flags of Java\r\n-XX:+UseG1GC\r\n\r\n-Dlast=one\r\n");
 
-        assertThat(commandWith("OMP_NUM_THREADS=8 SERVER_JVMFLAGS=-XX:ActiveProcessorCount=8"))
+        assertThat(commandWith("SERVER_JVMFLAGS=-XX:ActiveProcessorCount=8"))
                 .contains("[-XX:+UseG1GC][-Dlast=one]")
                 .doesNotContain("# Flags", "\r");
     }
 
     @Test
-    void fewProcessorsGetTheirOwnFlags() throws Exception {
-        assertThat(commandWith("OMP_NUM_THREADS=3")).contains("MaxInlineLevel");
-        assertThat(commandWith("OMP_NUM_THREADS=8 SERVER_JVMFLAGS=-XX:ActiveProcessorCount=2"))
-                .contains("MaxInlineLevel");
-        assertThat(commandWith("SERVER_JVMFLAGS=-XX:ActiveProcessorCount=4"))
-                .contains("UseParallelGC")
-                .doesNotContain("MaxInlineLevel");
-    }
+    void nextToZooKeeperJavaTakesNeitherItsHeapNorItsLog() throws Exception {
+        Path log = Files.writeString(folder.resolve("gc.log"), "of ZooKeeper");
 
-    @Test
-    void theQuotaOfAContainerLimitsTheProcessors() throws Exception {
-        Path group = Files.createDirectories(folder.resolve("group/cpu")).getParent();
-        String count = "export OMP_NUM_THREADS=8; processor_count '' " + group;
+        Installation.Outcome flags =
+                installation.call("SERVER_JVMFLAGS='-Xms200m -Xmx200m -XX:+AlwaysPreTouch -Xloggc:gc.log'"
+                        + "; export JAVA_TOOL_OPTIONS=-Xlog:gc:gc.log; PADDOCK_NEXT_TO_ZOOKEEPER=yes server_command log4j2.properties"
+                        + "; \"${SERVER_COMMAND[@]}\" -XX:+PrintCommandLineFlags -version");
 
-        Files.writeString(group.resolve("cpu/cpu.cfs_period_us"), "100000\n");
-        Files.writeString(group.resolve("cpu/cpu.cfs_quota_us"), "-1\n");
-        assertThat(installation.call(count).text().strip()).isEqualTo("8");
-        Files.writeString(group.resolve("cpu/cpu.cfs_quota_us"), "100000\n");
-        assertThat(installation.call(count).text().strip()).isEqualTo("1");
-        Files.writeString(group.resolve("cpu.max"), "max 100000\n");
-        assertThat(installation.call(count).text().strip()).isEqualTo("8");
-        Files.writeString(group.resolve("cpu.max"), "150000 100000\n");
-        assertThat(installation.call(count).text().strip()).isEqualTo("2");
+        assertThat(flags.text()).contains("-XX:MaxHeapSize=" + (64 << 20)).doesNotContain("+AlwaysPreTouch");
+        assertThat(log).hasContent("of ZooKeeper");
     }
 
     private String commandWith(String variables) throws Exception {

@@ -2,20 +2,20 @@ package io.paddock.cluster.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.client.Clients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
- * The result of the Containerfile. {@code test-cluster/programs/image.sh} provides its {@code FROM} and its first {@code
- * RUN}.
+ * The result of the Containerfile. {@code test-cluster/programs/image.sh} provides the base image and the first stage.
  *
  * @param layers the folders of an overlay file system, the topmost first
  * @param settings the arguments of the instructions that change no files
@@ -26,45 +26,57 @@ record Image(String layers, Map<String, List<String>> settings) {
     private static final Path CHECKOUT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Path BASE = Path.of("target", "image").toAbsolutePath();
 
-    /** Applies the remaining instructions, and keeps their files in {@code folder}. */
-    static Image build(Path folder) throws IOException, InterruptedException {
-        Clients.require(
-                "the image's root folder (test-cluster/programs/image.sh)", List.of("test", "-f", BASE + "/command"));
-        Clients.require("the right to create namespaces", List.of("unshare", "--mount", "--net", "ip", "link"));
-        List<String> instructions = joined(CHECKOUT.resolve("dist/src/container/Containerfile"))
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .toList();
-        assertThat(instructions.subList(0, 2))
-                .containsExactly(
-                        "FROM docker.io/library/debian:12-slim",
-                        "RUN " + joined(BASE.resolve("command")).strip());
+    private static final String BUILDAH = "buildah --root " + quoted(BASE + "/storage") + " --runroot "
+            + quoted(BASE + "/run") + " --storage-driver overlay ";
 
-        List<String> script =
-                new ArrayList<>(List.of(mount(BASE + "/root", folder), "ip link set lo up", "cd " + CHECKOUT));
-        Map<String, List<String>> settings = new TreeMap<>();
-        for (String instruction : instructions.subList(2, instructions.size())) {
-            String keyword = instruction.substring(0, instruction.indexOf(' '));
-            String rest = instruction.substring(keyword.length() + 1);
-            List<String> words = Pattern.compile("[^\\s\\[\\]\",]+")
-                    .matcher(rest)
-                    .results()
-                    .map(word -> word.group())
-                    .toList();
-            switch (keyword) {
-                case "ADD" -> script.add("tar -xzf " + words.get(0) + " -C $root" + words.get(1));
-                case "COPY" -> script.add("cp -r " + words.get(0) + " $root" + words.get(1));
-                case "RUN" ->
-                    script.add(
-                            "env -i " + PATH + " unshare --pid --fork --root=$root --mount-proc sh -c " + quoted(rest));
-                case "WORKDIR", "VOLUME", "EXPOSE", "ENTRYPOINT", "CMD" -> settings.put(keyword, words);
-                default -> throw new IllegalStateException("the test cannot apply " + instruction);
-            }
-        }
-        ChildCommand.Result result =
-                ChildCommand.run(List.of("unshare", "--mount", "--net", "sh", "-ec", String.join("\n", script)));
+    /** Builds the image, and writes its description to {@code folder}. */
+    static Image build(Path folder) throws IOException, InterruptedException {
+        Clients.require("the base image (test-cluster/programs/image.sh)", List.of("test", "-f", BASE + "/base"));
+        Clients.require("the right to create namespaces", List.of("unshare", "--mount", "--net", "ip", "link"));
+        run(
+                "ip link set lo up",
+                "cd " + quoted(CHECKOUT.toString()),
+                BUILDAH
+                        + "bud --isolation chroot --pull-never --layers --tag paddock --file dist/src/container/Containerfile .",
+                "cd " + folder,
+                BUILDAH + "inspect --type image paddock >image.json",
+                "container=$(" + BUILDAH + "from --pull-never paddock)",
+                "findmnt --noheadings --output OPTIONS \"$(" + BUILDAH
+                        + "mount $container)\" | grep -o 'lowerdir=[^,]*' >layers");
+
+        JsonNode config = new ObjectMapper()
+                .readTree(folder.resolve("image.json").toFile())
+                .at("/OCIv1/config");
+        List<String> volumes = new ArrayList<>();
+        config.get("Volumes").fieldNames().forEachRemaining(volumes::add);
+        return new Image(
+                Files.readString(folder.resolve("layers")).strip().substring("lowerdir=".length()),
+                Map.of(
+                        "VOLUME",
+                        volumes,
+                        "WORKDIR",
+                        List.of(config.get("WorkingDir").asText()),
+                        "ENTRYPOINT",
+                        words(config.get("Entrypoint")),
+                        "CMD",
+                        words(config.get("Cmd"))));
+    }
+
+    private static List<String> words(JsonNode array) {
+        List<String> words = new ArrayList<>();
+        array.forEach(word -> words.add(word.asText()));
+        return words;
+    }
+
+    /** Removes the layers above the first stage. */
+    void remove() throws IOException, InterruptedException {
+        run(BUILDAH + "rm --all", BUILDAH + "rmi paddock", BUILDAH + "rmi --prune");
+    }
+
+    private static void run(String... script) throws IOException, InterruptedException {
+        ChildCommand.Result result = ChildCommand.run(
+                List.of("unshare", "--mount", "--net", "sh", "-ec", String.join("\n", script)), Duration.ofMinutes(10));
         assertThat(result.status()).as(result.output()).isZero();
-        return new Image(folder + "/upper:" + BASE + "/root", settings);
     }
 
     /** Returns commands that mount a writable layer on top of others, and name the result {@code $root}. */
@@ -75,9 +87,5 @@ record Image(String layers, Map<String, List<String>> settings) {
 
     static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
-    }
-
-    private static String joined(Path file) throws IOException {
-        return Files.readString(file).replace("\\\n", "");
     }
 }

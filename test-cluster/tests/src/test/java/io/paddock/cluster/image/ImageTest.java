@@ -16,12 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The image replaces the official, Bitnami's and Confluent's in existing deployments. */
 final class ImageTest {
@@ -31,7 +30,7 @@ final class ImageTest {
     private static final String USER = "stat -c %u:%g /proc/1/fd/..";
 
     @TempDir
-    private static Path layers;
+    private static Path description;
 
     private static Image image;
 
@@ -42,7 +41,14 @@ final class ImageTest {
 
     @BeforeAll
     static void build() throws Exception {
-        image = Image.build(layers);
+        image = Image.build(description);
+    }
+
+    @AfterAll
+    static void removeImage() throws Exception {
+        if (image != null) {
+            image.remove();
+        }
     }
 
     @AfterEach
@@ -133,6 +139,10 @@ final class ImageTest {
 
         assertThat(first.output("cub zk-ready localhost:12181 60")).isEmpty();
         assertThat(second.output("zookeeper-shell localhost:12181 ls /")).contains("[zookeeper]");
+        // The client prints the event of its connection from another thread.
+        assertThat(second.output(
+                        "echo 'ls /' | zookeeper-shell localhost:12181 | grep -v -i -e watche -e '^$' | tail -1"))
+                .isEqualTo("[zookeeper]\n");
         assertThat(second.output("echo ruok | nc -w 60 localhost 22181")).isEqualTo("imok");
         assertThat(second.output(OPTIONS)).contains("-Xmx128M");
         assertThat(data.resolve("myid")).hasContent("1");
@@ -199,28 +209,47 @@ final class ImageTest {
         assertThat(data.resolve("raft")).isDirectory();
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            ZOO_ENABLE_AUTHENTICATION=yes ZOOKEEPER_ID=2 | not understand ZOO_ENABLE_AUTHENTICATION ZOOKEEPER_ID.
-            ZOO_ENABLE_AUTH=on | ZOO_ENABLE_AUTH is 'on': expected yes or no
-            ZOO_SERVER_ID=2 ZOO_SERVERS=a:1:2,b:1:2,c:1:2 ZOO_ENABLE_AUTH=yes | ZOO_ENABLE_AUTH needs ZOO_SERVER_USERS
-            ZOO_ENABLE_AUTH=yes ZOO_SERVER_USERS=a,b ZOO_SERVER_PASSWORDS=c | ZOO_SERVER_USERS has 2 entries
-            ZOO_SERVER_PASSWORDS_FILE=/missing | ZOO_SERVER_PASSWORDS_FILE is /missing
-            ZOO_SERVER_USERS=a ZOO_SERVER_PASSWORDS=b | ZOO_SERVER_USERS would have no effect
-            ALLOW_ANONYMOUS_LOGIN=no | no login is configured
-            ZOO_MY_ID=1 ZOOKEEPER_SERVER_ID=2 | ZOO_MY_ID is '1', but ZOOKEEPER_SERVER_ID is '2'
-            ZOO_MY_ID=zk-1 | the server's id is 'zk-1'
-            ZOO_SERVERS=a:1:2::4,b:1:2::5 | the server's id is 1, but the servers are 4 5
-            ZOO_SERVERS=a:2181,b:2181 | ZOO_SERVERS contains 'a:2181'
-            ZOOKEEPER_SERVERS=a:1:2;b:1:2 | ZOOKEEPER_SERVERS needs ZOOKEEPER_SERVER_ID
-            ZOOKEEPER_SERVER_ID=1 ZOOKEEPER_SERVERS=a:1:2,b:1:2 | with semicolons in between
-            ZOO_PORT_NUMBER=1 ZOOKEEPER_CLIENT_PORT=2 | give clientPort different values
-            """)
-    void aVariableThatCannotTakeEffectStopsTheStartWithItsName(String variables, String message) throws Exception {
-        Container server = container().with(variables.split(" ", -1)).start();
+    @Test
+    void volumesForZooKeepersFilesAloneStopTheFirstStart() throws Exception {
+        Container server = container()
+                .mounting(volume(), "/data/version-2")
+                .mounting(volume(), "/datalog/version-2")
+                .start();
 
         assertThat(server.exitStatus()).as(server.log()).isEqualTo(2);
-        assertThat(server.log()).contains(message);
+        assertThat(server.log())
+                .contains("Paddock cannot start: the volume at /data/version-2", "Mount a volume at /data too");
+    }
+
+    @Test
+    void aManifestWithOneVolumeKeepsItsLogThereAndRunsOneJvmBeforeTheServer() throws Exception {
+        Path data = volume();
+        Path java = volume();
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17\"\n");
+        Files.setPosixFilePermissions(
+                Files.writeString(
+                        Files.createDirectory(java.resolve("bin")).resolve("java"),
+                        "#!/bin/sh\necho A JVM starts >&2\nexec /usr/bin/java \"$@\"\n"),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        Container server = container()
+                .with(
+                        "ZOO_STANDALONE_ENABLED=false",
+                        "ZOOKEEPER_TCP_KEEP_ALIVE=true",
+                        "ZOOKEEPER_ID=1",
+                        "JAVA_HOME=/java",
+                        "JVMFLAGS=")
+                .mounting(data, "/data")
+                .mounting(java, "/java")
+                .start("sh", "-c", "chown -R zookeeper:zookeeper /data && exec zkServer.sh start-foreground")
+                .awaitLog(SERVING);
+
+        assertThat(data.resolve("raft")).isDirectory();
+        assertThat(server.log()).containsOnlyOnce("Warning: the image does not understand ZOOKEEPER_ID");
+        assertThat(server.log().lines().filter("A JVM starts"::equals)).hasSize(2);
+        assertThat(server.output("/opt/bitnami/scripts/zookeeper/healthcheck.sh"))
+                .isEmpty();
+        assertThat(server.output("cat variables.txt")).contains("ZOO_TICK_TIME tickTime");
     }
 
     @Test

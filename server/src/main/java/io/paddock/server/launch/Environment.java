@@ -1,0 +1,111 @@
+package io.paddock.server.launch;
+
+import io.paddock.server.config.ConfigEnvironment;
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.config.ConfigLookup;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A changeable copy of the environment. An empty variable counts as unset. Not thread-safe. */
+final class Environment {
+    /** The variables that Java reads by itself. */
+    static final List<String> IMPLICIT_OPTIONS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+    /** The prefix of the facts that the script passes, and of the variables that must not affect the launcher's JVM. */
+    static final String FROM_SCRIPT = "PADDOCK_LAUNCH_";
+
+    private final Map<String, String> values;
+    private final Map<String, String> changes = new TreeMap<>();
+
+    Environment(Map<String, String> variables) {
+        values = new TreeMap<>(variables);
+        IMPLICIT_OPTIONS.forEach(name -> values.putIfAbsent(name, get(FROM_SCRIPT + name)));
+    }
+
+    /** Returns the value of the first of these variables that is set, or an empty string. */
+    String get(String... names) {
+        for (String name : names) {
+            if (!values.getOrDefault(name, "").isEmpty()) {
+                return values.get(name);
+            }
+        }
+        return "";
+    }
+
+    String getOr(String name, String fallback) {
+        return has(name) ? get(name) : fallback;
+    }
+
+    /** Returns whether one of these variables is set. */
+    boolean has(String... names) {
+        return !get(names).isEmpty();
+    }
+
+    boolean isYes(String name) throws ConfigException {
+        return switch (get(name).strip().toLowerCase(Locale.ROOT)) {
+            case "yes", "true", "1" -> true;
+            case "no", "false", "0", "" -> false;
+            default -> throw new ConfigException(name + " is '" + get(name) + "': expected yes or no.");
+        };
+    }
+
+    /** Returns the variables that are set and whose names match, sorted. */
+    List<String> names(String pattern) {
+        return values.keySet().stream()
+                .filter(Pattern.compile(pattern).asMatchPredicate())
+                .filter(this::has)
+                .toList();
+    }
+
+    /** Splits the values at white space, as ZooKeeper's scripts do. */
+    List<String> words(String... names) {
+        return Stream.of(names).flatMap(name -> items(name, "").stream()).toList();
+    }
+
+    /** Splits a value at white space and at each of these characters. */
+    List<String> items(String name, String separators) {
+        return Pattern.compile("[\\s" + separators + "]+")
+                .splitAsStream(get(name))
+                .filter(item -> !item.isEmpty())
+                .toList();
+    }
+
+    /** Returns the system properties that the server gets. */
+    Map<String, String> systemProperties() {
+        Map<String, String> properties = new TreeMap<>();
+        for (String option :
+                words("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS")) {
+            if (option.startsWith("-D")) {
+                String[] parts = option.substring(2).split("=", 2);
+                properties.put(parts[0], parts.length == 2 ? parts[1] : "");
+            }
+        }
+        return properties;
+    }
+
+    /** Parses a configuration as a server with this environment would. */
+    ConfigLookup lookup(String file, String text, ConfigEnvironment.TextFiles files) throws ConfigException {
+        return new ConfigLookup(file, text, new ConfigEnvironment(systemProperties(), files, 0));
+    }
+
+    void set(String name, String value) {
+        if (!get(name).equals(value)) {
+            values.put(name, value);
+            changes.put(name, value);
+        }
+    }
+
+    /** Adds JVM options, which those of the operator override. */
+    void addServerOptions(String options) {
+        set("SERVER_JVMFLAGS", (options + " " + get("SERVER_JVMFLAGS")).strip());
+    }
+
+    /** Returns the variables that {@link #set} has changed, sorted. */
+    Map<String, String> changes() {
+        return new TreeMap<>(changes);
+    }
+}

@@ -1,0 +1,95 @@
+package io.paddock.server.launch;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Chooses the size of the heap. Sizes have Java's notation, such as {@code 512m}. */
+final class Heap {
+    static final String USUAL = "1g";
+
+    private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,18}) ?([kmgt]?)b?");
+
+    private Heap() {}
+
+    /** Returns the size in the variables, or the usual one. */
+    static String ofVariables(Environment environment) throws InvalidVariableException {
+        if (isOnlyALimit(environment)) {
+            String megabytes = environment.get("ZK_SERVER_HEAP");
+            if (!megabytes.matches("[0-9]+")) {
+                throw new InvalidVariableException("ZK_SERVER_HEAP", megabytes, "a whole number");
+            }
+            return megabytes + "m";
+        }
+        String written = environment.getOr("PADDOCK_HEAP", USUAL);
+        String size = written.replaceAll("\\s", "").replaceFirst("[bB]$", "");
+        if (!size.matches("[0-9]+[kKmMgG]|[0-9]{7,}")) {
+            throw new InvalidVariableException(
+                    "PADDOCK_HEAP", written, "a number followed by m or g, as in 512m or 2g");
+        }
+        return size;
+    }
+
+    /** ZooKeeper's variable may exceed the free memory. */
+    private static boolean isOnlyALimit(Environment environment) {
+        return !environment.has("PADDOCK_HEAP") && environment.has("ZK_SERVER_HEAP");
+    }
+
+    /** Java would not start with a maximum below the initial size. */
+    static String alone(Environment environment, List<String> given) throws InvalidVariableException {
+        String size = ofVariables(environment);
+        return lastValue(given, "-Xms")
+                .filter(initial -> bytes(initial) > bytes(size))
+                .orElse(size);
+    }
+
+    /** ZooKeeper's heap is only a sign of a small machine here: it can lower the usual size, but not raise it. */
+    static String nextToZooKeeper(Environment environment, List<String> given) throws InvalidVariableException {
+        String size = ofVariables(environment);
+        if (environment.has("PADDOCK_HEAP")) {
+            return size;
+        }
+        String zooKeepers = maximum(given).orElse(size);
+        return bytes(zooKeepers) < bytes(USUAL) ? zooKeepers : USUAL;
+    }
+
+    /** Returns the options for a size, which the given options follow and override. */
+    static List<String> options(String size, Environment environment, List<String> given) {
+        if (!isOnlyALimit(environment) && isRelative(given)) {
+            return List.of();
+        }
+        if (isOnlyALimit(environment) || given.stream().anyMatch(option -> option.matches("-Xm[xs].*|.*HeapSize=.*"))) {
+            return List.of("-Xmx" + size);
+        }
+        // A heap that has its full size from the start is not collected whole before each growth.
+        return List.of("-Xmx" + size, "-Xms" + size);
+    }
+
+    static boolean isRelative(List<String> options) {
+        return options.stream().anyMatch(option -> option.contains("RAMPercentage="));
+    }
+
+    static Optional<String> maximum(List<String> options) {
+        return lastValue(options, "-Xmx|-XX:MaxHeapSize=");
+    }
+
+    /** Returns the rest of the last option that begins with this pattern. */
+    static Optional<String> lastValue(List<String> options, String prefix) {
+        return options.stream()
+                .map(Pattern.compile("(?:" + prefix + ")(.+)")::matcher)
+                .filter(Matcher::matches)
+                .map(match -> match.group(1))
+                .reduce((earlier, later) -> later);
+    }
+
+    /** Returns 0 for an invalid size, which Java reports. */
+    static long bytes(String size) {
+        Matcher match = SIZE.matcher(size);
+        return match.matches()
+                ? Long.parseLong(match.group(1))
+                        << (10 * " kmgt".indexOf(match.group(2).toLowerCase(Locale.ROOT)))
+                : 0;
+    }
+}

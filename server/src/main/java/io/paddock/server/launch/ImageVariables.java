@@ -1,0 +1,141 @@
+package io.paddock.server.launch;
+
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.config.ConfigLookup;
+import io.paddock.server.config.SettingTable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The variables of the official, Bitnami's and Confluent's image, from {@code variables.txt}. Not thread-safe. */
+final class ImageVariables {
+    /** The variables that turn on a protection under another name, by its setting. */
+    private static final Map<String, String> SWITCHES = Map.of(
+            "sessionRequireClientSASLAuth", "ZOO_ENABLE_AUTH",
+            "quorum.auth.serverRequireSasl", "ZOO_ENABLE_QUORUM_AUTH",
+            "sslQuorum", "ZOO_TLS_QUORUM_ENABLE");
+
+    private static final String FAMILY = "ZOO(KEEPER)?_";
+    private static final String REMEDY =
+            " Correct the name (docs/containers.md), put the setting into ZOO_CFG_EXTRA, or list the variable in PADDOCK_IGNORED_VARIABLES.";
+    private static final Pattern SERVER = Pattern.compile("([^\\s=,;]+):[0-9]+:[0-9]+");
+
+    private final Environment environment;
+    private final Map<String, Row> rows = new TreeMap<>();
+
+    /** Removes the variables that are meant for other programs from the environment. */
+    ImageVariables(Environment environment) {
+        this.environment = environment;
+        table().lines()
+                .filter(line -> line.startsWith("ZOO"))
+                .map(line -> (line + " ").split(" ", -1))
+                .forEach(columns -> rows.put(columns[0], new Row(columns[0], columns[1], columns[2])));
+        List<String> ignored = environment.items("PADDOCK_IGNORED_VARIABLES", ",");
+        for (String name : environment.names("(" + FAMILY + "|(KAFKA_)?JMX_)\\w*")) {
+            if (describesService(name, environment.get(name)) || ignored.contains(name)) {
+                environment.set(name, "");
+            }
+        }
+    }
+
+    static String table() {
+        try (InputStream in = ImageVariables.class.getResourceAsStream("variables.txt")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /**
+     * Kubernetes describes each Service in variables, as Docker does for linked containers. A Service called
+     * zookeeper-client even sets ZOOKEEPER_CLIENT_PORT, to tcp://10.0.0.1:2181.
+     */
+    private static boolean describesService(String name, String value) {
+        return name.matches(".*(_SERVICE_(HOST|PORT(_.+)?)|_PORT_[0-9]+_(TCP|UDP|SCTP)(_.+)?|_ENV_.*)")
+                || (name.endsWith("_PORT") && value.matches("(tcp|udp|sctp)://.*"))
+                || (name.endsWith("_NAME") && value.matches("/.*/.*"));
+    }
+
+    /** As in Bitnami's image, NAME_FILE names a file with the value of NAME. */
+    void readSecretFiles(Host host) throws ConfigException {
+        for (String variable : environment.names("\\w+_FILE")) {
+            String name = variable.substring(0, variable.lastIndexOf('_'));
+            if (rows.containsKey(name) || name.equals("JVMFLAGS")) {
+                String file = environment.get(variable);
+                String value = host.read(Path.of(file))
+                        .orElseThrow(() ->
+                                new ConfigException(variable + " is " + file + ", but that file does not exist."));
+                environment.set(name, value.replaceFirst("\n+\\z", ""));
+                environment.set(variable, "");
+            }
+        }
+    }
+
+    /** Returns the variables that are set and stand for one setting each. */
+    List<Row> settings() {
+        return rows.values().stream()
+                .filter(row -> environment.has(row.name()) && !row.key().matches("[*-]"))
+                .toList();
+    }
+
+    /**
+     * Returns a warning for each unknown variable. The other images ignore them too.
+     *
+     * @throws ConfigException if one asks for peers or for a protection that the configuration lacks
+     */
+    List<String> reviewUnknown(ConfigLookup config) throws ConfigException {
+        List<String> warnings = new ArrayList<>();
+        for (String name : environment.names(FAMILY + ".*")) {
+            if (rows.containsKey(name) || name.matches("ZOO_CFG_\\w+")) {
+                continue;
+            }
+            String unknown = "the image does not understand " + name;
+            if (!config.hasPeers() && namesPeer(name)) {
+                throw new ConfigException(unknown + ". This server would run alone." + REMEDY);
+            }
+            for (String key : ConfigLookup.protections()) {
+                if (asksFor(name, key) && !config.isOn(key)) {
+                    throw new ConfigException(unknown + ". This server would run without " + key + "." + REMEDY);
+                }
+            }
+            String advice = SettingTable.findInAnySpelling(name.replaceFirst(FAMILY, ""))
+                    .filter(row -> !row.isIgnored())
+                    .map(row -> " To apply it, put " + row.name() + "=VALUE into ZOO_CFG_EXTRA.")
+                    .orElse(REMEDY);
+            warnings.add(unknown + ", so it has no effect." + advice);
+        }
+        return warnings;
+    }
+
+    private boolean namesPeer(String name) {
+        return SERVER.matcher(environment.get(name))
+                .results()
+                .anyMatch(server -> !server.group(1).matches("localhost|0\\.0\\.0\\.0|127\\.0\\.0\\.1|[-0-9T]+"));
+    }
+
+    private boolean asksFor(String name, String key) {
+        return environment.get(name).strip().matches("(?i)yes|true|on|1")
+                && (ConfigLookup.resembles(
+                                name.replaceFirst(FAMILY + "(CFG_)?", "").replace(".", ""), key.replace(".", ""))
+                        || (SWITCHES.containsKey(key) && ConfigLookup.resembles(stem(name), stem(SWITCHES.get(key)))));
+    }
+
+    /** Returns the same string for ZOO_ENABLE_AUTH and ZOOKEEPER_AUTHENTICATION_ENABLED. */
+    private static String stem(String name) {
+        String words =
+                name.replaceFirst(FAMILY, "").replace("AUTHENTICATION", "AUTH").replace("ENABLED", "ENABLE");
+        return Stream.of(words.split("_", -1)).sorted().collect(Collectors.joining());
+    }
+
+    /** A line of {@code variables.txt}, which explains the columns. */
+    record Row(String name, String key, String condition) {}
+}

@@ -1,0 +1,26 @@
+package io.paddock.server.launch;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The JVM options of a server.
+ *
+ * @param heap the size of the heap, for messages
+ * @param defaults Paddock's own options
+ * @param given the operator's options, which follow and override them
+ * @param reports properties from which the server logs the options that are left out
+ * @param variables new values for the variables that Java reads by itself
+ */
+record JvmPlan(
+        String heap, List<String> defaults, List<String> given, List<String> reports, Map<String, String> variables) {
+
+    Assignments assignments() {
+        return new Assignments()
+                .set("HEAP", heap)
+                .array("JVM_DEFAULTS", defaults)
+                .array("JVM_GIVEN", given)
+                .array("JVM_REPORTS", reports)
+                .export(variables);
+    }
+}

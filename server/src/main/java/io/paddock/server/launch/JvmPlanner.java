@@ -1,0 +1,258 @@
+package io.paddock.server.launch;
+
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.process.Launcher;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Combines the operator's JVM options with Paddock's own. Each instance makes one plan. */
+final class JvmPlanner {
+    static final String LOG_LEVELS = "(?i)off|fatal|error|warn|info|debug|trace|all";
+
+    private static final int CPUS_FOR_USUAL_OPTIONS = 4;
+    private static final String JMX = "-Dcom.sun.management.jmxremote";
+    private static final Predicate<String> COLLECTOR =
+            matching("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC");
+    private static final Predicate<String> OPENS_PORT =
+            matching(JMX + ".*\\.port=.*|-javaagent:.*|-agentlib:jdwp=.*|-Xrunjdwp:.*");
+    private static final Predicate<String> TAKES_MEMORY =
+            matching("-X?m[xsn][0-9].*|-XX:\\w*(HeapSize|NewSize|OldSize|RAM\\w*)=.*"
+                    + "|-XX:\\+(AlwaysPreTouch|AggressiveHeap|UseLargePages|UseHugeTLBFS|UseSHM)");
+    private static final Predicate<String> WRITES_FILE =
+            matching("-XX:(LogFile|ErrorFile|HeapDumpPath|StartFlightRecording)\\b.*"
+                    + "|-XX:\\+(LogVMOutput|HeapDumpOnOutOfMemoryError)|-Dlog4j2?\\.configurationFile=.*");
+    private static final Predicate<String> FILE_OF_OPTIONS = matching("@.*|-XX:(Flags|VMOptionsFile)=.*");
+
+    /**
+     * Options without which a server may start. Properties, agents, files of options and mistyped words may restrict
+     * access, and so may a property that lacks the blank before it. Java reports those, and a heap that it cannot provide.
+     */
+    private static final Predicate<String> DISPENSABLE = matching("-X.*|-verbose.*|-d32|-d64")
+            .and(FILE_OF_OPTIONS.negate())
+            .and(matching(
+                            ".*-D[a-z].*=.*|-X(bootclasspath/a:|run|X:StartFlightRecording|m[xs]).*|-XX:.*(HeapSize|RAMPercentage)=.*")
+                    .negate())
+            .or(matching("-Djava\\.(endorsed|ext)\\.dirs=.*"));
+
+    private static final Pattern LOG_FILE = Pattern.compile("-Xloggc:(.*)|-Xlog:[^:]*:(?:file=)?([^:]*).*");
+
+    private final Environment environment;
+    private final Host host;
+    private final WriteAccess access;
+
+    private final Map<String, String> implicit = new TreeMap<>();
+    private final List<String> fromFile = new ArrayList<>();
+    private final List<String> postponed = new ArrayList<>();
+    private final List<String> withheld = new ArrayList<>();
+    private final List<String> ignored = new ArrayList<>();
+
+    JvmPlanner(Environment environment, Host host, WriteAccess access) {
+        this.environment = environment;
+        this.host = host;
+        this.access = access;
+    }
+
+    private static Predicate<String> matching(String pattern) {
+        return Pattern.compile(pattern).asMatchPredicate();
+    }
+
+    /** Plans for the server of a data directory, where ZooKeeper may run until a migration is complete. */
+    JvmPlan plan(Path dataDir) throws ConfigException, InvalidVariableException {
+        return ZooKeeperData.isMigrating(host, dataDir) ? planNextToZooKeeper() : plan();
+    }
+
+    JvmPlan plan() throws ConfigException, InvalidVariableException {
+        if (environment.has("PADDOCK_NEXT_TO_ZOOKEEPER")) {
+            return planNextToZooKeeper();
+        }
+        List<String> given = givenOptions();
+        Environment.IMPLICIT_OPTIONS.forEach(name -> implicit.put(name, environment.get(name)));
+        String heap = Heap.alone(environment, given);
+        return complete(heap, Heap.options(heap, environment, given), usable(given));
+    }
+
+    /** The options are ZooKeeper's own then, and it still has their ports, memory and files. */
+    private JvmPlan planNextToZooKeeper() throws ConfigException, InvalidVariableException {
+        for (String name : Environment.IMPLICIT_OPTIONS) {
+            implicit.put(name, String.join(" ", withoutZooKeepersResources(environment.words(name))));
+        }
+        List<String> given = usable(withoutZooKeepersResources(givenOptions()));
+        String heap = Heap.nextToZooKeeper(environment, withheld);
+        List<String> size = List.of("-Xmx" + heap, "-Xms" + heap);
+        if (given.stream().anyMatch(FILE_OF_OPTIONS)) {
+            // Such a file may restrict access, so it stays, and later options override it.
+            given.addAll(size);
+            given.add("-XX:-AlwaysPreTouch");
+        }
+        return complete(heap, size, given);
+    }
+
+    private List<String> withoutZooKeepersResources(List<String> options) {
+        List<String> kept = new ArrayList<>();
+        for (String option : options) {
+            if (OPENS_PORT.test(option)) {
+                postponed.add(option.split("=", 2)[0]);
+            } else if (TAKES_MEMORY.or(WRITES_FILE).test(option)
+                    || logFile(option).isPresent()) {
+                withheld.add(option);
+            } else {
+                kept.add(option);
+            }
+        }
+        return kept;
+    }
+
+    private List<String> givenOptions() throws InvalidVariableException {
+        require("PADDOCK_LOG_LEVEL", LOG_LEVELS, "error, warn, info, debug or trace");
+        require("JMXLOCALONLY", "(?i)true|false", "true or false");
+        List<String> words = environment.words("SERVER_JVMFLAGS", "JVMFLAGS");
+        List<String> options = jmxOptions(words);
+        for (String word : words) {
+            // An agent that is named in two variables would open its port twice.
+            if (!word.startsWith("-javaagent:") || !options.contains(word)) {
+                options.add(word);
+            }
+        }
+        return options;
+    }
+
+    private void require(String name, String pattern, String expected) throws InvalidVariableException {
+        if (environment.has(name) && !environment.get(name).matches(pattern)) {
+            throw new InvalidVariableException(name, environment.get(name), expected);
+        }
+    }
+
+    /** Translates ZooKeeper's variables. Unlike there, JMX is off without JMXPORT or JMXLOCALONLY. */
+    private List<String> jmxOptions(List<String> given) {
+        List<String> options = new ArrayList<>();
+        if (!environment.getOr("JMXDISABLE", "false").equals("false")) {
+            return options;
+        }
+        // Java's own local.only does not restrict the port.
+        List<String> local = environment.get("JMXLOCALONLY").equalsIgnoreCase("true")
+                ? List.of(JMX + ".host=127.0.0.1", "-Djava.rmi.server.hostname=127.0.0.1")
+                : List.of();
+        if (environment.has("JMXPORT")) {
+            options.add(JMX + ".port=" + environment.get("JMXPORT").strip());
+            options.add(JMX + ".authenticate="
+                    + environment.getOr("JMXAUTH", "false").strip());
+            options.add(JMX + ".ssl=" + environment.getOr("JMXSSL", "false").strip());
+            options.addAll(local);
+            if (environment.has("JMXHOSTNAME")) {
+                options.add("-Djava.rmi.server.hostname="
+                        + environment.get("JMXHOSTNAME").strip());
+            }
+        } else if (environment.has("JMXLOCALONLY")) {
+            options.addAll(List.of(JMX, JMX + ".local.only=" + environment.get("JMXLOCALONLY")));
+            if (given.stream().anyMatch(option -> option.startsWith(JMX + ".port="))) {
+                options.addAll(local);
+            }
+        }
+        return options;
+    }
+
+    /** Leaves out the options for tuning and logging that this Java rejects, such as those of Java 8. */
+    private List<String> usable(List<String> given) throws ConfigException {
+        readOptionsFile(given);
+        List<String> dispensable = given.stream().filter(DISPENSABLE).toList();
+        // If Java fails without them too, they are not the cause.
+        boolean keepsAll = dispensable.isEmpty() || javaAccepts(dispensable) || !javaAccepts(List.of());
+        List<String> kept = new ArrayList<>();
+        for (String option : given) {
+            kept.add(option);
+            if (DISPENSABLE.test(option) && !(canWriteLog(option) && (keepsAll || javaAccepts(kept)))) {
+                ignored.add(kept.remove(kept.size() - 1));
+            }
+        }
+        return kept;
+    }
+
+    private void readOptionsFile(List<String> given) throws ConfigException {
+        int cpus = Heap.lastValue(given, "-XX:ActiveProcessorCount=")
+                .filter(matching("[1-9][0-9]{0,8}"))
+                .map(Integer::valueOf)
+                .orElse(host.cpuCount());
+        Path file = Path.of(
+                environment.get("PADDOCK_ROOT"),
+                "conf",
+                cpus < CPUS_FOR_USUAL_OPTIONS ? "jvm-small.options" : "jvm.options");
+        host.read(file)
+                .orElseThrow(() -> new ConfigException(file + ": no such file"))
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .forEach(fromFile::add);
+    }
+
+    /** Tries the dispensable options, without opening a log file that a running server may be using. */
+    private boolean javaAccepts(List<String> given) throws ConfigException {
+        List<String> options = defaults(given);
+        given.stream()
+                .filter(option -> DISPENSABLE.test(option) && !option.startsWith("-Xloggc:"))
+                .map(option -> option.replaceFirst("^(-Xlog:[^:]*):.*", "$1"))
+                .forEach(options::add);
+        return host.javaAccepts(options, implicit);
+    }
+
+    private boolean canWriteLog(String option) throws ConfigException {
+        Optional<Path> file = logFile(option).map(host.workingDirectory()::resolve);
+        return file.isEmpty()
+                || access.isWritable(
+                        host.exists(file.get()) ? file.get() : file.get().getParent());
+    }
+
+    private static Optional<String> logFile(String option) {
+        return Optional.of(LOG_FILE.matcher(option))
+                .filter(Matcher::matches)
+                .map(match -> match.replaceFirst("$1$2").replace("\"", ""))
+                .filter(file -> !List.of("", "stdout", "stderr").contains(file));
+    }
+
+    private List<String> defaults(List<String> given) {
+        List<String> options = new ArrayList<>(fromFile);
+        // Java rejects two collectors.
+        if (Stream.concat(given.stream(), implicit.keySet().stream().flatMap(name -> environment.words(name).stream()))
+                .anyMatch(COLLECTOR)) {
+            options.removeIf(COLLECTOR);
+        }
+        // Later releases of Java warn of what Netty and RocksDB do unless it is allowed.
+        if (host.javaRelease() >= 22) {
+            options.add("--enable-native-access=ALL-UNNAMED");
+        }
+        if (host.javaRelease() >= 23) {
+            options.add("--sun-misc-unsafe-memory-access=allow");
+        }
+        return options;
+    }
+
+    private JvmPlan complete(String heap, List<String> heapOptions, List<String> given) {
+        List<String> defaults = defaults(given);
+        defaults.addAll(0, heapOptions);
+        if (environment.has("PADDOCK_IGNORED_JAVA")) {
+            ignored.add(0, "JAVA_HOME=" + environment.get("PADDOCK_IGNORED_JAVA"));
+        }
+        List<String> reports = Stream.of(
+                        Map.entry("postponed", String.join(" ", postponed)),
+                        Map.entry("withheld", String.join(" ", withheld)),
+                        Map.entry("files", environment.get("PADDOCK_FILES_READ").replace("\n", ", ")),
+                        Map.entry("ignored", String.join(" ", ignored)))
+                .filter(report -> !report.getValue().isEmpty())
+                .map(report -> "-D" + Launcher.PREFIX + report.getKey() + "=" + report.getValue())
+                .toList();
+        return new JvmPlan(heap, defaults, given, reports, implicit);
+    }
+
+    /** Answers for the user that the server will run as. */
+    @FunctionalInterface
+    interface WriteAccess {
+        boolean isWritable(Path path) throws ConfigException;
+    }
+}

@@ -1,0 +1,123 @@
+package io.paddock.server.launch;
+
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.config.HostPort;
+import io.paddock.server.config.ProbeAddress;
+import io.paddock.server.process.ProductVersion;
+import io.paddock.server.process.SystemErrors;
+import io.paddock.server.storage.DirectoryCheck;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+
+/**
+ * Answers the scripts, so that none of them parses a configuration or chooses an option. It takes the server's system
+ * properties from the environment. Errors in other settings do not matter here: the server reports them.
+ *
+ * <ul>
+ *   <li>{@code data-directory [--prepare LOG_DIRECTORY] [CONFIG]} prints the data directory. With {@code --prepare} it
+ *       creates both directories, and fails if this user cannot write there.
+ *   <li>{@code directories CONFIG} prints each directory that the server writes to.
+ *   <li>{@code address CONFIG} prints the host and the port for four-letter commands, and whether the port needs TLS.
+ *   <li>{@code version} prints the version as {@code srvr} does, and {@code variables} the container's variables.
+ *   <li>{@code jvm [DATA_DIRECTORY]} prints a {@link JvmPlan}. {@code start [CONFIG]} prepares the directories first.
+ *   <li>{@code container ACTION} prints a {@link ContainerPlan}, and {@code locate} where a container's server is.
+ * </ul>
+ *
+ * <p>Exit status: 0, 1 for an unusable directory or an invalid variable of the scripts, 2 for an invalid configuration.
+ */
+public final class LaunchMain {
+    private static final String CANNOT_START = "Paddock cannot start: ";
+
+    private final Environment environment;
+    private final Host host = new LocalHost();
+    private final Properties properties = new Properties();
+    private final PrintStream err;
+
+    private LaunchMain(Map<String, String> variables, PrintStream err) {
+        this.environment = new Environment(variables);
+        this.err = err;
+        properties.putAll(environment.systemProperties());
+    }
+
+    /** Runs the program. */
+    public static void main(String[] arguments) {
+        System.exit(run(arguments, System.getenv(), System.out, System.err));
+    }
+
+    static int run(String[] arguments, Map<String, String> variables, PrintStream out, PrintStream err) {
+        try {
+            out.println(new LaunchMain(variables, err).answer(arguments[0], after(1, arguments)));
+            return 0;
+        } catch (ConfigException wrong) {
+            err.println((arguments[0].equals("container") ? CANNOT_START : "") + wrong.getMessage());
+            return ConfigException.EXIT_STATUS;
+        } catch (InvalidVariableException wrong) {
+            err.println(wrong.getMessage());
+            return 1;
+        } catch (IOException unusable) {
+            err.println(CANNOT_START + SystemErrors.explain(unusable));
+            return 1;
+        }
+    }
+
+    private static String[] after(int count, String[] arguments) {
+        return Arrays.copyOfRange(arguments, count, arguments.length);
+    }
+
+    private Object answer(String question, String[] arguments)
+            throws ConfigException, InvalidVariableException, IOException {
+        return switch (question) {
+            case "data-directory" ->
+                arguments.length > 1 && arguments[0].equals("--prepare")
+                        ? prepare(arguments[1], after(2, arguments))
+                        : dataDirectory(arguments);
+            case "directories" ->
+                ConfigLoader.folders(arguments, properties).stream()
+                        .map(directory -> directory.toAbsolutePath().normalize().toString())
+                        .collect(Collectors.joining("\n"));
+            case "address" -> text(ConfigLoader.probeAddress(arguments, properties));
+            case "version" -> ProductVersion.text();
+            case "variables" -> ImageVariables.table().strip();
+            case "jvm" -> (arguments.length == 0 ? jvm().plan() : jvm().plan(Path.of(arguments[0]))).assignments();
+            case "start" -> {
+                Path dataDir = prepare(environment.get("PADDOCK_LOG_DIR"), arguments);
+                yield jvm().plan(dataDir).assignments().set("DATA_DIR", dataDir);
+            }
+            case "container" -> {
+                ContainerPlan plan = new ContainerPlanner(environment, host).plan(arguments[0]);
+                plan.warnings().forEach(warning -> err.println("Warning: " + warning));
+                yield plan.assignments();
+            }
+            case "locate" -> new ContainerPlanner(environment, host).locate();
+            default -> throw new IllegalArgumentException("expected a question of the scripts but found " + question);
+        };
+    }
+
+    private JvmPlanner jvm() {
+        return new JvmPlanner(environment, host, host::isWritable);
+    }
+
+    private Path dataDirectory(String[] config) throws ConfigException {
+        return ConfigLoader.dataDirectory(config, properties).toAbsolutePath().normalize();
+    }
+
+    private Path prepare(String logDir, String[] config) throws ConfigException, IOException {
+        Path dataDir = dataDirectory(config);
+        DirectoryCheck.run(dataDir);
+        if (!logDir.isEmpty()) {
+            DirectoryCheck.run(Path.of(logDir));
+        }
+        return dataDir;
+    }
+
+    private static String text(ProbeAddress probe) {
+        HostPort address = probe.address();
+        return (address.isAnyHost() ? "localhost" : address.host()) + " " + address.port() + " " + probe.isTls();
+    }
+}

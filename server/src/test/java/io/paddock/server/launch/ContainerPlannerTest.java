@@ -1,0 +1,166 @@
+package io.paddock.server.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.server.config.ConfigException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ContainerPlannerTest {
+    private static final String USERS = "ZOO_ENABLE_AUTH=yes ZOO_SERVER_USERS=ann ZOO_SERVER_PASSWORDS=secret";
+
+    private final InMemoryHost host = new InMemoryHost();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ZOO_ENABLE_AUTHENTICATION=yes ZOOKEEPER_ID=2 | not understand ZOO_ENABLE_AUTHENTICATION.
+            ZOOKEEPER_QUORUM_AUTH_ENABLED=true | would run without quorum.auth.serverRequireSasl
+            ZOOKEEPER_SESSION_REQUIRE_CLIENT_SASL_AUTH=true | would run without sessionRequireClientSASLAuth
+            ZOOKEEPER_SERVER_2=b:2888:3888 | would run alone
+            ZOO_MYID=2 ZOO_SERVERS=a:1:2,b:1:2 | not understand ZOO_MYID
+            ZOO_ENABLE_AUTH=on | ZOO_ENABLE_AUTH is 'on': expected yes or no
+            ZOO_SERVER_ID=2 ZOO_SERVERS=a:1:2,b:1:2,c:1:2 ZOO_ENABLE_AUTH=yes | ZOO_ENABLE_AUTH needs ZOO_SERVER_USERS
+            ZOO_ENABLE_AUTH=yes ZOO_SERVER_USERS=a,b ZOO_SERVER_PASSWORDS=c | ZOO_SERVER_USERS has 2 entries
+            ZOO_SERVER_PASSWORDS_FILE=/missing | ZOO_SERVER_PASSWORDS_FILE is /missing
+            ZOO_SERVER_USERS=a ZOO_SERVER_PASSWORDS=b | ZOO_SERVER_USERS would have no effect
+            ALLOW_ANONYMOUS_LOGIN=no | no login is configured
+            ZOO_MY_ID=1 ZOOKEEPER_SERVER_ID=2 ZOO_SERVERS=a:1:2,b:1:2 | ZOO_MY_ID is '1', but ZOOKEEPER_SERVER_ID is '2'
+            ZOO_MY_ID=zk-1 ZOO_SERVERS=a:1:2,b:1:2 | the server's id is 'zk-1'
+            ZOO_SERVERS=a:1:2::4,b:1:2::5 | the server's id is 1, but the servers are 4 5
+            ZOO_SERVERS=a:2181,b:2181 | ZOO_SERVERS contains 'a:2181'
+            ZOOKEEPER_SERVERS=a:1:2;b:1:2 | ZOOKEEPER_SERVERS needs ZOOKEEPER_SERVER_ID
+            ZOOKEEPER_SERVER_ID=1 ZOOKEEPER_SERVERS=a:1:2,b:1:2 | with semicolons in between
+            ZOO_PORT_NUMBER=1 ZOOKEEPER_CLIENT_PORT=2 | give clientPort different values
+            """)
+    void aVariableThatCannotTakeEffectStopsTheStartWithItsName(String variables, String message) {
+        assertThatThrownBy(host.with(variables)::containerPlan)
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ZOOKEEPER_ID=2",
+                "ZOOKEEPER_AUTH_PROVIDER_1=a.B",
+                "ZOOKEEPER_JAAS_LOGIN_RENEW=3600000",
+                "ZOOKEEPER_REQUIRE_CLIENT_AUTH_SCHEME=sasl",
+                "ZOOKEEPER_DATA_DIR=/elsewhere",
+                "ZOOKEEPER_CONNECT=a:2181,b:2181",
+                "ZOO_SKIP_ACL=yes",
+                "ZOO_ENABLE_AUTHENTICATION=no",
+                "ZOO_SERVERS=zk:2181",
+                "ZOO_MY_ID=zk-1",
+                "ZOO_HEAP_SIZE=big"
+            })
+    void aHarmlessVariableWithoutEffectCausesOnlyAWarning(String variable) throws Exception {
+        ContainerPlan usual = host.containerPlan();
+
+        ContainerPlan plan = host.with(variable).containerPlan();
+
+        assertThat(plan.warnings()).singleElement().asString().contains(variable.split("=", 2)[0]);
+        assertThat(plan.files()).isEqualTo(usual.files());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ZOO_CFG_EXTRA=secureClientPort=2281 | secureClientPort=2281 clientPort=2181
+            ZOO_CFG_EXTRA=secureClientPort=2181 | secureClientPort=2181
+            ZOO_CFG_EXTRA=secureClientPort=2281 ZOO_SERVERS=server.1=a:1:2 | secureClientPort=2281 server.1=a:1:2
+            ZOOKEEPER_SECURE_CLIENT_PORT=2281 | secureClientPort=2281
+            ZOO_TLS_CLIENT_ENABLE=yes | secureClientPort=3181 clientPort=2181
+            ZOO_STANDALONE_ENABLED=false ZOO_MY_ID=3 | server.3=localhost:2888:3888 clientPort=2181
+            ZOO_STANDALONE_ENABLED=false ZOO_CFG_EXTRA=dynamicConfigFile=/members | clientPort=2181
+            ZOO_SERVERS=a:1:2,b:1:2::7 ZOO_PORT_NUMBER=9 | server.1=a:1:2;9 server.7=b:1:2;9 clientPort=9
+            ZOOKEEPER_SERVERS=server.1=a:1:2;3 ZOOKEEPER_CLIENT_PORT=tcp://10.0.0.1:2181 | server.1=a:1:2;3
+            """)
+    void theVariablesGiveThePortsOfTheirImage(String variables, String lines) throws Exception {
+        ContainerPlan plan = host.with(variables).containerPlan();
+
+        assertThat(file(plan, "/conf/zoo.cfg").text().lines().filter(line -> line.matches("server\\..*|.*Port=.*")))
+                .containsExactlyInAnyOrder(lines.split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                USERS + " | sessionRequireClientSASLAuth=false",
+                USERS + " | sessionRequireClientSASLAuth=true sessionRequireClientSASLAuth=false",
+                "ZOO_TLS_QUORUM_ENABLE=yes | sslQuorum=false",
+                "ZOOKEEPER_SSL_QUORUM=TRUE | tickTime=2000",
+                "ZOO_CFG_ENFORCE_AUTH_ENABLED=true | tickTime=2000",
+                "ZOOKEEPER_SSL_CLIENT_AUTH=need | ssl.clientAuth=want",
+                "ZOOKEEPER_SKIP_ACL=no | skipACL=yes",
+                "ZOO_SERVERS=a:1:2,b:1:2 | server.1=localhost:2888:3888"
+            })
+    void aMountedFileCannotLeaveAServerOpenOrAlone(String variables, String lines) {
+        host.with(variables).file("/conf/zoo.cfg", "dataDir=/data\n" + lines.replace(' ', '\n'));
+
+        assertThatThrownBy(host::containerPlan)
+                .hasMessageContaining(variables.split("=", 2)[0] + " would have no effect");
+    }
+
+    @Test
+    void aSystemPropertyCanSupplyTheProtectionThatAFileLacks() throws Exception {
+        host.with(USERS + " KAFKA_OPTS=-Dzookeeper.sessionRequireClientSASLAuth=true")
+                .file("/conf/zoo.cfg", "dataDir=/data");
+
+        assertThat(host.containerPlan().warnings()).isEmpty();
+    }
+
+    @Test
+    void aRestartAcceptsTheFilesOfTheFirstStart() throws Exception {
+        ContainerPlan first = host.with(USERS + " ZOO_SERVERS=a:1:2,b:1:2 ZOO_MY_ID=2 /data@bind /datalog@bind")
+                .containerPlan();
+        first.files().forEach(file -> host.file(file.path().toString(), file.text()));
+
+        ContainerPlan second = host.containerPlan();
+
+        assertThat(second.warnings()).isEmpty();
+        assertThat(second.directories()).isEqualTo(first.directories());
+        assertThat(second.files())
+                .containsExactly(file(first, "/data/jaas.generated"))
+                .allMatch(ContainerPlan.NewFile::isSecret);
+    }
+
+    @Test
+    void rootPlansWithTheAccessOfTheServersUser() throws Exception {
+        ContainerPlan plan =
+                host.with("PADDOCK_LAUNCH_LEAVES_ROOT=yes /bitnami@bind").containerPlan();
+
+        assertThat(plan.user()).isEqualTo("1001:0");
+        assertThat(plan.config()).hasToString("/bitnami/zookeeper/data/zoo.cfg");
+    }
+
+    @Test
+    void rootLeavesAVolumeThatIsClosedToItToTheServersUser() throws Exception {
+        ContainerPlan plan = host.with("PADDOCK_LAUNCH_LEAVES_ROOT=yes /data")
+                .readOnly("/data")
+                .containerPlan();
+
+        assertThat(plan.step()).isEqualTo(ContainerPlan.Step.ASK_AGAIN);
+        assertThat(plan.files()).isEmpty();
+    }
+
+    @Test
+    void aContainerThatReplacesZooKeepersUsesItsWholeMemory() throws Exception {
+        host.with("PADDOCK_MIGRATE=yes /data/version-2/log.1").file("/sys/fs/cgroup/memory.max", (2L << 30) + "\n");
+
+        ContainerPlan plan = host.containerPlan();
+
+        assertThat(plan.step()).isEqualTo(ContainerPlan.Step.SWITCH);
+        assertThat(plan.variables()).containsEntry("PADDOCK_HEAP", "1232m");
+    }
+
+    private static ContainerPlan.NewFile file(ContainerPlan plan, String path) {
+        return plan.files().stream()
+                .filter(file -> file.path().equals(Path.of(path)))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,69 @@
+package io.paddock.server.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class JvmPlannerTest {
+    private final InMemoryHost host = new InMemoryHost();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PADDOCK_HEAP=256m JVMFLAGS=-Xms1500m~-Xmx1500m~-XX:+AlwaysPreTouch | 256m
+            PADDOCK_HEAP=4g JVMFLAGS=-Xmx512m~-Xmn400m | 4g
+            JVMFLAGS=-XX:MaxHeapSize=8g~-XX:InitialHeapSize=8g~-XX:NewSize=2g | 1g
+            JVMFLAGS=-XX:MaxRAMPercentage=75~-XX:+UseLargePages | 1g
+            JVMFLAGS=-Xmx300m | 300m
+            ZK_SERVER_HEAP=8000 | 1g
+            JMXPORT=9010 JMXDISABLE=true JVMFLAGS=-javaagent:a.jar=7000 | 1g
+            JVMFLAGS=-Xloggc:gc.log~-Xlog:gc*:file=gc.log:time~-XX:HeapDumpPath=d~-XX:StartFlightRecording=filename=f | 1g
+            """)
+    void aMigrationTakesNoneOfZooKeepersResources(String variables, String heap) throws Exception {
+        JvmPlan plan = host.with("/data/takeover SERVER_JVMFLAGS=-Dkept=yes " + variables)
+                .jvmPlan();
+
+        assertThat(plan.defaults()).containsExactly("-Xmx" + heap, "-Xms" + heap, "-XX:+UseParallelGC");
+        assertThat(plan.given()).containsExactly("-Dkept=yes");
+    }
+
+    @Test
+    void aMigrationAlsoOverridesTheOptionsThatJavaFindsByItself() throws Exception {
+        JvmPlan plan = host.with("PADDOCK_NEXT_TO_ZOOKEEPER=yes _JAVA_OPTIONS=-Xms8g~-Dkept=yes JVMFLAGS=@options")
+                .jvmPlan();
+
+        assertThat(plan.variables()).containsEntry("_JAVA_OPTIONS", "-Dkept=yes");
+        assertThat(plan.given()).containsExactly("@options", "-Xmx1g", "-Xms1g", "-XX:-AlwaysPreTouch");
+        assertThat(plan.reports()).containsExactly("-Dpaddock.launcher.withheld=-Xms8g");
+    }
+
+    @Test
+    void anOrdinaryStartLeavesOutOnlyTheOptionsThatJavaRejects() throws Exception {
+        JvmPlan plan = host.with("JVMFLAGS=-Xms2g~-XX:+UseConcMarkSweepGC~-Xloggc:gc.log")
+                .jvmPlan();
+
+        assertThat(plan.defaults()).startsWith("-Xmx2g");
+        assertThat(plan.given()).containsExactly("-Xms2g", "-Xloggc:gc.log");
+        assertThat(plan.reports()).containsExactly("-Dpaddock.launcher.ignored=-XX:+UseConcMarkSweepGC");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, '', true",
+        "4, '', false",
+        "8, -XX:ActiveProcessorCount=2, true",
+        "2, -XX:ActiveProcessorCount=4, false"
+    })
+    void fewCpusGetTheirOwnOptions(int cpus, String option, boolean isSmall) throws Exception {
+        JvmPlan plan = host.withCpus(cpus).with("JVMFLAGS=" + option).jvmPlan();
+
+        assertThat(plan.defaults()).endsWith(isSmall ? "-XX:MaxInlineLevel=5" : "-XX:+UseParallelGC");
+    }
+
+    @Test
+    void jmxLocalOnlyAlsoRestrictsThePortForJmx() throws Exception {
+        assertThat(host.with("JMXPORT=9010 JMXLOCALONLY=true").jvmPlan().given())
+                .contains("-Dcom.sun.management.jmxremote.host=127.0.0.1");
+    }
+}
