@@ -89,14 +89,8 @@ final class ContainerPlanner {
                     givenConfig,
                     "");
         }
-        JvmPlanner.WriteAccess access = path -> {
-            if (directories.contains(path)) {
-                return true;
-            }
-            return (user.isEmpty() || owned.stream().anyMatch(path::startsWith))
-                    ? host.isWritable(path)
-                    : host.isWritableBy(user.get(), path);
-        };
+        JvmPlanner.WriteAccess eventual = user.map(ids -> accessOf(ids, owned)).orElse(host::isWritable);
+        JvmPlanner.WriteAccess access = path -> directories.contains(path) || eventual.isWritable(path);
         warnings.addAll(choice.review());
         directories.addAll(chooseScratchDirectories(dataDir, access));
 
@@ -113,11 +107,7 @@ final class ContainerPlanner {
             // This container has replaced ZooKeeper's, so the memory is its own.
             environment.set("PADDOCK_HEAP", environment.getOr("PADDOCK_HEAP", heap));
         }
-        // Health checks read these from the server's command line, and need no JVM then.
-        environment.addServerOptions("-D" + Launcher.PREFIX + "address=" + clientAddress(config));
-        if (confDir.toString().matches("/\\S*")) {
-            environment.addServerOptions("-D" + Launcher.PREFIX + "confDir=" + confDir);
-        }
+        announcePlaces(config);
         String start = action.equals("start") && step != ContainerPlan.Step.SWITCH && !hasEnvironmentFile(confDir)
                 ? new JvmPlanner(environment, host, access)
                         .plan(dataDir)
@@ -126,6 +116,20 @@ final class ContainerPlanner {
                         .toString()
                 : "";
         return new ContainerPlan(warnings, forStartScripts(), userIds, owned, directories, files, step, config, start);
+    }
+
+    /** The user will have root's access to the directories that it gets. */
+    private JvmPlanner.WriteAccess accessOf(Host.User user, List<Path> owned) {
+        return path ->
+                owned.stream().anyMatch(path::startsWith) ? host.isWritable(path) : host.isWritableBy(user, path);
+    }
+
+    /** Health checks read these from the server's command line, and need no JVM then. */
+    private void announcePlaces(Path config) {
+        environment.addServerOptions("-D" + Launcher.PREFIX + "address=" + clientAddress(config));
+        if (confDir.toString().matches("/\\S*")) {
+            environment.addServerOptions("-D" + Launcher.PREFIX + "confDir=" + confDir);
+        }
     }
 
     private Map<String, String> forStartScripts() {
