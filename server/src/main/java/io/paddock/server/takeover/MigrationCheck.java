@@ -74,6 +74,11 @@ public final class MigrationCheck {
                         Level.CHANGES,
                         "these options open ports that ZooKeeper has, so they count from Paddock's next restart: "
                                 + options));
+        Launcher.withheldOptions()
+                .ifPresent(options -> add(
+                        Level.CHANGES,
+                        "these options would take ZooKeeper's memory or files, so they count from Paddock's next restart: "
+                                + options));
         notices.forEach(
                 notice -> add(notice.level() == Notice.Level.WARNING ? Level.CHANGES : Level.OK, notice.text()));
         if (checkFolders()) {
