@@ -120,6 +120,10 @@ public final class ImportMain {
                 ZooKeeperCopy.load(folders, work.root().resolve("filled"), ImportMain::halt, (znodes, total) -> {})) {
             copy.follow(Integer.MAX_VALUE);
             copy.applyHeld();
+            if (copy.digests().differsAfter(0)) {
+                System.err.println(copy.digests().text());
+            }
+            copy.lostAcls().ifPresent(System.err::println);
             // Closing the sessions takes a zxid too.
             long zxid = copy.lastZxid() + 1;
             int ephemerals = copy.closeSessions(zxid);

@@ -17,6 +17,8 @@ import io.paddock.server.process.StartReport;
 import io.paddock.server.process.StartWarnings;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.takeover.EmptyStartGuard;
+import io.paddock.server.takeover.StartInputs;
 import io.paddock.server.takeover.Takeover;
 import io.paddock.server.takeover.TakeoverFiles;
 import io.paddock.server.takeover.TakeoverProgress;
@@ -115,13 +117,19 @@ public final class Main {
     /** Completes a takeover from ZooKeeper, if one is in progress. Returns the configuration at its end. */
     private ServerConfig afterTakeover(ServerConfig config, String[] arguments)
             throws IOException, InterruptedException {
-        if (!new TakeoverFiles(DataDirectory.of(config)).isInProgress()) {
+        TakeoverFiles files = new TakeoverFiles(DataDirectory.of(config));
+        if (!files.isInProgress()) {
+            EmptyStartGuard.ofThisMachine().check(config);
+            files.requireSameAuthentication(config);
             return config;
         }
+        StartInputs.ofThisProcess(List.of(arguments)).store(files);
         TakeoverHost host = new TakeoverHost(List.of(arguments), this::halt);
         new Takeover(config, host, new TakeoverProgress(report::takingOver), this::halt).run();
         log.info("the servers have agreed on ZooKeeper's last state");
-        return host.currentConfig();
+        ServerConfig current = host.currentConfig();
+        files.noteAuthentication(current);
+        return current;
     }
 
     private void logLaunch() {

@@ -16,11 +16,10 @@ import io.paddock.server.process.SystemErrors;
 import io.paddock.server.security.auth.AccessPlan;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.takeover.MigrateArguments;
 import io.paddock.server.takeover.MigrationCheck;
-import io.paddock.server.takeover.TakeoverFiles;
-import io.paddock.server.takeover.WayBack;
+import io.paddock.server.takeover.MigrationSteps;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,10 +28,9 @@ import java.util.Set;
 import org.slf4j.LoggerFactory;
 
 /**
- * The steps of {@code migrate.sh} that need no server: {@code MigrateMain check|begin|back|back-without-data zoo.cfg}. After
- * {@code begin}, the next start of the server follows ZooKeeper.
+ * The program behind {@code migrate.sh}, with the same arguments.
  *
- * <p>Exit status: 0 when it is done, 1 when it could not be or something prevents the move, 2 when the configuration is
+ * <p>Exit status: 0 when it is done, 1 when it could not be or something prevents the move, 2 when arguments or settings are
  * wrong.
  */
 public final class MigrateMain {
@@ -45,20 +43,25 @@ public final class MigrateMain {
     public static void main(String[] arguments) {
         PrintableLog.install();
         try {
-            ParsedConfig parsed =
-                    ConfigLoader.load(Arrays.copyOfRange(arguments, 1, arguments.length), System.getProperties());
-            System.exit(run(arguments[0], parsed) ? 0 : EXIT_FAILED);
+            System.exit(run(MigrateArguments.parse(List.of(arguments))) ? 0 : EXIT_FAILED);
+        } catch (MigrationSteps.Failure failed) {
+            System.err.println(Printable.of(failed.getMessage()));
+            System.exit(EXIT_FAILED);
         } catch (ConfigException wrong) {
             System.err.println(wrong.getMessage());
             System.exit(ConfigException.EXIT_STATUS);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | InterruptedException | RuntimeException failed) {
             halt("the step failed", failed);
         }
     }
 
-    private static boolean run(String step, ParsedConfig parsed) throws IOException {
-        switch (step) {
-            case "check" -> {
+    private static boolean run(MigrateArguments arguments) throws ConfigException, IOException, InterruptedException {
+        ParsedConfig parsed = load(arguments);
+        MigrationSteps steps =
+                new MigrationSteps(arguments, parsed.config(), () -> checkAgain(arguments), System.out::println);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> withdraw(steps), "shutdown"));
+        switch (arguments.step()) {
+            case CHECK -> {
                 boolean isPossible = check(parsed, MigrationCheck.Level.OK);
                 System.out.println(
                         isPossible
@@ -66,19 +69,33 @@ public final class MigrateMain {
                                 : "The move is not possible on this machine.");
                 return isPossible;
             }
-            case "begin" -> {
-                TakeoverFiles files = new TakeoverFiles(DataDirectory.of(parsed.config()));
-                boolean isPossible = files.isInProgress() || check(parsed, MigrationCheck.Level.CHANGES);
-                if (isPossible) {
-                    files.begin();
-                }
-                return isPossible;
-            }
-            case "back", "back-without-data" -> {
-                System.out.println(new WayBack(parsed.config(), MigrateMain::halt).run(!step.equals("back")));
-                return true;
-            }
-            default -> throw new IllegalArgumentException("expected check, begin or back but found " + step);
+            case PREPARE -> steps.prepare();
+            case SWITCH -> steps.switchOver();
+            case BACK -> steps.goBack(MigrateMain::halt);
+        }
+        return true;
+    }
+
+    private static ParsedConfig load(MigrateArguments arguments) throws ConfigException {
+        return ConfigLoader.load(new String[] {arguments.configFile()}, System.getProperties());
+    }
+
+    private static boolean checkAgain(MigrateArguments arguments) throws IOException {
+        try {
+            return check(load(arguments), MigrationCheck.Level.CHANGES);
+        } catch (ConfigException wrong) {
+            throw new IOException(wrong.getMessage(), wrong);
+        }
+    }
+
+    private static void withdraw(MigrationSteps steps) {
+        try {
+            steps.withdraw().ifPresent(advice -> {
+                System.err.println("Interrupted. " + advice);
+                Runtime.getRuntime().halt(EXIT_FAILED);
+            });
+        } catch (IOException failed) {
+            halt("cannot withdraw the switch", failed);
         }
     }
 

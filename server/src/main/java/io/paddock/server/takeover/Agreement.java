@@ -12,6 +12,9 @@ import java.util.stream.Stream;
  * The rules by which the servers choose one state: Paxos for a single value, in which only the server with the newest history
  * proposes. A server adopts a state by storing it, so a majority has the chosen one. A pure function of the stances, which
  * may be out of date.
+ *
+ * <p>A server whose own copy leads to another tree objects instead of adopting. If a majority has that tree, it continues
+ * alone, as Paxos allows any majority to. An objector gives in only when all voters have shown that no tree has a majority.
  */
 final class Agreement {
 
@@ -27,9 +30,9 @@ final class Agreement {
         WAIT,
         /** Store the stance of the step, which has a higher promise. */
         PROMISE,
-        /** Adopt the state that this server has adopted before, or else that of its ZooKeeper. */
+        /** Adopt the state that this server has stored before, or else that of its ZooKeeper. */
         PROPOSE,
-        /** Adopt the state of the step's stance. */
+        /** Adopt the state of the step's stance, or object to it once. */
         ADOPT,
         /** Begin with the state of the step's stance. */
         DECIDE,
@@ -41,6 +44,15 @@ final class Agreement {
 
     /** Returns the next step of the server with the stance {@code own}. */
     static Step next(Stance own, Collection<Stance> others) {
+        // While a majority is fenced, ZooKeeper cannot have served. A later epoch then comes from going back alone.
+        List<Stance> decided = others.stream()
+                .filter(other -> other.isDecided() && other.voters().equals(own.voters()))
+                .toList();
+        for (Stance one : decided) {
+            if (isMajority(own, decided, other -> other.seal().equals(one.seal()))) {
+                return new Step(Action.DECIDE, one);
+            }
+        }
         Optional<Stance> later =
                 others.stream().filter(other -> outdates(other, own)).findFirst();
         if (later.isPresent()) {
@@ -69,7 +81,7 @@ final class Agreement {
     }
 
     /** A transaction of a later epoch needs a majority of ZooKeepers, so one of those that were fenced has gone back. */
-    private static boolean outdates(Stance witness, Stance stance) {
+    static boolean outdates(Stance witness, Stance stance) {
         return stance.seal()
                 .filter(seal -> witness.zxid() >>> Integer.SIZE > seal.epoch())
                 .isPresent();
@@ -87,11 +99,28 @@ final class Agreement {
             // If the others are gone, new ones follow this ballot or begin a later one.
             return new Step(Action.WAIT, own);
         }
+        List<Stance> alike = voters.stream()
+                .filter(one -> voters.stream().anyMatch(one::contradicts))
+                .map(objector -> voters.stream()
+                        .filter(other -> other.seal().equals(objector.seal()))
+                        .toList())
+                .filter(group -> isMajority(own, group, any -> true))
+                .findFirst()
+                .orElse(voters);
+        return alike.contains(own) ? voteIn(ballot, own, alike) : new Step(Action.WAIT, own);
+    }
+
+    private static Step voteIn(Ballot ballot, Stance own, List<Stance> voters) {
         Optional<Stance> source = voters.stream()
                 .filter(other -> other.hasAdopted() && other.adoptedIn().equals(ballot))
                 .findFirst();
         if (source.isPresent()) {
-            return new Step(Action.ADOPT, source.get());
+            boolean isOpen =
+                    voters.stream().filter(other -> other.seal().isPresent()).count()
+                            < own.voters().size();
+            return own.contradicts(source.get()) && isOpen
+                    ? new Step(Action.WAIT, own)
+                    : new Step(Action.ADOPT, source.get());
         }
         if (!isMajority(own, voters, any -> true)
                 || !voters.stream().max(NEWEST).orElseThrow().equals(own)) {

@@ -28,10 +28,17 @@ final class FileFollower implements Closeable {
     private final Path directory;
     private final StoreFailureListener failures;
     private final TakeoverProgress progress;
+    private final Runnable onLoad;
     private Optional<ZooKeeperCopy> copy = Optional.empty();
     private long levelNanos = System.nanoTime();
 
-    FileFollower(ZooKeeperFolders folders, Path directory, StoreFailureListener failures, TakeoverProgress progress) {
+    FileFollower(
+            ZooKeeperFolders folders,
+            Path directory,
+            StoreFailureListener failures,
+            TakeoverProgress progress,
+            Runnable onLoad) {
+        this.onLoad = onLoad;
         this.folders = folders;
         this.directory = directory;
         this.failures = failures;
@@ -88,6 +95,7 @@ final class FileFollower implements Closeable {
 
     private ZooKeeperCopy loaded() throws IOException {
         if (copy.isEmpty()) {
+            onLoad.run();
             progress.report(TakeoverProgress.Phase.IMPORTING, "Verifying the newest snapshot.");
             copy = Optional.of(ZooKeeperCopy.load(
                     folders,

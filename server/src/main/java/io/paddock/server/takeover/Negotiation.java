@@ -41,6 +41,9 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     private final Set<Integer> others;
     private final TakeoverProgress progress;
     private final Map<Integer, Stance> stances = new ConcurrentHashMap<>();
+    /** The first state that each server has shown, which is its own if it had a copy. */
+    private final Map<Integer, Seal> firstSeals = new ConcurrentSkipListMap<>();
+
     private final Map<Integer, CompletableFuture<?>> questions = new HashMap<>();
     private final Map<Integer, String> tlsFailures = new ConcurrentSkipListMap<>();
     private final Semaphore changes = new Semaphore(0);
@@ -79,6 +82,10 @@ final class Negotiation implements EarlyPeerChannel.Answers {
                 boolean unused = changes.tryAcquire(isQuick ? QUICK_MS : SLOW_MS, TimeUnit.MILLISECONDS);
             }
         }
+        progress.report(
+                TakeoverProgress.Phase.AGREEING,
+                "The servers have agreed on the state at "
+                        + ZooKeeperFolders.text(own.seal().orElseThrow().zxid()) + ".");
         // Otherwise the others would learn it only when this server's port opens again.
         CompletableFuture.allOf(stances.keySet().stream().map(questions::get).toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, LAST_NOTICE_MS, TimeUnit.MILLISECONDS)
@@ -94,16 +101,8 @@ final class Negotiation implements EarlyPeerChannel.Answers {
             case PROMISE -> Optional.of(subject);
             case PROPOSE ->
                 Optional.of(own.adopting(own.seal().isPresent() ? own.seal().get() : states.sealOwn(own)));
-            case ADOPT ->
-                states.rebuild(subject) || states.fetch(subject)
-                        ? subject.seal().map(own::adopting)
-                        : Optional.empty();
-            case DECIDE -> {
-                if (!states.rebuild(subject)) {
-                    LOG.info("this server gets the state from the leader");
-                }
-                yield subject.seal().map(own::deciding);
-            }
+            case ADOPT -> adopt(subject);
+            case DECIDE -> Optional.of(decide(subject));
             case GIVE_UP ->
                 throw new IOException("ZooKeeper has served since this server began to switch: that of server "
                         + subject.server() + " has the transaction " + ZooKeeperFolders.text(subject.zxid())
@@ -118,10 +117,43 @@ final class Negotiation implements EarlyPeerChannel.Answers {
         return next.isPresent();
     }
 
+    private Optional<Stance> adopt(Stance source) throws IOException {
+        Optional<Seal> rebuilt = states.rebuild(source);
+        if (rebuilt.isPresent() && !rebuilt.equals(source.seal()) && own.seal().isEmpty()) {
+            return rebuilt.map(own::objecting);
+        }
+        return rebuilt.equals(source.seal()) || states.fetch(source)
+                ? source.seal().map(own::adopting)
+                : Optional.empty();
+    }
+
+    private Stance decide(Stance source) throws IOException {
+        Seal chosen = source.seal().orElseThrow();
+        Optional<Seal> rebuilt = states.rebuild(source);
+        rebuilt.ifPresent(seal -> firstSeals.putIfAbsent(own.server(), seal));
+        if (!rebuilt.equals(source.seal())) {
+            LOG.info("this server gets the state from the leader");
+        }
+        List<Integer> differing = firstSeals.keySet().stream()
+                .filter(server -> firstSeals.get(server).contradicts(chosen))
+                .toList();
+        if (!differing.isEmpty()) {
+            String text = "at " + ZooKeeperFolders.text(chosen.zxid()) + ", servers " + differing
+                    + " had another tree than the chosen one"
+                    + (Quorum.of(own.voters()).meetsEveryQuorum(Set.copyOf(differing))
+                            ? ", and no tree had a majority"
+                            : "");
+            LOG.warn("ZooKeeper's servers differed: {}", text);
+            files.addToReport(List.of("Difference: " + text + ". ZooKeeper's files are unchanged there."));
+        }
+        return own.deciding(chosen);
+    }
+
     private void offer(Stance stance) throws IOException {
         if (stance.hasAdopted()) {
             adopted = Optional.of(SnapshotFiles.open(files.sealed(stance.seal().orElseThrow())));
         }
+        stance.seal().ifPresent(seal -> firstSeals.putIfAbsent(stance.server(), seal));
         own = stance;
     }
 
@@ -157,6 +189,9 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     }
 
     private void learn(Stance stance) {
+        if (others.contains(stance.server())) {
+            stance.seal().ifPresent(seal -> firstSeals.putIfAbsent(stance.server(), seal));
+        }
         if (others.contains(stance.server()) && !stance.equals(stances.put(stance.server(), stance))) {
             changedNanos = System.nanoTime();
             changes.release();
@@ -173,6 +208,17 @@ final class Negotiation implements EarlyPeerChannel.Answers {
         Set<Integer> missing = new TreeSet<>(own.voters());
         missing.remove(own.server());
         missing.removeAll(stances.keySet());
+        for (Stance other : stances.values()) {
+            if (other.isDecided() && Agreement.outdates(own, other)) {
+                return "This machine has gone back since server " + other.server()
+                        + " switched. It joins when a majority runs Paddock without it."
+                        + " If a majority has gone back, go back on server " + other.server() + " too.";
+            }
+            if (own.contradicts(other) && !missing.isEmpty()) {
+                return "The tree of server " + other.server() + " differs from this one. Waiting for servers " + missing
+                        + " to decide: switch them, or go back.";
+            }
+        }
         boolean hasMajority = !Quorum.of(own.voters()).meetsEveryQuorum(missing);
         return "ZooKeeper has stopped at " + ZooKeeperFolders.text(own.zxid()) + ". "
                 + (hasMajority

@@ -14,4 +14,9 @@ record Seal(long epoch, long zxid, long timeMs, long digest) {
     long firstZxid() {
         return (epoch + 1) << Integer.SIZE;
     }
+
+    /** Returns whether the same transaction has led to another tree. */
+    boolean contradicts(Seal other) {
+        return zxid == other.zxid && digest != other.digest;
+    }
 }

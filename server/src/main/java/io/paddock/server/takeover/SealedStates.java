@@ -66,34 +66,46 @@ final class SealedStates {
     /**
      * Stores the state of another server by continuing this one's copy with that server's last transactions.
      *
-     * @return false if they are not available, or if the result differs
+     * @return the stored state, whose digest may differ; nothing if the transactions do not continue the copy
      */
-    boolean rebuild(Stance source) throws IOException {
+    Optional<Seal> rebuild(Stance source) throws IOException {
         Seal seal = source.seal().orElseThrow();
         if (has(seal)) {
-            return true;
+            return source.seal();
         }
         Optional<ZooKeeperCopy> taken = follower.take();
         if (taken.isEmpty()) {
-            return false;
+            return Optional.empty();
         }
         try (ZooKeeperCopy copy = taken.get()) {
+            long ownZxid = copy.appliedZxid();
+            boolean isGapless = true;
             if (copy.lastZxid() == seal.zxid()) {
                 copy.applyHeld();
             } else {
                 Optional<List<LoggedTransaction>> tail = tailOf(source, copy.appliedZxid());
                 if (tail.isEmpty()) {
-                    return false;
+                    return Optional.empty();
                 }
+                isGapless = ownZxid + tail.get().size() == seal.zxid();
                 copy.continueWith(tail.get());
             }
-            if (complete(copy, seal.zxid()) != seal.digest()) {
+            Seal result = new Seal(seal.epoch(), seal.zxid(), seal.timeMs(), complete(copy, seal.zxid()));
+            if (!result.equals(seal)
+                    && !(copy.appliedZxid() == seal.zxid() && (isGapless || hasLogged(source, ownZxid)))) {
                 LOG.info("the data of this ZooKeeper does not lead to that of server {}", source.server());
-                return false;
+                return Optional.empty();
             }
-            save(copy, seal);
-            return true;
+            save(copy, result);
+            return Optional.of(result);
         }
+    }
+
+    /** Across an election, the copy may have transactions that the ensemble has dropped. */
+    private boolean hasLogged(Stance source, long zxid) {
+        return tailOf(source, zxid - 1)
+                .filter(tail -> !tail.isEmpty() && tail.get(0).zxid() == zxid)
+                .isPresent();
     }
 
     private Optional<List<LoggedTransaction>> tailOf(Stance source, long afterZxid) {

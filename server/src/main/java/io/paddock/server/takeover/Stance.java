@@ -51,6 +51,15 @@ record Stance(
         return new Stance(server, voters, epoch, zxid, promised, promised, Optional.of(adopted), false);
     }
 
+    /** This server has stored another tree for the zxid of a proposal. That is no adoption. */
+    Stance objecting(Seal own) {
+        return new Stance(server, voters, epoch, zxid, promised, Ballot.NONE, Optional.of(own), false);
+    }
+
+    boolean contradicts(Stance other) {
+        return seal.isPresent() && other.seal.filter(seal.get()::contradicts).isPresent();
+    }
+
     Stance deciding(Seal chosen) {
         Ballot ballot = seal.equals(Optional.of(chosen)) ? adoptedIn : Ballot.NONE;
         return new Stance(server, voters, epoch, zxid, promised, ballot, Optional.of(chosen), true);

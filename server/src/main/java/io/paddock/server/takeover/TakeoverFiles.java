@@ -1,21 +1,30 @@
 package io.paddock.server.takeover;
 
 import io.paddock.raft.DurableFiles;
+import io.paddock.server.config.ServerConfig;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** The files of a takeover. All but {@code taken-over} are in {@link DataDirectory#takeover}. */
+/** The files of a takeover. Those that end with it are in {@link DataDirectory#takeover}. */
 public record TakeoverFiles(DataDirectory data) {
 
     /** Has the last stance of this server, for servers that switch later. */
     static final String DECISION = "taken-over";
+
+    /** Exists from a switch that requires clients to authenticate until the next start. */
+    static final String AUTHENTICATION = "requires-authentication";
 
     /** Returns whether a start of the server continues a takeover. */
     public boolean isInProgress() throws IOException {
@@ -24,6 +33,9 @@ public record TakeoverFiles(DataDirectory data) {
 
     /** Makes the next start of the server follow ZooKeeper. */
     public void begin() throws IOException {
+        if (!isInProgress()) {
+            Files.deleteIfExists(report());
+        }
         PrivateFiles.claimFolder(data.takeover());
         DurableFiles.forceDirectory(data.root());
     }
@@ -47,9 +59,82 @@ public record TakeoverFiles(DataDirectory data) {
         }
     }
 
-    /** The start script creates this file. */
+    /** Records whether the server that takes over requires clients to authenticate. */
+    public void noteAuthentication(ServerConfig config) throws IOException {
+        if (!config.auth().enforcedSchemes().isEmpty()) {
+            DurableFiles.replace(data.root().resolve(AUTHENTICATION), new byte[0]);
+        }
+    }
+
+    /** Fails if the first restart has lost that requirement, as a service does that lacks the options of the migration. */
+    public void requireSameAuthentication(ServerConfig config) throws IOException {
+        Path note = data.root().resolve(AUTHENTICATION);
+        if (!DurableFiles.exists(note)) {
+            return;
+        }
+        if (config.auth().enforcedSchemes().isEmpty()) {
+            throw new IOException(
+                    "clients had to authenticate at the migration, but this start would serve all: give it the same Java options"
+                            + " (docs/migrate.md#run-paddock-as-a-service). If you intend that, delete " + note);
+        }
+        Files.delete(note);
+    }
+
+    /** Exists while the operator wants the switch. */
     Path switchRequest() {
         return data.takeover().resolve("switch");
+    }
+
+    /** Asks the waiting process to read and prove everything again. It deletes the file once its status is current. */
+    Path proofRequest() {
+        return data.takeover().resolve("prove");
+    }
+
+    /** Creates a request, unless the takeover has ended. */
+    void signal(Path request) throws IOException {
+        try {
+            Files.createFile(request);
+        } catch (FileAlreadyExistsException | NoSuchFileException needless) {
+            // The request stands, or nobody would read it.
+        }
+    }
+
+    Path refutation() {
+        return data.takeover().resolve("refuted");
+    }
+
+    Path inputs() {
+        return data.takeover().resolve("inputs");
+    }
+
+    Path profile() {
+        return data.root().resolve("zookeeper-profile");
+    }
+
+    /** Has the results of the latest proof, and the differences between the servers. */
+    Path report() {
+        return data.root().resolve("migration-report");
+    }
+
+    void addToReport(List<String> lines) throws IOException {
+        Set<String> all = new LinkedHashSet<>(textOf(report()).lines().toList());
+        if (all.addAll(lines)) {
+            DurableFiles.replace(report(), (String.join("\n", all) + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Returns the status of a server that the scripts have started. */
+    String status() throws IOException {
+        return textOf(data.root().resolve("paddock.status"));
+    }
+
+    /** A missing file counts as empty. */
+    static String textOf(Path file) throws IOException {
+        try {
+            return Files.readString(file).strip();
+        } catch (NoSuchFileException missing) {
+            return "";
+        }
     }
 
     Path copy() {

@@ -13,14 +13,24 @@ public final class TakeoverProgress {
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverProgress.class);
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The script {@code migrate.sh} knows these by their names. */
+    /** The status file has these names. */
     enum Phase {
         IMPORTING,
         FOLLOWING,
+        PROVING,
         CAUGHT_UP,
         STUCK,
         READY,
-        AGREEING
+        AGREEING;
+
+        private String prefix() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-') + ": ";
+        }
+
+        /** Returns whether the line of the status file shows this phase. */
+        boolean is(String status) {
+            return status.startsWith("taking-over " + prefix());
+        }
     }
 
     private final Consumer<String> listener;
@@ -33,10 +43,11 @@ public final class TakeoverProgress {
         this.listener = listener;
     }
 
-    /** Within a phase, leaves out texts that follow the previous one in less than a second. */
+    /** Within a phase before the agreement, leaves out texts that follow the previous one in less than a second. */
     void report(Phase now, String text) {
         boolean isNew = !phase.equals(Optional.of(now));
-        if (!isNew && (text.equals(last) || System.nanoTime() - reportedNanos < PERIOD_NANOS)) {
+        if (!isNew
+                && (text.equals(last) || (now != Phase.AGREEING && System.nanoTime() - reportedNanos < PERIOD_NANOS))) {
             return;
         }
         if (now == Phase.STUCK) {
@@ -47,6 +58,6 @@ public final class TakeoverProgress {
         phase = Optional.of(now);
         last = text;
         reportedNanos = System.nanoTime();
-        listener.accept(now.name().toLowerCase(Locale.ROOT).replace('_', '-') + ": " + Printable.of(text));
+        listener.accept(now.prefix() + Printable.of(text));
     }
 }

@@ -31,6 +31,7 @@ import io.paddock.store.StoreException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
  * log, and turns Raft's terms into epochs. So ZooKeeper's election prefers the same server as Raft's would, and any majority
  * has every acknowledged write. Every step can be repeated.
  */
-public final class WayBack {
+final class WayBack {
 
     /** The folder in {@code dataDir} and {@code dataLogDir} that keeps Paddock's files. */
     private static final String KEPT = "paddock-before-going-back";
@@ -54,11 +55,15 @@ public final class WayBack {
     private static final Pattern OWN = Pattern.compile(
             "checkpoints|changes|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
                     + "|diverged|store-is-damaged|recovery-order|store-is-behind|replacement|"
-                    + TakeoverFiles.DECISION);
+                    + TakeoverFiles.AUTHENTICATION + "|" + TakeoverFiles.DECISION);
 
     private static final long EPOCH_STEP = 100_000;
+    private static final int DRY_RUNS_MAX = 5;
+    /** The stat and the lengths of a znode in a snapshot. */
+    private static final int ZNODE_BYTES = 76;
 
     private final ServerConfig config;
+    private final ZooKeeperProfile zooKeeper;
     private final FatalHandler fatal;
     private final DataDirectory data;
     private final ZooKeeperFolders folders;
@@ -66,7 +71,8 @@ public final class WayBack {
     private final TakeoverFiles takeover;
     private final ZooKeeperExport export;
 
-    public WayBack(ServerConfig config, FatalHandler fatal) {
+    WayBack(ServerConfig config, ZooKeeperProfile zooKeeper, FatalHandler fatal) {
+        this.zooKeeper = zooKeeper;
         this.config = config;
         this.fatal = fatal;
         this.data = DataDirectory.of(config);
@@ -76,12 +82,36 @@ public final class WayBack {
         this.export = new ZooKeeperExport(folders);
     }
 
+    /** Fails if {@link #run} would, while the server still runs. Changes none of its files. */
+    void dryRun(boolean mayLeaveEmpty) throws IOException {
+        if (!fence.isUp() && data.ownData().isEmpty()) {
+            return;
+        }
+        zooKeeper.user().requireReach(data);
+        for (int attempt = 1; hasServed(); attempt++) {
+            try {
+                withState((replica, end) -> "");
+                return;
+            } catch (UnusableData | NoSuchFileException maybeChanged) {
+                if (attempt == DRY_RUNS_MAX) {
+                    requireOthers(mayLeaveEmpty, maybeChanged);
+                    return;
+                }
+            }
+        }
+    }
+
     /**
      * Returns a description of the result.
      *
-     * @param withoutData whether ZooKeeper gets no data, so that it copies that of the others
+     * @param mayLeaveEmpty whether ZooKeeper may copy the data of the others, if this server's is unusable
      */
-    public String run(boolean withoutData) throws IOException {
+    String run(boolean mayLeaveEmpty) throws IOException {
+        if (fence.isUp() || data.ownData().isPresent()) {
+            zooKeeper.user().requireReach(data);
+        } else if (!takeover.isInProgress() && !DurableFiles.exists(data.goingBack())) {
+            return "Paddock has no data here, and ZooKeeper's files are unchanged.";
+        }
         List<DirectoryLock> locks = data.lock();
         try {
             if (!DurableFiles.exists(result())) {
@@ -92,11 +122,12 @@ public final class WayBack {
                     DurableFiles.deleteTree(data.goingBack());
                     return "Paddock has no data here, and ZooKeeper's files are unchanged.";
                 }
-                String outcome = withoutData ? leaveEmpty() : convert();
+                String outcome = convert(mayLeaveEmpty);
                 DurableFiles.replace(result(), outcome.getBytes(StandardCharsets.UTF_8));
             }
             String outcome = Files.readString(result());
             setOwnFilesAside();
+            zooKeeper.user().takeBack(data);
             fence.lift();
             DurableFiles.deleteTree(data.goingBack());
             return outcome;
@@ -132,21 +163,57 @@ public final class WayBack {
         export.setOldFilesAside();
     }
 
-    private String leaveEmpty() throws IOException {
-        replaceZooKeepersFiles();
-        return "ZooKeeper has no data here. Start it only when the other servers have a leader without it.";
-    }
-
-    private String convert() throws IOException {
-        RaftSettings raft = MembershipPlan.raft(
-                config, RecordFile.serverAt(data.root()), data.log(), new KeyFiles(), MovedAddresses.NONE);
-        ServerRecord identity = new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId()).read();
-        boolean hasLog = RaftNode.logContent(raft) == LogContent.ENTRIES;
-        if (!hasLog && takeover.isInProgress() && identity.loss().isEmpty()) {
+    private String convert(boolean mayLeaveEmpty) throws IOException {
+        if (!hasServed()) {
             begin();
-            keepVote(RaftNode.storedTerm(raft));
+            keepVote(RaftNode.storedTerm(raft(data)));
             return "Paddock has not served here. ZooKeeper continues with its own files.";
         }
+        try {
+            return withState(this::write);
+        } catch (UnusableData lost) {
+            requireOthers(mayLeaveEmpty, lost);
+            replaceZooKeepersFiles();
+            return "ZooKeeper has no data here. Start it only when the other servers have a leader without it.";
+        }
+    }
+
+    private void requireOthers(boolean mayLeaveEmpty, IOException loss) throws IOException {
+        String problem = "this server cannot give ZooKeeper its data, because " + loss.getMessage();
+        RaftSettings raft = raft(data);
+        if (RaftMember.voters(raft.members()).equals(Set.of(raft.serverId()))) {
+            throw new IOException(
+                    problem
+                            + ". No other voter has it, so --without-data would leave ZooKeeper empty: recover this server first (docs/troubleshooting.md#recover)",
+                    loss);
+        }
+        if (!mayLeaveEmpty) {
+            throw new IOException(
+                    problem + ". Let the other servers go back first, and then use --without-data here", loss);
+        }
+    }
+
+    private RaftSettings raft(DataDirectory files) throws IOException {
+        return MembershipPlan.raft(
+                config, RecordFile.serverAt(data.root()), files.log(), new KeyFiles(), MovedAddresses.NONE);
+    }
+
+    private ServerRecord identity(RaftSettings raft) throws IOException {
+        return new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId()).read();
+    }
+
+    private boolean hasServed() throws IOException {
+        RaftSettings raft = raft(data);
+        return !takeover.isInProgress()
+                || RaftNode.logContent(raft) == LogContent.ENTRIES
+                || identity(raft).loss().isPresent();
+    }
+
+    /** Builds the state at the end of the log in a copy, and passes it on if ZooKeeper can use it. */
+    private String withState(StateUse use) throws IOException {
+        RaftSettings raft = raft(data);
+        ServerRecord identity = identity(raft);
+        boolean hasLog = RaftNode.logContent(raft) == LogContent.ENTRIES;
         Optional<String> loss = identity.loss().or(() -> hasLog ? Optional.empty() : Optional.of("its log is missing"));
         for (String name : List.of("diverged", "store-is-damaged")) {
             if (loss.isEmpty() && DurableFiles.exists(data.root().resolve(name))) {
@@ -154,21 +221,39 @@ public final class WayBack {
             }
         }
         if (loss.isPresent()) {
-            throw unusable("it lacks a part of its data: " + loss.get());
+            throw new UnusableData("it lacks a part of its data: " + loss.get());
         }
-        Path work = data.trialStore();
-        DurableFiles.deleteTree(work);
-        PrivateFiles.claimFolder(work);
         StateOpener opener = new StateOpener(config.storage(), new ServerStatistics(), new MemoryBudget(0), fatal);
-        try (OfflineReplica replica =
-                new OfflineReplica(data, work, opener::open, config.storage().skippedEntries())) {
-            LogEnd end = RaftNode.applyWholeLog(raft, replica, SnapshotFiles.open(data.checkpoints()));
-            requireSameVoters(end, raft);
-            return write(replica, end);
+        try (DataImage image = DataImage.nextTo(data)) {
+            image.fill(data);
+            DataDirectory copy = image.copy();
+            PrivateFiles.claimFolder(copy.trialStore());
+            try (OfflineReplica replica = new OfflineReplica(
+                    copy, copy.trialStore(), opener::open, config.storage().skippedEntries())) {
+                LogEnd end = RaftNode.applyWholeLog(raft(copy), replica, SnapshotFiles.open(copy.checkpoints()));
+                requireSameVoters(end, raft);
+                zooKeeper.requireSameLayout(config);
+                requireRoom(replica);
+                return use.apply(replica, end);
+            }
         } catch (DamagedLogException | StoreException damaged) {
-            throw unusable(damaged.getMessage());
-        } finally {
-            DurableFiles.deleteTree(work);
+            throw new UnusableData(damaged.getMessage());
+        }
+    }
+
+    private void requireRoom(OfflineReplica replica) throws IOException {
+        if (replica.machine().position().index() < 0) {
+            throw new UnusableData("it has not received any yet");
+        }
+        try (FrozenTree tree = replica.store().freeze()) {
+            ZooKeeperExport.Size size = ZooKeeperExport.Size.of(tree);
+            zooKeeper.requireRoomFor(size);
+            // ZooKeeper writes a second snapshot when it starts.
+            long needed = 2 * (size.bytes() + ZNODE_BYTES * size.znodes());
+            Path disk = DurableFiles.exists(folders.snapshots()) ? folders.snapshots() : data.root();
+            if (Files.getFileStore(disk).getUsableSpace() < needed) {
+                throw new IOException("ZooKeeper's snapshots need " + needed + " free bytes in " + disk);
+            }
         }
     }
 
@@ -187,11 +272,6 @@ public final class WayBack {
         return (epoch / EPOCH_STEP + 1) * EPOCH_STEP;
     }
 
-    private static IOException unusable(String reason) {
-        return new IOException("this server cannot give ZooKeeper its data, because " + reason
-                + ". Let the other servers go back first, and then use --without-data here");
-    }
-
     private void requireSameVoters(LogEnd end, RaftSettings raft) throws IOException {
         Set<Integer> voters = RaftMember.voters(end.members());
         if (!voters.isEmpty() && !voters.equals(RaftMember.voters(raft.members()))) {
@@ -203,9 +283,6 @@ public final class WayBack {
 
     private String write(OfflineReplica replica, LogEnd end) throws IOException {
         Position position = replica.machine().position();
-        if (position.index() < 0) {
-            throw unusable("it has not received any yet");
-        }
         replaceZooKeepersFiles();
         long zxid = zxidFor(position.zxid(), end.last().term());
         try (FrozenTree tree = replica.store().freeze()) {
@@ -214,7 +291,8 @@ public final class WayBack {
         }
         return "Wrote " + position.znodes() + " znodes and "
                 + replica.machine().sessions().size() + " sessions for ZooKeeper, at transaction "
-                + ZooKeeperFolders.text(zxid) + ".";
+                + ZooKeeperFolders.text(zxid) + ". The snapshot is within its limits, and readable for user "
+                + zooKeeper.user().id() + ".";
     }
 
     /**
@@ -242,5 +320,18 @@ public final class WayBack {
         takeover.end();
         DurableFiles.forceDirectory(data.root());
         DurableFiles.forceDirectory(data.logRoot());
+    }
+
+    private interface StateUse {
+        String apply(OfflineReplica replica, LogEnd end) throws IOException;
+    }
+
+    /** This server lacks data that it may have acknowledged. */
+    private static final class UnusableData extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private UnusableData(String reason) {
+            super(reason);
+        }
     }
 }

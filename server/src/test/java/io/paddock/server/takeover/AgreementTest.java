@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs the rules with stances that arrive late, in any order or not at all, and with servers that switch at any time. */
@@ -27,6 +28,8 @@ class AgreementTest {
         private final Set<Integer> voters;
         private final Map<Integer, List<Stance>> histories = new TreeMap<>();
         private final Map<Integer, Map<Integer, Stance>> views = new TreeMap<>();
+        /** The digest that the copy of a server leads to. Without one, it fetches each proposal. */
+        private final Map<Integer, Integer> trees = new TreeMap<>();
 
         private Run(long seed) {
             random = new Random(seed);
@@ -63,14 +66,27 @@ class AgreementTest {
             Stance next = switch (step.action()) {
                 case WAIT -> own;
                 case PROMISE -> step.stance();
-                case PROPOSE -> own.adopting(own.seal().orElse(new Seal(own.epoch(), own.zxid(), 0, server)));
-                case ADOPT -> own.adopting(step.stance().seal().orElseThrow());
+                case PROPOSE ->
+                    own.adopting(own.seal()
+                            .orElse(new Seal(
+                                    own.epoch(),
+                                    own.zxid(),
+                                    trees.isEmpty() ? server : 0,
+                                    trees.getOrDefault(server, 0))));
+                case ADOPT -> adopt(own, step.stance().seal().orElseThrow());
                 case DECIDE -> own.deciding(step.stance().seal().orElseThrow());
                 case GIVE_UP -> throw new AssertionError("no ZooKeeper has served again");
             };
             if (!own.isDecided() && !next.equals(own)) {
                 histories.get(server).add(next);
             }
+        }
+
+        private Stance adopt(Stance own, Seal proposal) {
+            Integer tree = trees.get(own.server());
+            return tree != null && own.seal().isEmpty() && tree != proposal.digest()
+                    ? own.objecting(new Seal(proposal.epoch(), proposal.zxid(), 0, tree))
+                    : own.adopting(proposal);
         }
 
         private void connect(List<Integer> servers) {
@@ -118,6 +134,46 @@ class AgreementTest {
                     .as("seed %d", seed)
                     .hasSizeGreaterThanOrEqualTo(majority.size());
         }
+    }
+
+    @Test
+    void serversWithDifferentTreesAgreeAndAtEqualZxidsChooseThatOfTheMajority() {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            Run run = new Run(seed);
+            boolean isLevel = seed % 3 > 0;
+            List<Integer> all = List.copyOf(new TreeSet<>(run.voters));
+            for (int server : all) {
+                run.trees.put(server, run.random.nextInt(3));
+                if (isLevel) {
+                    run.histories.put(server, new ArrayList<>(List.of(Stance.first(server, run.voters, 1, 9))));
+                }
+            }
+            for (int left = run.random.nextInt(RANDOM_STEPS); left > 0; left--) {
+                run.disturb();
+            }
+
+            run.connect(all);
+
+            Seal chosen = run.now(1).seal().orElseThrow();
+            assertThat(all.stream().map(run::now))
+                    .as("seed %d", seed)
+                    .allMatch(stance -> stance.isDecided() && stance.seal().equals(Optional.of(chosen)));
+            for (int tree : run.trees.values()) {
+                if (isLevel && Collections.frequency(run.trees.values(), tree) > all.size() / 2) {
+                    assertThat(chosen.digest()).as("seed %d", seed).isEqualTo(tree);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aServerThatWentBackAloneJoinsTheMajorityThatStayed() {
+        List<Stance> stayed = Stream.of(2, 3)
+                .map(server -> Stance.first(server, THREE, 4, 9).deciding(new Seal(4, 9, 0, 7)))
+                .toList();
+
+        assertThat(Agreement.next(Stance.first(1, THREE, 9, 9L << 32), stayed).action())
+                .isEqualTo(Agreement.Action.DECIDE);
     }
 
     @Test

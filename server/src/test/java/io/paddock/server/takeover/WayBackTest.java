@@ -15,6 +15,7 @@ import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.Set;
@@ -44,10 +45,18 @@ class WayBackTest {
     }
 
     private static String goBack(ServerConfig config) throws IOException {
+        return goBack(config, false);
+    }
+
+    private static String goBack(ServerConfig config, boolean mayLeaveEmpty) throws IOException {
         FatalHandler fatal = (reason, cause) -> {
             throw new AssertionError(reason, cause);
         };
-        return new WayBack(config, fatal).run(false);
+        return new WayBack(
+                        config,
+                        new ZooKeeperProfile(ZooKeeperUser.assumed(DataDirectory.of(config)), "", List.of(), ""),
+                        fatal)
+                .run(mayLeaveEmpty);
     }
 
     @Test
@@ -95,6 +104,7 @@ class WayBackTest {
         new TakeoverFiles(DataDirectory.of(config)).end();
 
         assertThatThrownBy(() -> goBack(config)).hasMessageContaining("--without-data");
+        assertThatThrownBy(() -> goBack(config, true)).hasMessageContaining("would leave ZooKeeper empty");
 
         assertThat(new Fence(ZooKeeperFolders.of(DataDirectory.of(config))).isUp())
                 .isTrue();

@@ -20,6 +20,9 @@ final class Archives {
     /** Allows everybody everything. */
     static final List<ACL> OPEN = List.of(new ACL(Permission.ALL, new Id(AclScheme.WORLD, AclScheme.ANYONE)));
 
+    /** Replaces an ACL that the files lack. ZooKeeper fails all access to such a znode; this admits only the super user. */
+    static final Acl LOST = new Acl(List.of(new AclEntry(0, AclScheme.WORLD, AclScheme.ANYONE)));
+
     /** Twice the highest {@code jute.maxbuffer} of Paddock. A longer record is damaged. */
     private static final int BUFFER_BYTES_MAX = 256 << 20;
 

@@ -26,6 +26,8 @@ final class LogFile implements Closeable {
     private static final int PREFIX_BYTES = Long.BYTES + Integer.BYTES;
     private static final byte END_OF_RECORD = 'B';
     private static final int WINDOW_BYTES = 64 << 10;
+    /** Two of the longest records that ZooKeeper writes by default. */
+    private static final int SEARCH_BYTES = 4 << 20;
 
     private final Path path;
     private final Optional<Object> identity;
@@ -96,6 +98,42 @@ final class LogFile implements Closeable {
         lastChecksum = checksum;
         offset += PREFIX_BYTES + (long) length + 1;
         return Optional.of(new LoggedTransaction(Bytes.of(Arrays.copyOfRange(window.array(), begin, begin + length))));
+    }
+
+    /** Fails if a whole record follows the place where {@link #next} has found none, as after a corrupt length. */
+    void requireEnd() throws IOException {
+        if (!fill(offset, PREFIX_BYTES)) {
+            return;
+        }
+        boolean isPadding = window.getLong(indexOf(offset)) == 0;
+        long length = Math.min(isPadding ? WINDOW_BYTES : SEARCH_BYTES, channel.size() - offset);
+        if (!fill(offset, length)) {
+            return;
+        }
+        for (int at = indexOf(offset) + 1; at < window.limit() - PREFIX_BYTES; at++) {
+            if (hasRecordAt(at)) {
+                // ZooKeeper may have written both by now.
+                window.limit(0);
+                if (!readHeader() || !fill(offset, length) || !hasRecordAt(indexOf(offset))) {
+                    throw new IOException(path + " is damaged at byte " + offset);
+                }
+                return;
+            }
+        }
+    }
+
+    private boolean hasRecordAt(int at) {
+        int length = window.getInt(at + Long.BYTES);
+        int begin = at + PREFIX_BYTES;
+        if (length < LoggedTransaction.HEADER_BYTES
+                || length >= window.limit() - begin
+                || window.getInt(at) != 0
+                || window.get(begin + length) != END_OF_RECORD) {
+            return false;
+        }
+        Adler32 own = new Adler32();
+        own.update(window.array(), begin, length);
+        return own.getValue() == window.getLong(at);
     }
 
     private boolean readHeader() throws IOException {

@@ -17,7 +17,7 @@ final class LogTail implements Closeable {
     private Optional<LogFile> file = Optional.empty();
     private long fileZxid;
     private long lastZxid;
-    private boolean hasSeenStart;
+    private Optional<LoggedTransaction> start = Optional.empty();
 
     /** The previous file, until the current one has a record. */
     private Optional<LogFile> previous = Optional.empty();
@@ -34,9 +34,9 @@ final class LogTail implements Closeable {
         return lastZxid;
     }
 
-    /** Returns whether the log has the transaction after which this reader began. Valid after {@link #next}. */
-    boolean hasSeenStart() {
-        return hasSeenStart;
+    /** Returns the transaction after which this reader began, if the log has it. Valid after {@link #next}. */
+    Optional<LoggedTransaction> start() {
+        return start;
     }
 
     /**
@@ -53,6 +53,9 @@ final class LogTail implements Closeable {
                 Map.Entry<Long, Path> newer = folders.logFiles().higherEntry(fileZxid);
                 if (newer == null) {
                     requireUnchanged();
+                    if (file.isPresent()) {
+                        file.get().requireEnd();
+                    }
                     return record;
                 }
                 // ZooKeeper completes a file before it begins the next, possibly after the read above.
@@ -67,7 +70,9 @@ final class LogTail implements Closeable {
                 closePrevious();
             }
             long zxid = record.get().zxid();
-            hasSeenStart |= zxid == lastZxid;
+            if (zxid == lastZxid) {
+                start = record;
+            }
             if (zxid > lastZxid) {
                 checkGapBefore(zxid, isFirstInFile);
                 lastZxid = zxid;

@@ -3,12 +3,15 @@ package io.paddock.server.storage.zookeeper;
 import io.paddock.acl.Acl;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeOwner;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.jute.InputArchive;
 import org.apache.zookeeper.txn.CreateContainerTxn;
 import org.apache.zookeeper.txn.CreateTTLTxn;
@@ -32,6 +35,7 @@ public record LoggedTransaction(Bytes bytes) {
 
     private static final int ZXID_OFFSET = 12;
     private static final int TIME_OFFSET = 20;
+    private static final int DIGEST_BYTES = Integer.BYTES + Long.BYTES;
 
     // The types of transactions, as ZooKeeper's operation codes.
     private static final int ERROR = -1;
@@ -49,7 +53,8 @@ public record LoggedTransaction(Bytes bytes) {
     private static final int CREATE_SESSION = -10;
     private static final int CLOSE_SESSION = -11;
 
-    long zxid() {
+    /** Returns its zxid. */
+    public long zxid() {
         return ByteBuffer.wrap(bytes.array()).getLong(ZXID_OFFSET);
     }
 
@@ -57,20 +62,32 @@ public record LoggedTransaction(Bytes bytes) {
         return ByteBuffer.wrap(bytes.array()).getLong(TIME_OFFSET);
     }
 
-    /** Passes its changes on. */
-    void applyTo(TreeSink tree) throws IOException {
-        InputArchive archive = Archives.of(bytes.array());
+    /** Passes its changes on. Returns the {@link TreeDigest} of the leader after them, if one follows the body. */
+    OptionalLong applyTo(TreeSink tree) throws IOException {
+        ByteArrayInputStream rest = new ByteArrayInputStream(bytes.array());
+        InputArchive archive = Archives.ofFile(new DataInputStream(rest));
         TxnHeader header = Archives.fill(new TxnHeader(), archive);
         switch (header.getType()) {
             case MULTI -> multi(tree, header, Archives.fill(new MultiTxn(), archive));
             case CREATE -> create(tree, header, archive);
             case CREATE_SESSION -> tree.openSession(header.getClientId(), archive.readInt("timeOut"));
             case CLOSE_SESSION -> {
-                listedEphemerals().forEach(path -> tree.delete(path, header.getZxid()));
+                List<String> listed = listedEphemerals();
+                listed.forEach(path -> tree.delete(path, header.getZxid()));
+                if (!listed.isEmpty() || rest.available() == Integer.BYTES + DIGEST_BYTES) {
+                    archive.readInt("count");
+                    for (int i = 0; i < listed.size(); i++) {
+                        archive.readBuffer("path");
+                    }
+                }
                 tree.closeSession(header.getClientId(), header.getZxid());
             }
             default -> apply(tree, header, header.getType(), archive);
         }
+        boolean hasDigest = header.getType() != CHECK
+                && rest.available() == DIGEST_BYTES
+                && archive.readInt("version") == TreeDigest.VERSION;
+        return hasDigest ? OptionalLong.of(archive.readLong("digest")) : OptionalLong.empty();
     }
 
     /**

@@ -103,9 +103,12 @@ final class SnapshotReader {
             long number = archive.readLong("acl");
             StatPersisted stat = Archives.fill(new StatPersisted(), archive);
             // ZooKeeper writes the ACLs first. A later one belongs to a change that the log has too.
-            Acl acl = acls.getOrDefault(number, Acl.NONE);
+            Acl acl = acls.getOrDefault(number, Archives.LOST);
             // The root has an empty path in snapshots.
             tree.restore(path.isEmpty() ? ZnodePath.ROOT : path, data, acl, stat);
+            if (!acls.containsKey(number)) {
+                tree.lacksAcl(path.isEmpty() ? ZnodePath.ROOT : path);
+            }
             path = archive.readString("path");
         }
     }

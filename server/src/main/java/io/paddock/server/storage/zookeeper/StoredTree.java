@@ -13,6 +13,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.txn.TxnHeader;
 
@@ -34,6 +36,9 @@ final class StoredTree implements TreeSink {
     private final StateBuilder state;
     private final SessionTable sessions = new SessionTable();
     private final QuotaUsages quotas;
+    private final TreeDigest digest = new TreeDigest();
+    private final Set<String> withoutAcl = new TreeSet<>();
+    private boolean hasAddedConfig;
 
     /** The parent of the last znodes of the snapshot, and how many of them its stat does not count yet. */
     private String group = "";
@@ -43,6 +48,24 @@ final class StoredTree implements TreeSink {
     StoredTree(StateBuilder state) {
         this.state = state;
         this.quotas = new QuotaUsages(state);
+    }
+
+    boolean hasDigest(long logged) {
+        return digest.matches(logged);
+    }
+
+    boolean hasAddedConfig() {
+        return hasAddedConfig;
+    }
+
+    /** Returns the znodes whose ACL neither the snapshot nor the log has supplied. */
+    Set<String> withoutAcl() {
+        return withoutAcl;
+    }
+
+    @Override
+    public void lacksAcl(String path) {
+        withoutAcl.add(path);
     }
 
     int sessions() {
@@ -113,6 +136,7 @@ final class StoredTree implements TreeSink {
         endGroup();
         if (!state.znode(ZnodePath.CONFIG).exists()) {
             // ZooKeeper 3.4 has none.
+            hasAddedConfig = true;
             addChildren(ZnodePath.ZOOKEEPER, 1);
             addConfig(Acl.READ_ONLY, -1, 0, 0);
         }
@@ -121,9 +145,21 @@ final class StoredTree implements TreeSink {
 
     private void add(String path, ZnodeStat stat, Acl acl, Bytes data) {
         state.add(path, stat, acl, data);
+        digest.add(path, stat, data);
         if (stat.ephemeralOwner() != 0) {
             sessions.addEphemeral(stat.owner(), path);
         }
+    }
+
+    private void replace(String path, ZnodeStat before, ZnodeStat after, Acl acl) {
+        Bytes data = dataOf(path, before);
+        digest.remove(path, before, data);
+        digest.add(path, after, data);
+        state.replace(path, after, acl);
+    }
+
+    private Bytes dataOf(String path, ZnodeStat stat) {
+        return stat.dataLength() == 0 ? Bytes.EMPTY : state.data(path);
     }
 
     private static Bytes bytesOf(byte[] data) {
@@ -166,18 +202,20 @@ final class StoredTree implements TreeSink {
         }
         long zxid = header.getZxid();
         Znode existing = state.znode(path);
+        if (existing.exists()) {
+            // Earlier transactions may have changed it that were meant for a predecessor. The log has all later ones.
+            delete(path, zxid);
+        }
         ZnodeStat before = parent.stat();
         int creates = parentCreates == -1 && !existing.exists() ? before.childCreates() + 1 : parentCreates;
         int children = before.numChildren() + (existing.exists() ? 0 : 1);
         // The counter overflows after 2^31 children.
         boolean isLater = creates != -1 && creates - before.childCreates() > 0;
-        state.replace(
+        replace(
                 parentPath,
-                isLater ? before.withChildren(creates, children, zxid) : before.withChildren(children, before.pzxid()));
-        if (existing.exists()) {
-            state.replace(path, existing.stat(), acl);
-            return;
-        }
+                state.znode(parentPath).stat(),
+                isLater ? before.withChildren(creates, children, zxid) : before.withChildren(children, before.pzxid()),
+                parent.acl());
         Bytes bytes = bytesOf(data);
         long timeMs = header.getTime();
         add(path, new ZnodeStat(zxid, zxid, zxid, timeMs, timeMs, 0, 0, 0, owner, bytes.length(), 0), acl, bytes);
@@ -203,6 +241,8 @@ final class StoredTree implements TreeSink {
         }
         Znode gone = state.znode(path);
         if (gone.exists()) {
+            digest.remove(path, gone.stat(), dataOf(path, gone.stat()));
+            withoutAcl.remove(path);
             state.remove(path);
             quotas.deleted(path, gone.stat().dataLength());
             if (gone.stat().ephemeralOwner() != 0) {
@@ -210,7 +250,11 @@ final class StoredTree implements TreeSink {
             }
         }
         ZnodeStat stat = parent.stat();
-        state.replace(parentPath, stat.withChildrenDeleted(gone.exists() ? 1 : 0, Math.max(zxid, stat.pzxid())));
+        replace(
+                parentPath,
+                stat,
+                stat.withChildrenDeleted(gone.exists() ? 1 : 0, Math.max(zxid, stat.pzxid())),
+                parent.acl());
     }
 
     @Override
@@ -218,8 +262,10 @@ final class StoredTree implements TreeSink {
         Znode znode = state.znode(path);
         if (znode.exists() && !path.equals(ZnodePath.CONFIG)) {
             Bytes bytes = bytesOf(data);
-            state.replace(
-                    path, znode.stat().withData(bytes.length(), version, header.getZxid(), header.getTime()), bytes);
+            ZnodeStat after = znode.stat().withData(bytes.length(), version, header.getZxid(), header.getTime());
+            digest.remove(path, znode.stat(), dataOf(path, znode.stat()));
+            digest.add(path, after, bytes);
+            state.replace(path, after, bytes);
             quotas.add(path, 0, (long) bytes.length() - znode.stat().dataLength());
         }
     }
@@ -228,7 +274,8 @@ final class StoredTree implements TreeSink {
     public void setAcl(String path, Acl acl, int version) {
         Znode znode = state.znode(path);
         if (znode.exists()) {
-            state.replace(path, znode.stat().withAclVersion(version), acl);
+            replace(path, znode.stat(), znode.stat().withAclVersion(version), acl);
+            withoutAcl.remove(path);
         }
     }
 

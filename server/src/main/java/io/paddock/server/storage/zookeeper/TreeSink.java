@@ -10,6 +10,9 @@ interface TreeSink {
     /** A znode of a snapshot, after its parent. */
     void restore(String path, byte[] data, Acl acl, StatPersisted stat);
 
+    /** The snapshot does not list the ACL of the znode that was just restored. */
+    default void lacksAcl(String path) {}
+
     void openSession(long id, int timeoutMs);
 
     /** Also deletes the remaining ephemerals of the session. */

@@ -2,6 +2,7 @@ package io.paddock.server.storage.zookeeper;
 
 import io.paddock.machine.StateBuilder;
 import io.paddock.raft.LogPosition;
+import io.paddock.server.process.Printable;
 import io.paddock.server.process.ProcessLimits;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.store.StateStore;
@@ -16,6 +17,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The state of a ZooKeeper server in a store of Paddock: its newest complete snapshot and the later transactions. It can
@@ -31,6 +35,7 @@ public final class ZooKeeperCopy implements Closeable {
     private static final int HELD_MAX = 2_000;
 
     private static final long HELD_BYTES_MAX = 8 << 20;
+    private static final int NAMED_MAX = 20;
 
     private final ZooKeeperFolders folders;
     private final Snapshots snapshots;
@@ -44,6 +49,11 @@ public final class ZooKeeperCopy implements Closeable {
     private long heldBytes;
     private long appliedZxid;
     private long timeMs;
+    private DigestTrail digests = DigestTrail.NONE;
+    private long countFromZxid;
+    private long countToZxid;
+    private long znodesMin;
+    private long znodesMax;
 
     /** The last zxid that was read before the previous change of the history. */
     private long changedAtZxid = -1;
@@ -105,6 +115,9 @@ public final class ZooKeeperCopy implements Closeable {
         for (int read = 0; read < limit; read++) {
             Optional<LoggedTransaction> next = next();
             if (next.isEmpty()) {
+                if (log.lastZxid() == baseZxid && log.start().isPresent()) {
+                    compare(baseZxid, log.start().get().applyTo(new Inventory()));
+                }
                 return true;
             }
             held.add(next.get());
@@ -120,6 +133,13 @@ public final class ZooKeeperCopy implements Closeable {
     /** Applies the held transactions from before this time, in ms since 1970. */
     public void applyHeldBefore(long limitMs) throws IOException {
         while (!held.isEmpty() && held.element().timeMs() < limitMs) {
+            applyOldestHeld();
+        }
+    }
+
+    /** Applies the held transactions up to one that is known to be committed. */
+    public void applyHeldUpTo(long zxid) throws IOException {
+        while (!held.isEmpty() && held.element().zxid() <= zxid) {
             applyOldestHeld();
         }
     }
@@ -144,7 +164,7 @@ public final class ZooKeeperCopy implements Closeable {
             log = new LogTail(folders, snapshots, appliedZxid);
             Optional<LoggedTransaction> first = log.next();
             boolean hasBase = appliedZxid == baseZxid && !snapshots.hasNewBetween(baseZxid, Long.MAX_VALUE);
-            if (!log.hasSeenStart() && !hasBase) {
+            if (log.start().isEmpty() && !hasBase) {
                 throw changed;
             }
             return first;
@@ -152,8 +172,55 @@ public final class ZooKeeperCopy implements Closeable {
     }
 
     private void apply(LoggedTransaction transaction) throws IOException {
-        transaction.applyTo(tree);
+        if (transaction.zxid() != appliedZxid + 1) {
+            digests = DigestTrail.NONE;
+        }
         appliedZxid = transaction.zxid();
+        compare(appliedZxid, transaction.applyTo(tree));
+        if (appliedZxid <= countFromZxid) {
+            countBetween(countFromZxid, countToZxid);
+        } else if (appliedZxid <= countToZxid) {
+            znodesMin = Math.min(znodesMin, znodes());
+            znodesMax = Math.max(znodesMax, znodes());
+        }
+    }
+
+    private void compare(long zxid, OptionalLong logged) {
+        logged.ifPresent(digest -> digests = digests.after(zxid, tree.hasDigest(digest)));
+    }
+
+    /** Returns how the applied transactions compare with ZooKeeper's digests. */
+    public DigestTrail digests() {
+        return digests;
+    }
+
+    /** From now on, notes the numbers of znodes from one transaction to another. */
+    public void countBetween(long fromZxid, long toZxid) {
+        countFromZxid = fromZxid;
+        countToZxid = toZxid;
+        znodesMin = znodes();
+        znodesMax = znodes();
+    }
+
+    /** Returns whether the number is within those that {@link #countBetween} has noted. */
+    public boolean hasCounted(long znodes) {
+        return znodesMin <= znodes && znodes <= znodesMax;
+    }
+
+    /** Returns whether the copy has {@code /zookeeper/config} although the files do not. */
+    public boolean hasAddedConfig() {
+        return tree.hasAddedConfig();
+    }
+
+    /** Returns a warning that names the znodes whose ACL is lost, if there are any. */
+    public Optional<String> lostAcls() {
+        Set<String> paths = tree.withoutAcl();
+        return paths.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Printable.of("Warning: ZooKeeper's files lack the ACL of "
+                        + paths.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
+                        + (paths.size() > NAMED_MAX ? " and " + (paths.size() - NAMED_MAX) + " more" : "")
+                        + ". Only the super user has access, and can set a new one."));
     }
 
     /** Returns whether a snapshot is ahead of the log. While ZooKeeper runs, its log may follow in a moment. */

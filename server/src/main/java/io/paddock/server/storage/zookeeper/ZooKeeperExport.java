@@ -1,5 +1,7 @@
 package io.paddock.server.storage.zookeeper;
 
+import io.paddock.acl.Acl;
+import io.paddock.acl.AclEntry;
 import io.paddock.backupfile.ZooKeeperSnapshot;
 import io.paddock.path.ZnodePath;
 import io.paddock.raft.DurableFiles;
@@ -10,13 +12,14 @@ import io.paddock.store.FrozenTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** Replaces the files of a ZooKeeper server that is behind its {@link Fence}. Every step can be repeated. */
@@ -47,7 +50,7 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
         }
     }
 
-    /** Writes the state as a snapshot at {@code zxid}, whose epoch becomes the current one. */
+    /** Writes the state as a snapshot at {@code zxid}, whose epoch becomes the current one, and reads it back. */
     public void write(FrozenTree tree, SessionTable sessions, long zxid, long acceptedEpoch) throws IOException {
         ZooKeeperSnapshot snapshot = new ZooKeeperSnapshot();
         tree.readAcls("", (path, acl) -> {
@@ -60,7 +63,7 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
         Files.deleteIfExists(file);
         snapshot.write(Channels.newOutputStream(PrivateFiles.create(file)), timeoutsMs, taker -> pass(tree, taker));
         DurableFiles.force(file);
-        giveToOwner(file);
+        SnapshotReader.read(file, new Inventory());
         writeNumber(ZooKeeperFolders.CURRENT_EPOCH, zxid >>> Integer.SIZE);
         writeNumber(ZooKeeperFolders.ACCEPTED_EPOCH, acceptedEpoch);
     }
@@ -93,15 +96,41 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
         Path draft = file.resolveSibling(name + ".draft");
         Files.writeString(draft, Long.toString(number));
         DurableFiles.force(draft);
-        giveToOwner(draft);
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         DurableFiles.forceDirectory(folders.snapshots());
     }
 
-    /** ZooKeeper must be able to read what root has written. */
-    private void giveToOwner(Path file) throws IOException {
-        if (ProcessHandle.current().info().user().equals(Optional.of("root"))) {
-            Files.setOwner(file, Files.getOwner(folders.snapshots()));
+    /**
+     * The demands of a tree on the ZooKeeper that loads it.
+     *
+     * @param bytes the length of all paths and data
+     * @param longestBytes the longest field of a znode: its data, its path or an id in its ACL
+     */
+    public record Size(long znodes, long bytes, String longestPath, int longestBytes) {
+
+        /** Reads the whole tree. */
+        public static Size of(FrozenTree tree) {
+            AtomicReference<Size> size = new AtomicReference<>(new Size(0, 0, ZnodePath.ROOT, 0));
+            tree.read("", (path, znode, data) -> {
+                if (!ZnodePath.isWithin(path, ZnodePath.UPLOAD)) {
+                    size.set(size.get().with(path, data.length(), znode.acl()));
+                }
+                return true;
+            });
+            return size.get();
+        }
+
+        private Size with(String path, int dataBytes, Acl acl) {
+            int pathBytes = path.getBytes(StandardCharsets.UTF_8).length;
+            int longest = Math.max(pathBytes, dataBytes);
+            for (AclEntry entry : acl.entries()) {
+                longest = Math.max(longest, entry.id().getBytes(StandardCharsets.UTF_8).length);
+            }
+            return new Size(
+                    znodes + 1,
+                    bytes + pathBytes + dataBytes,
+                    longest > longestBytes ? path : longestPath,
+                    Math.max(longest, longestBytes));
         }
     }
 }

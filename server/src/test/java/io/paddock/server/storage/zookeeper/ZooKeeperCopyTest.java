@@ -12,6 +12,7 @@ import io.paddock.quota.QuotaPaths;
 import io.paddock.quota.QuotaText;
 import io.paddock.server.process.LogRecorder;
 import io.paddock.server.storage.backup.TreeRecords;
+import io.paddock.tree.ZnodeStat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,9 +28,13 @@ import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.DeleteTxn;
+import org.apache.zookeeper.txn.SetDataTxn;
+import org.apache.zookeeper.txn.TxnDigest;
 import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows files that change as those of a running ZooKeeper do. */
 class ZooKeeperCopyTest {
@@ -38,6 +43,7 @@ class ZooKeeperCopyTest {
 
     private static final int CREATE = 1;
     private static final int DELETE = 2;
+    private static final int SET_DATA = 5;
     private static final long EPOCH_2 = 2L << 32;
     /** The root, /zookeeper and its two children. */
     private static final int BUILT_IN = 4;
@@ -45,11 +51,13 @@ class ZooKeeperCopyTest {
     @TempDir
     private Path folder;
 
-    private static byte[] record(long zxid, int type, Record body) throws IOException {
+    private static byte[] record(long zxid, int type, Record... parts) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         BinaryOutputArchive archive = BinaryOutputArchive.getArchive(bytes);
         new TxnHeader(1, 1, zxid, 1_000, type).serialize(archive, "hdr");
-        body.serialize(archive, "txn");
+        for (Record part : parts) {
+            part.serialize(archive, "txn");
+        }
         Adler32 checksum = new Adler32();
         checksum.update(bytes.toByteArray());
         return ByteBuffer.allocate(bytes.size() + 13)
@@ -282,6 +290,42 @@ class ZooKeeperCopyTest {
             assertThat(QuotaText.parse(completed(copy).data(QuotaPaths.usageOf("/q")))
                             .count())
                     .isEqualTo(3);
+        }
+    }
+
+    /** The snapshot has the znode of the next owner, and the log of ZooKeeper 3.4 does not name the deleted one. */
+    @Test
+    void aZnodeDoesNotGetTheDataOfItsPredecessor() throws IOException {
+        writeSnapshot(1, "/leader");
+        writeLog(2, record(2, SET_DATA, new SetDataTxn("/leader", new byte[7], 1)), create(3, "/leader", 2));
+
+        try (ZooKeeperCopy copy = load()) {
+            assertThat(completed(copy).znode("/leader").stat())
+                    .isEqualTo(new ZnodeStat(3, 3, 3, 1_000, 1_000, 0, 0, 0, 0, 0, 0));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, -1, 40, Integer.MAX_VALUE})
+    void aCorruptLengthIsNotTheEndOfTheLog(int length) throws IOException {
+        writeLog(
+                1,
+                create(1, "/a", 1),
+                ByteBuffer.wrap(create(2, "/b", 2)).putInt(8, length).array(),
+                create(3, "/c", 3));
+
+        try (ZooKeeperCopy copy = load()) {
+            assertThatThrownBy(() -> copy.follow(10)).hasMessageContaining("is damaged at byte");
+        }
+    }
+
+    @Test
+    void aDigestThatTheCopyLacksIsNoticed() throws IOException {
+        writeLog(1, record(1, CREATE, new CreateTxn("/a", null, Archives.OPEN, false, 1), new TxnDigest(2, 77)));
+
+        try (ZooKeeperCopy copy = load()) {
+            completed(copy);
+            assertThat(copy.digests().differsAfter(0)).isTrue();
         }
     }
 }

@@ -132,8 +132,7 @@ public final class ServerProcess {
 
     /** Does the same as {@link #start}, with additional arguments for the JVM of this process only. */
     public void startWith(List<String> jvmArguments) throws IOException {
-        List<String> arguments = new ArrayList<>(
-                release.map(ReleasedBuild::jvmArguments).orElseGet(() -> ServerArchives.options(settings.kind())));
+        List<String> arguments = new ArrayList<>(quickStartOptions());
         arguments.addAll(jvmArguments);
         startWithoutArchive(arguments);
     }
@@ -143,7 +142,8 @@ public final class ServerProcess {
         if (isAlive()) {
             throw new IllegalStateException("expected server " + id + " to be down but it runs as " + pid());
         }
-        ProcessBuilder builder = new ProcessBuilder(command(jvmArguments))
+        ProcessBuilder builder = new ProcessBuilder(
+                        command(jvmArguments, List.of(settings.kind().mainClass())))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()));
         builder.environment().putAll(environment);
@@ -157,7 +157,16 @@ public final class ServerProcess {
         running().getOutputStream().close();
     }
 
-    private List<String> command(List<String> jvmArguments) {
+    /** Returns the command for another main class and its arguments, with this server's options, archive and zoo.cfg. */
+    public List<String> toolCommand(List<String> program) {
+        return command(quickStartOptions(), program);
+    }
+
+    private List<String> quickStartOptions() {
+        return release.map(ReleasedBuild::jvmArguments).orElseGet(() -> ServerArchives.options(settings.kind()));
+    }
+
+    private List<String> command(List<String> jvmArguments, List<String> program) {
         List<String> command = new ArrayList<>(files.host().launcher());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx512m");
@@ -169,7 +178,7 @@ public final class ServerProcess {
         command.add("-cp");
         command.add(release.map(ReleasedBuild::classPath)
                 .orElseGet(() -> settings.kind().classPath()));
-        command.add(settings.kind().mainClass());
+        command.addAll(program);
         command.add(files.config().toString());
         return command;
     }

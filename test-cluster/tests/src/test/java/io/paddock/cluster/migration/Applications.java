@@ -25,6 +25,7 @@ final class Applications implements AutoCloseable {
         bank = new Bank(site.connectString(), SEED);
         // Its check comes first, because it waits until all servers are up to date.
         all.add(0, bank);
+        site.beforeEachStop(bank::hurry);
     }
 
     void add(Application application) {

@@ -18,6 +18,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -38,6 +40,12 @@ final class Bank implements Application {
     private static final int ACCOUNTS = 8;
     private static final int OPENING_BALANCE = 1000;
     private static final int TRANSFERS_PER_BURST = 4;
+    /**
+     * The rest after a burst that no step waits for. Without it, the load starves the starting JVMs, and the tree and its
+     * snapshots grow with the time that they take.
+     */
+    private static final long REST_MS = 2_000;
+
     private static final int SEQUENCE_DIGITS = 10;
     private static final String RECEIPTS = "/receipts";
 
@@ -45,6 +53,7 @@ final class Bank implements Application {
     private final List<Writer> writers = new ArrayList<>();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final AtomicLong attempts = new AtomicLong();
+    private final Semaphore demand = new Semaphore(0);
     /** Transfers share this lock, and an audit excludes them. */
     private final ReadWriteLock audit = new ReentrantReadWriteLock(true);
 
@@ -75,7 +84,9 @@ final class Bank implements Application {
                     transfers.incrementAndGet();
                 }
             }
-            Deadline.pause();
+            if (demand.tryAcquire(random.nextLong(2 * REST_MS), TimeUnit.MILLISECONDS)) {
+                Deadline.pause();
+            }
         }
         return null;
     }
@@ -123,15 +134,22 @@ final class Bank implements Application {
         }
     }
 
+    /** Lets the writers make their next bursts without a rest, so that writes are in flight during the next step. */
+    void hurry() {
+        demand.drainPermits();
+        demand.release(3 * WRITERS);
+    }
+
     /** Waits until each writer has made further transfers in its first session. */
     void awaitTransfers() throws InterruptedException, ExecutionException {
+        List<Long> before =
+                writers.stream().map(writer -> writer.transfers().get()).toList();
         for (Writer writer : writers) {
-            long goal = writer.transfers().get() + TRANSFERS_PER_BURST;
-            Deadline.in(TIMEOUT)
-                    .await(
-                            "further transfers of " + writer.client().zookeeper(),
-                            () -> writer.transfers().get() >= goal
-                                    || writer.work().isDone());
+            long goal = before.get(writers.indexOf(writer)) + TRANSFERS_PER_BURST;
+            Deadline.in(TIMEOUT).await("further transfers of " + writer.client().zookeeper(), () -> {
+                hurry();
+                return writer.transfers().get() >= goal || writer.work().isDone();
+            });
             if (writer.work().isDone()) {
                 writer.work().get();
             }

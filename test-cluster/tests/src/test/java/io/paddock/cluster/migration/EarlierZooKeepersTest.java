@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class EarlierZooKeepersTest {
     private static final Path RELEASES = Path.of("target", "zookeeper-releases").toAbsolutePath();
     /** More than snapCount, so that the sessions and their ephemerals are in a snapshot. */
-    private static final int TRANSFERS = 320;
+    private static final int TRANSFERS = Site.SNAP_COUNT + 20;
 
     @ParameterizedTest
     @CsvSource({"3.7.2, snappy", "3.4.14, ''", "3.5.10, ''", "3.6.4, gz"})
@@ -55,13 +55,20 @@ final class EarlierZooKeepersTest {
                 assertThat(first.words().answer("srvr")).contains("version: " + version);
                 applications.bank().transferAt(first, TRANSFERS);
                 awaitSnapshot(first, compression);
-                switchAndGoBack(site, applications);
+                switchAndGoBack(site, applications, version);
             }
         });
     }
 
-    private static void switchAndGoBack(Site site, Applications applications) throws Exception {
+    private static void switchAndGoBack(Site site, Applications applications, String version) throws Exception {
         site.prepare();
+        for (Machine machine : site.machines()) {
+            assertThat(machine.paddock().dataFolder().resolve("migration-report"))
+                    .content()
+                    .contains(
+                            "Proved: ZooKeeper and the copy",
+                            version.compareTo("3.6") > 0 ? "has the digest" : "has no digest");
+        }
         site.switchOver(site.machines());
         applications.check("switched");
         site.machines().get(site.machines().size() - 1).assertThatZooKeeperCannotStart();

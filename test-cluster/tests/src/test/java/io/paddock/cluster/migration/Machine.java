@@ -3,7 +3,6 @@ package io.paddock.cluster.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.client.ChildCommand;
-import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,7 +22,13 @@ record Machine(ServerProcess zooKeeper, ServerProcess paddock) {
 
     /** Starts Paddock next to ZooKeeper, without waiting for it. */
     void prepare() throws IOException, InterruptedException {
-        migrate("begin");
+        migrate("prepare", "--foreground");
+        startPaddock();
+    }
+
+    /** Does the same without the check, and so without a record of ZooKeeper's process. */
+    void prepareUnchecked() throws IOException {
+        Files.createDirectory(paddock.dataFolder().resolve("takeover"));
         startPaddock();
     }
 
@@ -78,17 +84,10 @@ record Machine(ServerProcess zooKeeper, ServerProcess paddock) {
     }
 
     /** Runs a step of the migration, which must succeed. */
-    void migrate(String step) throws IOException, InterruptedException {
-        ChildCommand.Result result = ChildCommand.run(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Djava.io.tmpdir=" + paddock.config().getParent(),
-                "-cp",
-                ServerKind.PADDOCK.classPath(),
-                "io.paddock.server.MigrateMain",
-                step,
-                paddock.config().toString()));
+    void migrate(String step, String... options) throws IOException, InterruptedException {
+        List<String> program = new ArrayList<>(List.of("io.paddock.server.MigrateMain", step));
+        program.addAll(List.of(options));
+        ChildCommand.Result result = ChildCommand.run(paddock.toolCommand(program), TIMEOUT);
         Files.writeString(paddock.config().resolveSibling(step + ".log"), result.output());
         assertThat(result.status()).as(result.output()).isZero();
     }

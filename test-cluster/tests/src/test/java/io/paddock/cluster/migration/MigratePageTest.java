@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,12 +28,17 @@ final class MigratePageTest {
     private static final Path PAGE = Path.of("..", "..", "docs", "migrate.md");
     private static final Pattern COMMAND = Pattern.compile("(?m)^ {4,}(bin/paddock migrate (\\w+) .*)$");
     private static final String CONFIG = "/etc/zookeeper/zoo.cfg";
-    private static final String STOP = "systemctl stop zookeeper";
+    private static final String STOP = "sudo systemctl stop zookeeper";
 
     @TempDir
-    private Path folder;
+    private static Path folder;
 
-    private Installation installation;
+    private static Installation installation;
+
+    @BeforeAll
+    static void install() throws Exception {
+        installation = Installation.unpackInto(folder);
+    }
 
     @Test
     void theCommandsOfThePageMoveAnEnsembleToPaddockAndBack() throws Exception {
@@ -45,7 +51,6 @@ final class MigratePageTest {
                 .extracting(command -> command.group(1))
                 .allMatch(line -> line.contains(CONFIG))
                 .anyMatch(line -> line.contains(STOP));
-        installation = Installation.unpackInto(folder);
 
         Site.run(Site.settings(3), site -> {
             site.startZooKeepers(site.machines());
@@ -66,7 +71,6 @@ final class MigratePageTest {
 
     @Test
     void aSwitchThatFailsDoesNotCancelAnotherOneThatWaits() throws Exception {
-        installation = Installation.unpackInto(folder);
         Site.run(Site.settings(1), site -> {
             Machine machine = site.machines().get(0);
             site.startZooKeepers(site.machines());
@@ -97,7 +101,7 @@ final class MigratePageTest {
                 "--chdir=" + installation.home(),
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "PADDOCK_HEAP=128m",
-                "SERVER_JVMFLAGS=-XX:TieredStopAtLevel=1",
+                "SERVER_JVMFLAGS=" + Site.SCRIPT_OPTIONS,
                 "bash",
                 "-c",
                 command));

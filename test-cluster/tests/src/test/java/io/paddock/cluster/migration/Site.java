@@ -20,9 +20,15 @@ final class Site {
     /** Longer than any pause of the service on a busy machine. */
     static final int SESSION_TIMEOUT_MS = 120_000;
 
+    static final int SNAP_COUNT = 100;
+
+    /** Makes the JVMs that the scripts start cheap. */
+    static final String SCRIPT_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5";
+
     private final LocalEnsemble ensemble;
     private final int majority;
     private final List<Machine> machines = new ArrayList<>();
+    private Runnable beforeStop = () -> {};
 
     private Site(LocalEnsemble ensemble, int voters) {
         this.ensemble = ensemble;
@@ -32,14 +38,14 @@ final class Site {
         }
     }
 
-    /** Returns settings with which ZooKeeper begins new files every few seconds, and purges old ones at each start. */
+    /** Returns settings with which ZooKeeper begins new files often, and purges old ones at each start. */
     static EnsembleSettings settings(int voters) {
         return EnsembleSettings.of(ServerKind.ZOOKEEPER, voters)
                 .withConfig("initLimit", "30")
                 .withConfig("syncLimit", "15")
                 .withConfig("maxSessionTimeout", Integer.toString(SESSION_TIMEOUT_MS))
                 .withConfig("autopurge.purgeInterval", "1")
-                .withJvmArgument("-Dzookeeper.snapCount=300")
+                .withJvmArgument("-Dzookeeper.snapCount=" + SNAP_COUNT)
                 .withJvmArgument("-Dzookeeper.preAllocSize=64")
                 .withConfig("extendedTypesEnabled", "true")
                 .withConfig("enforceQuota", "true")
@@ -60,8 +66,19 @@ final class Site {
         }
     }
 
+    /** Sets an action that precedes each stop of a ZooKeeper in {@link #switchOver}. */
+    void beforeEachStop(Runnable action) {
+        beforeStop = action;
+    }
+
     List<Machine> machines() {
         return List.copyOf(machines);
+    }
+
+    /** Returns a further machine, which only its own file lists. */
+    Machine unlistedObserver() throws IOException {
+        ServerProcess server = ensemble.prepareFurther(true);
+        return new Machine(server, ensemble.prepareTwin(server.id(), ServerKind.PADDOCK));
     }
 
     List<Machine> allExcept(Machine machine) {
@@ -105,11 +122,12 @@ final class Site {
         startZooKeepers(machines.subList(majority, machines.size()));
     }
 
-    /** Prepares all machines and waits until they have caught up. */
+    /** Prepares all machines and waits until their copies are proved. The machines are alike, so one runs the check. */
     void prepare() throws IOException, InterruptedException {
-        for (Machine machine : machines) {
-            machine.prepare();
+        for (Machine machine : machines.subList(1, machines.size())) {
+            machine.prepareUnchecked();
         }
+        machines.get(0).prepare();
         for (Machine machine : machines) {
             machine.awaitCaughtUp();
         }
@@ -121,6 +139,7 @@ final class Site {
             machine.requestSwitch();
         }
         for (Machine machine : some) {
+            beforeStop.run();
             machine.zooKeeper().stop();
         }
         awaitPaddock(some);

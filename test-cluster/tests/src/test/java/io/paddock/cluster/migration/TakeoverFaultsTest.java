@@ -30,6 +30,7 @@ final class TakeoverFaultsTest {
             switchAlone(order.get(0));
             restartPaddock(order.get(0));
             for (Machine machine : order.subList(1, 3)) {
+                applications.bank().hurry();
                 machine.requestSwitch();
                 machine.zooKeeper().kill9();
             }
@@ -98,6 +99,7 @@ final class TakeoverFaultsTest {
             early.awaitCaughtUp();
             for (Machine machine : shuffled(site.machines())) {
                 machine.requestSwitch();
+                applications.bank().hurry();
                 stopUnderSupervisor(machine);
             }
             site.awaitPaddock(site.machines());
@@ -137,6 +139,7 @@ final class TakeoverFaultsTest {
         order.get(0).zooKeeper().start();
         applications.bank().awaitTransfers();
         for (Machine machine : order.subList(1, 3)) {
+            applications.bank().hurry();
             machine.goBack();
             site.startZooKeepers(List.of(machine));
         }
@@ -146,6 +149,7 @@ final class TakeoverFaultsTest {
 
     private void restartLeader() throws Exception {
         Machine leader = site.leader();
+        applications.bank().awaitTransfers();
         leader.zooKeeper().kill9();
         applications.bank().awaitTransfers();
         site.startZooKeepers(List.of(leader));

@@ -7,6 +7,8 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.workload.OfficialClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -43,8 +45,15 @@ final class TakeoverTest {
                 applications.check("switched");
 
                 machines.get(0).paddock().stop();
-                machines.get(0).migrate("back-without-data");
-                machines.get(1).goBack();
+                Path log = machines.get(0).paddock().dataFolder().resolve("raft");
+                Files.move(log, log.resolveSibling("lost"));
+                machines.get(0).migrate("back", "--without-data");
+                assertThat(log.resolveSibling("version-2")).isEmptyDirectory();
+                // The option does not discard usable data.
+                machines.get(1).paddock().stop();
+                machines.get(1).migrate("back", "--without-data");
+                assertThat(machines.get(1).paddock().dataFolder().resolve("version-2"))
+                        .isNotEmptyDirectory();
                 machines.get(2).goBack();
                 site.startZooKeepers(machines.subList(1, 3));
                 site.startZooKeepers(machines.subList(0, 1));

@@ -1,0 +1,116 @@
+package io.paddock.server.takeover;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.zookeeper.Fence;
+import io.paddock.server.storage.zookeeper.ZooKeeperExport;
+import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MigrationInputsTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "begin a, Unknown step",
+        "check, Expected a step",
+        "check a b, Expected one",
+        "switch a --stop, --stop needs",
+        "back --stop x a, Unknown option",
+        "prepare --foreground=no a, Unknown option",
+        "switch --stop=x --foreground a, exclude each other"
+    })
+    void wrongArgumentsAreNamed(String line, String message) {
+        assertThatThrownBy(() -> MigrateArguments.parse(List.of(line.split(" "))))
+                .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.9.5, '', 2097150, -Djute.maxbuffer=",
+        "3.4.14, '', 1049599, -Djute.maxbuffer=",
+        "3.9.5, -Dzookeeper.jute.maxbuffer.extrasize=1, 1049599, -Djute.maxbuffer=",
+        "'', -Djute.maxbuffer=0x400000, 4195328, -Djute.maxbuffer=",
+        "3.9.5, -Xmx1m, 1048376, -Xmx"
+    })
+    void goingBackNamesTheFlagThatOneMoreByteNeeds(String version, String flag, int bytes, String needed)
+            throws IOException {
+        ZooKeeperProfile profile = new ZooKeeperProfile(ZooKeeperUser.parse("0"), version, List.of(flag), "");
+
+        profile.requireRoomFor(new ZooKeeperExport.Size(1, bytes, "/a", bytes));
+
+        assertThatThrownBy(() -> profile.requireRoomFor(new ZooKeeperExport.Size(1, bytes + 1L, "/a", bytes + 1)))
+                .hasMessageContaining("Add " + needed);
+    }
+
+    @Test
+    void goingBackNeedsTheSameDirectoriesInZooKeepersOwnFile() throws Exception {
+        Path file = Files.writeString(folder.resolve("zoo.cfg"), "clientPort=2181\ndataDir=" + folder.resolve("old"));
+        ZooKeeperProfile profile = new ZooKeeperProfile(ZooKeeperUser.parse("0"), "", List.of(), file.toString());
+
+        profile.requireSameLayout(config("old", 2181));
+
+        assertThatThrownBy(() -> profile.requireSameLayout(config("moved", 2181)))
+                .hasMessageContaining("correct that file");
+    }
+
+    @Test
+    void onlyAnEmptyDefaultDirectoryIsKeptOffTheMigratedPort() throws Exception {
+        EmptyStartGuard guard = new EmptyStartGuard(folder);
+        Path files = Files.createDirectories(folder.resolve("old/version-2"));
+        guard.note(config("old", 2181), folder.resolve("zoo.cfg"));
+
+        assertThatThrownBy(() -> guard.check(config("var/lib/paddock", 2181)))
+                .hasMessageContaining("Use " + folder.resolve("zoo.cfg"));
+        guard.check(config("var/lib/paddock", 2182));
+        guard.check(config("chosen", 2181));
+        Files.delete(files);
+        guard.check(config("var/lib/paddock", 2181));
+    }
+
+    @Test
+    void aStandaloneServerDoesNotStartEmptyBehindTheFence() throws Exception {
+        ServerConfig config = config("old", 2181);
+        new Fence(ZooKeeperFolders.of(DataDirectory.of(config))).raise();
+
+        assertThatThrownBy(() -> new EmptyStartGuard(folder).check(config))
+                .hasMessageContaining("its own files are missing");
+    }
+
+    @Test
+    void theFirstRestartMustStillRequireAuthentication() throws Exception {
+        ServerConfig open = config("", 2181);
+        Properties flags = new Properties();
+        flags.setProperty("zookeeper.enforce.auth.enabled", "true");
+        flags.setProperty("zookeeper.enforce.auth.schemes", "digest");
+        ServerConfig closed = ConfigLoader.load(
+                        new String[] {folder.resolve("paddock.cfg").toString()}, flags)
+                .config();
+        TakeoverFiles files = new TakeoverFiles(DataDirectory.of(open));
+
+        files.noteAuthentication(closed);
+
+        assertThatThrownBy(() -> files.requireSameAuthentication(open)).hasMessageContaining("same Java options");
+        files.requireSameAuthentication(closed);
+        files.requireSameAuthentication(open);
+    }
+
+    private ServerConfig config(String dataDir, int port) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("paddock.cfg"), "clientPort=" + port + "\ndataDir=" + folder.resolve(dataDir));
+        return ConfigLoader.load(new String[] {file.toString()}, new Properties())
+                .config();
+    }
+}
