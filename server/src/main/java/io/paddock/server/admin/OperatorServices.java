@@ -22,6 +22,7 @@ import io.paddock.server.admin.operations.Sender;
 import io.paddock.server.admin.operations.SubtreeDeletion;
 import io.paddock.server.admin.operations.SystemZnodes;
 import io.paddock.server.admin.operations.Upload;
+import io.paddock.server.admin.operations.ZnodeKinds;
 import io.paddock.server.admin.status.ClientAddresses;
 import io.paddock.server.admin.status.Inquiries;
 import io.paddock.server.admin.status.MemberFigures;
@@ -201,6 +202,8 @@ public final class OperatorServices implements AutoCloseable {
                 (wanted, sender) -> reading(all -> all.health().check().lines());
             case TOP -> (wanted, sender) -> reading(all -> load(all, sender));
             case CHILDREN -> (wanted, sender) -> children.read(wanted.argument(), sender.identities());
+            case KINDS ->
+                (wanted, sender) -> new ZnodeKinds(published::znode).read(wanted.argument(), sender.identities());
             case CHANGES ->
                 (wanted, sender) -> changes.map(feed ->
                                 new ChangeReading(feed, published::zxid).read(wanted.argument(), sender.identities()))

@@ -34,6 +34,7 @@ public final class Features {
         features.put("release", ProductVersion.release());
         features.put("server.id", String.valueOf(id));
         features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));
+        features.put("znode.kinds", String.valueOf(ZnodeKinds.PATHS_MAX));
         return features;
     }
 }

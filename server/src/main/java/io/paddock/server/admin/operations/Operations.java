@@ -7,6 +7,8 @@ import io.paddock.server.config.OperatorSettings;
 import io.paddock.server.request.audit.AuditLine;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.pipeline.OperatorActions;
+import io.paddock.server.request.pipeline.OperatorActions.Answer;
+import io.paddock.server.request.pipeline.OperatorActions.Next;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.ReservedRequest;
 import io.paddock.store.StoreException;
@@ -114,6 +116,7 @@ public final class Operations implements OperatorActions {
                     HEALTH,
                     TOP,
                     CHILDREN,
+                    KINDS,
                     CHANGES,
                     DELETE_TREE -> true;
         };

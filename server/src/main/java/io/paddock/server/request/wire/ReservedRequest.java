@@ -20,6 +20,7 @@ public enum ReservedRequest {
     HEALTH(Verb.GET, "health", Senders.ALL),
     TOP(Verb.GET, "top", Senders.ALL),
     CHILDREN(Verb.GET, "children", Senders.ALL),
+    KINDS(Verb.GET, "kinds", Senders.ALL),
     CHANGES(Verb.GET, "changes", Senders.ALL),
     DELETE_TREE(Verb.OTHER, "tree", Senders.ALL);
 

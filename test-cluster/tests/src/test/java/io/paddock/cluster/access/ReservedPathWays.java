@@ -96,6 +96,7 @@ final class ReservedPathWays {
                     return refusedUnless(get(client, "top").contains(path), "");
                 }),
                 way("path CHILDREN", Who.READERS, (client, server) -> get(client, "children/1000=" + KAFKA)),
+                way("path KINDS", Who.READERS, (client, server) -> get(client, "kinds" + KAFKA)),
                 way("path CHANGES", Who.READERS, ReservedPathWays::changes),
                 way(
                         "path DELETE_TREE",

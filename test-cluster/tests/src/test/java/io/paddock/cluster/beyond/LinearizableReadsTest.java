@@ -117,7 +117,7 @@ final class LinearizableReadsTest {
 
             assertThat(text)
                     .contains("\nformat=5\nformat.supported=5\nlinearizable.reads=true\nlinearizable.sync=true\n")
-                    .endsWith("\nserver.id=1\nttl=false\n")
+                    .endsWith("\nserver.id=1\nttl=false\nznode.kinds=500\n")
                     .contains("\nproduct=paddock\nrelease=");
             assertThat(client.zookeeper().exists(FEATURES, false).getDataLength())
                     .isEqualTo(text.length());

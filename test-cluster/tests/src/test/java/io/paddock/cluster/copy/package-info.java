@@ -1,0 +1,2 @@
+/** Sends awkward trees through every tool that copies subtrees, and compares the results with the originals. */
+package io.paddock.cluster.copy;
