@@ -37,7 +37,7 @@ final class StartUpRehearsal {
         }
         loadAnswers();
         byte[] yaml = "a: b".getBytes(StandardCharsets.US_ASCII);
-        new SourceReader(Map.of(), () -> yaml, false).read("-", List.of());
+        new SourceReader(Map.of(), () -> yaml, SourceReader.Substitution.IN_FILES).read("-", List.of());
         System.exit(0);
     }
 

@@ -119,7 +119,9 @@ class GoldenTest {
     }
 
     private static String mask(String text, String address) {
-        return text.replace(address, "SERVER")
+        // Only ZooKeeper hides the kinds of znodes. CopyTest checks the note about that.
+        return text.replaceAll("(?m)^! Note: the server does not show which znodes are containers.*\n", "")
+                .replace(address, "SERVER")
                 .replace(address.substring(0, (address + "/").indexOf('/')), "SERVER")
                 .replaceAll("(?m)^(SERVER +\\w+) .*$", "$1 #")
                 .replaceAll("\"(term|latencyMs|sessions|znodes)\":\"[^\"]*\"", "\"$1\":\"#\"")

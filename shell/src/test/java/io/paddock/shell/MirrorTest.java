@@ -109,7 +109,7 @@ class MirrorTest {
     }
 
     @Test
-    void theCopyContinuesTheSequenceNumbersOnRequest() throws Exception {
+    void theCopyContinuesTheSequenceNumbersUnlessThatIsTurnedOff() throws Exception {
         List<Op> passing = new ArrayList<>();
         for (int i = 0; i < 600; i++) {
             passing.add(Op.create("/from/old/x", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
@@ -119,9 +119,9 @@ class MirrorTest {
         String last = sequential("/from/old/n-");
         ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", servers));
 
-        shell.run("mirror", "/from", "/to", "--yes", "--no-backup");
+        shell.run("mirror", "/from", "/to", "--yes", "--no-backup", "--no-numbers");
         String without = sequential("/to/old/m-");
-        ExitStatus status = shell.run("mirror", "/from", "/to", "--yes", "--no-backup", "--numbers");
+        ExitStatus status = shell.run("mirror", "/from", "/to", "--yes", "--no-backup");
 
         assertThat(status).as(shell.transcript().text()).isEqualTo(ExitStatus.DONE);
         assertThat(last).isEqualTo("/from/old/n-0000000600");

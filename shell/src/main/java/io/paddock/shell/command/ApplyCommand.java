@@ -2,9 +2,9 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.provision.Apply;
 import io.paddock.shell.provision.DesiredTree;
 import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.PlanStep;
 import io.paddock.shell.provision.Scope;
 import org.apache.zookeeper.KeeperException;
 
@@ -30,6 +30,9 @@ final class ApplyCommand implements ShellCommand {
         DesiredTree desired = ProvisionOptions.read(call, source);
         Scope scope = ProvisionOptions.scope(call, ProvisionOptions.root(call), ProvisionOptions.nameOf(source));
         Plan plan = ProvisionOptions.plan(call, call.zooKeeper(), scope, desired);
+        PlanWriter writer = new PlanWriter(call);
+        Apply apply = writer.prepare(
+                call.zooKeeper(), scope, plan, call.value("--revision").orElseGet(desired::revision));
         ProvisionOptions.announce(call, plan);
         if (call.has("--dry-run")) {
             if (!plan.isEmpty()) {
@@ -37,14 +40,6 @@ final class ApplyCommand implements ShellCommand {
             }
             return;
         }
-        String revision = call.value("--revision").orElse(desired.revision());
-        new PlanWriter(call).write(scope, plan, revision);
-        new SequenceNumbers(call)
-                .passNew(
-                        call.zooKeeper(),
-                        plan.changes().stream()
-                                .filter(change -> change.kind() == PlanStep.Kind.CREATE)
-                                .map(PlanStep::path)
-                                .toList());
+        writer.write(call.session().servers(), scope, plan, apply);
     }
 }

@@ -2,12 +2,24 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
+import io.paddock.shell.provision.Apply;
+import io.paddock.shell.provision.DesiredTree;
+import io.paddock.shell.provision.Markers;
+import io.paddock.shell.provision.Permissions;
+import io.paddock.shell.provision.Plan;
+import io.paddock.shell.provision.PlanStep;
+import io.paddock.shell.provision.Planner;
 import io.paddock.shell.tree.Batches;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.SubtreeReader;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Copies ({@code cp}) or moves ({@code mv}) znodes, on the same servers or between servers.
@@ -29,6 +41,7 @@ final class CopyCommand implements ShellCommand {
                 .flag("replace the data of existing znodes", "-f")
                 .flag("create missing parents of the target", "-p")
                 .flag("give the new znodes an open ACL instead of the original one", "--open")
+                .flag(ProvisionOptions.NO_NUMBERS, "--no-numbers")
                 .value("hosts", "the target is on these servers", "--to")
                 .argument(Syntax.PATH + " from", "the znode: a path, or HOST:PORT/path")
                 .argument(Syntax.PATH + " to", "the new path; with a trailing slash, the new parent");
@@ -52,20 +65,88 @@ final class CopyCommand implements ShellCommand {
             }
             Place to = isUnder ? named.child(ZnodePaths.name(from.path())) : named;
             refuseOverlap(from, to);
-            SubtreeCopy copy = new SubtreeCopy(call);
-            List<FetchedZnode> source = copy.source(from, isMove() || call.has("-r"));
-            copy.parents(to);
-            List<Batches.Step> steps = new ArrayList<>(copy.making(source, from, to));
-            List<Batches.Step> removal = isMove() ? SubtreeCopy.removing(source) : List.of();
-            if (from.isOnSameServers(to)) {
-                steps.addAll(removal);
-                copy.write(to.zooKeeper(), steps, "Written");
-            } else {
-                copy.write(to.zooKeeper(), steps, "Written");
-                copy.write(from.zooKeeper(), removal, "Removed");
+            NavigableMap<String, FetchedZnode> read = read(call, from);
+            List<FetchedZnode> source =
+                    Subtree.original(call, read.values(), ", or give the copy an open ACL with --open");
+            Markers markers = Markers.of(source).andAbove(from.zooKeeper(), from.path());
+            Plan plan = plan(call, to, DesiredTree.of(from.path(), source, markers));
+            Apply copy = prepare(call, to, plan.changes(), plan.actual());
+            PlanWriter writer = new PlanWriter(call);
+            writer.warn(plan, copy);
+            for (Apply part : isMove() ? moving(call, from, to, read, new Copy(plan, copy)) : List.of(copy)) {
+                writer.run(part);
             }
             print(call, from, to, source.size());
         }
+    }
+
+    private NavigableMap<String, FetchedZnode> read(Invocation call, Place from)
+            throws KeeperException, InterruptedException {
+        boolean isRecursive = isMove() || call.has("-r");
+        if (isMove() && (from.path().equals("/") || ZnodePaths.isWithin("/zookeeper", from.path()))) {
+            throw ShellFailure.refused("Cannot move " + from.shown() + "; copy it with 'cp -r'");
+        }
+        NavigableMap<String, FetchedZnode> read = Subtree.read(
+                call,
+                from.zooKeeper(),
+                from.path(),
+                SubtreeReader.Detail.ALL,
+                path -> isRecursive && !ZnodePaths.isWithin("/zookeeper", path));
+        if (!isRecursive && read.get(from.path()).stat().getNumChildren() > 0) {
+            throw ShellFailure.refused(from.shown() + " has children; add -r to include them");
+        }
+        for (FetchedZnode znode : read.values()) {
+            if (isMove() && znode.isEphemeral()) {
+                throw ShellFailure.refused("Cannot move " + from.shown() + ": " + znode.path()
+                        + " is ephemeral; stop its client first, or use 'cp -r'");
+            }
+        }
+        return read;
+    }
+
+    private static Plan plan(Invocation call, Place to, DesiredTree desired)
+            throws KeeperException, InterruptedException {
+        ZooKeeper target = to.zooKeeper();
+        boolean isThere = target.exists(to.path(), false) != null;
+        if (isThere && !call.has("-f")) {
+            throw ShellFailure.refused("Node already exists: " + to.shown() + "; -f replaces its data");
+        }
+        if (!isThere
+                && !call.has("-p")
+                && Apply.withoutData(target, ZnodePaths.parent(to.path())).isEmpty()) {
+            throw KeeperException.create(KeeperException.Code.NONODE, ZnodePaths.parent(to.path()));
+        }
+        Planner planner =
+                new Planner(ProvisionOptions.scope(call, to.path(), "").withDataBytesMax(Integer.MAX_VALUE));
+        return planner.copy(ProvisionOptions.numbered(call, desired), ProvisionOptions.actual(call, target, planner));
+    }
+
+    /** Returns the parts of a move in their order. The deletion is checked before the copy begins, and follows all of it. */
+    private static List<Apply> moving(
+            Invocation call, Place from, Place to, NavigableMap<String, FetchedZnode> source, Copy copy)
+            throws KeeperException, InterruptedException {
+        if (from.isWithin(to) && source.containsKey(ZnodePaths.under(from.path(), from.relativeTo(to)))) {
+            throw ShellFailure.refused("Cannot move " + from.shown() + " to " + to.shown()
+                    + ": a part of the copy would replace the original");
+        }
+        List<PlanStep> steps = new ArrayList<>(
+                source.descendingMap().values().stream().map(PlanStep::deleting).toList());
+        if (!from.isOnSameServers(to) || copy.requests().endsWithAcls()) {
+            return List.of(copy.requests(), prepare(call, from, steps, source));
+        }
+        steps.addAll(0, copy.plan().changes());
+        Map<String, FetchedZnode> both = new HashMap<>(copy.plan().actual());
+        both.putAll(source);
+        return List.of(prepare(call, to, steps, both));
+    }
+
+    private static Apply prepare(Invocation call, Place place, List<PlanStep> steps, Map<String, FetchedZnode> actual)
+            throws KeeperException, InterruptedException {
+        return Apply.prepare(
+                new Permissions(place.zooKeeper(), call.session().authenticatedIds()),
+                steps,
+                actual,
+                Batches.BYTES_MAX);
     }
 
     private boolean isMove() {
@@ -100,4 +181,6 @@ final class CopyCommand implements ShellCommand {
             call.output().remark((isMove() ? "Moved " : "Copied ") + count + " znodes to " + to.shown());
         }
     }
+
+    private record Copy(Plan plan, Apply requests) {}
 }

@@ -53,10 +53,10 @@ final class DeleteAllCommand implements ShellCommand {
     private static void delete(Invocation call, String path, int batch) throws KeeperException, InterruptedException {
         Collection<FetchedZnode> znodes =
                 Subtree.read(call, call.zooKeeper(), path, Detail.STAT).values();
-        new SubtreeCopy(call)
+        new SubtreeRemoval(call)
                 .write(
                         call.zooKeeper(),
-                        SubtreeCopy.removing(znodes, znode -> ANY_VERSION),
+                        SubtreeRemoval.removing(znodes, znode -> ANY_VERSION),
                         new Batches.Limit(Batches.BYTES_MAX, batch),
                         "Removed");
     }

@@ -8,17 +8,16 @@ import io.paddock.shell.provision.PlanText;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.tree.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
-import java.util.List;
 import org.apache.zookeeper.KeeperException;
 
 /** Prints the differences between two subtrees, or between a subtree and a source. */
 final class DiffCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
-        return ProvisionOptions.source(Syntax.named(
+        return ProvisionOptions.record(ProvisionOptions.source(Syntax.named(
                                 "diff",
                                 "Prints the differences between two subtrees. Exits with status 2 if they differ.")
-                        .twoIsForDifferences())
+                        .twoIsForDifferences()))
                 .argument(Syntax.PATH + " left", "a path, or HOST:PORT/path")
                 .argument(Syntax.PATH + " right", "a path, HOST:PORT/path, or @SOURCE as for plan")
                 .example("diff /app /app-old", "+ only right, - only left, ~ different")
@@ -29,14 +28,7 @@ final class DiffCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         try (Place left = Place.of(call, call.argument(0))) {
-            Scope scope = new Scope(
-                    left.path(),
-                    "",
-                    false,
-                    false,
-                    List.of(),
-                    Integer.MAX_VALUE,
-                    call.session().authenticatedIds());
+            Scope scope = ProvisionOptions.scope(call, left.path(), "").withDataBytesMax(Integer.MAX_VALUE);
             Plan plan = ProvisionOptions.differences(call, left.zooKeeper(), scope, right(call, call.argument(1)));
             if (call.output().isJson()) {
                 ProvisionOptions.print(call, plan);

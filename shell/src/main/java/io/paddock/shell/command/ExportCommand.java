@@ -5,8 +5,9 @@ import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.DirectoryExport;
 import io.paddock.shell.provision.Export;
+import io.paddock.shell.provision.Marker;
+import io.paddock.shell.provision.Markers;
 import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
@@ -14,10 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooDefs;
 
 /** Exports a subtree to a source. */
 final class ExportCommand implements ShellCommand {
@@ -27,6 +29,8 @@ final class ExportCommand implements ShellCommand {
                 .value("format", "yaml, json, properties or directory (default: by the target's name)", "--format")
                 .value("file", "read this backup file instead of a server; the path ignores any chroot", "--from")
                 .flag("omit the ACLs, so that everybody has access", "--open")
+                .flag("allow --open although the subtree has secrets", "--with-secrets")
+                .value("path", "the record that lists the secrets, if it is outside the subtree", "--record")
                 .argument(Syntax.PATH, "the root of the subtree: a path, or HOST:PORT/path")
                 .optional("target", "a file or a directory (default: standard output)")
                 .example("export /app", "YAML on standard output")
@@ -38,33 +42,43 @@ final class ExportCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         Optional<String> snapshot = call.value("--from");
+        Optional<String> record = call.value("--record").map(call::absolute);
         if (snapshot.isPresent()) {
             String root = call.absolute(call.argument(0));
-            export(call, root, SavedSubtree.read(Path.of(snapshot.get()), root));
+            Markers markers = Markers.of(List.of());
+            Predicate<String> isMarker =
+                    path -> ZnodePaths.name(path).equals(Marker.NAME) || record.equals(Optional.of(path));
+            export(call, root, SavedSubtree.read(Path.of(snapshot.get()), root, isMarker, markers), markers);
             return;
         }
         try (Place place = Place.of(call, call.argument(0))) {
-            export(call, place.path(), read(call, place));
+            Collection<FetchedZnode> read = read(call, place);
+            Markers markers = Markers.of(read).andAbove(place.zooKeeper(), place.path());
+            if (record.isPresent()) {
+                markers.and(Subtree.read(call, place.zooKeeper(), record.get(), Detail.DATA, child -> false)
+                        .get(record.get()));
+            }
+            export(call, place.path(), read, markers);
         }
     }
 
-    private static void export(Invocation call, String root, Collection<FetchedZnode> read)
+    private static void export(Invocation call, String root, Collection<FetchedZnode> read, Markers markers)
             throws InterruptedException {
-        Collection<FetchedZnode> znodes = call.has("--open") ? opened(read) : read;
-        HiddenAcl.refuse(znodes, ", or omit the ACLs with --open");
+        Collection<FetchedZnode> znodes = Subtree.original(call, read, ", or omit the ACLs with --open");
+        znodes.stream().map(FetchedZnode::path).filter(markers::isSecret).forEach(path -> admitSecret(call, path));
         String target = call.count() > 1 ? call.argument(1) : "";
         String name = call.value("--format").orElseGet(() -> formatOf(target));
         if (name.equals("directory")) {
             if (target.isEmpty()) {
                 throw call.usage("The format directory needs a target directory");
             }
-            DirectoryExport.write(Path.of(target), root, znodes);
+            DirectoryExport.write(Path.of(target), root, znodes, markers);
             return;
         }
         Export.Format format = Export.Format.named(name)
                 .orElseThrow(() ->
                         call.usage("Expected the format yaml, json, properties or directory, not '" + name + "'"));
-        write(call, target, Export.text(format, root, znodes));
+        write(call, target, Export.text(format, root, znodes, markers));
     }
 
     private static Collection<FetchedZnode> read(Invocation call, Place place)
@@ -87,11 +101,12 @@ final class ExportCommand implements ShellCommand {
         }
     }
 
-    private static Collection<FetchedZnode> opened(Collection<FetchedZnode> znodes) {
-        return znodes.stream()
-                .map(znode ->
-                        new FetchedZnode(znode.path(), znode.content(), ZooDefs.Ids.OPEN_ACL_UNSAFE, znode.stat()))
-                .toList();
+    private static void admitSecret(Invocation call, String path) {
+        if (call.has("--open") && !call.has("--with-secrets")) {
+            throw ShellFailure.refused(
+                    path + " is a secret, which --open would export without an ACL; add --with-secrets to allow that");
+        }
+        call.output().remark("Warning: the export contains the secret " + path);
     }
 
     private static String formatOf(String target) {

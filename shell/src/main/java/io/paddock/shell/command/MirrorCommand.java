@@ -22,7 +22,7 @@ final class MirrorCommand implements ShellCommand {
                         "mirror", "Changes a subtree to match another, also on other servers. Leaves out ephemerals.")))
                 .flag("keep mirroring changes until stopped by Ctrl-C", "--continuous")
                 .flag("only print the plan", "--dry-run")
-                .flag("continue the sequence numbers of sequential znodes in the copy", "--numbers")
+                .flag("continue the sequence numbers of sequential znodes (the default)", "--numbers")
                 .argument(Syntax.PATH + " from", "a path, or HOST:PORT/path")
                 .argument(Syntax.PATH + " to", "a path, or HOST:PORT/path")
                 .example("mirror /app zk2:2181/app --prune --adopt --yes", "once")

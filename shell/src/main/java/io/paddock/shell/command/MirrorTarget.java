@@ -2,10 +2,10 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.provision.Apply;
 import io.paddock.shell.provision.DesiredTree;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanText;
-import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
@@ -13,7 +13,6 @@ import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -46,15 +45,10 @@ final class MirrorTarget {
 
     /** Compares the whole target with the whole source. */
     void copyAll(Collection<FetchedZnode> source) throws KeeperException, InterruptedException {
-        HiddenAcl.refuse(source, "");
-        DesiredTree desired = DesiredTree.of(from.zooKeeper(), from.path(), source);
+
+        DesiredTree desired = DesiredTree.of(from.zooKeeper(), from.path(), Subtree.original(call, source, ""));
         Plan plan = ProvisionOptions.plan(call, to.zooKeeper(), scope, desired);
         write(plan, desired);
-        if (call.has("--numbers") && !call.has("--dry-run")) {
-            Map<String, FetchedZnode> copies =
-                    isWriting(plan) ? ProvisionOptions.actual(call, to.zooKeeper(), new Planner(scope)) : plan.actual();
-            new SequenceNumbers(call).copy(source, from, to, copies);
-        }
     }
 
     /** Compares only the paths of a part. */
@@ -66,18 +60,10 @@ final class MirrorTarget {
         Plan plan = ProvisionOptions.plan(call, to.zooKeeper(), scope, desired, part.paths());
         part.paths().forEach(path -> extra.remove(ZnodePaths.under(to.path(), path)));
         write(plan, desired);
-        if (call.has("--numbers")) {
-            Map<String, FetchedZnode> copies =
-                    isWriting(plan) ? new Planner(scope).read(to.zooKeeper(), part.paths(), desired) : plan.actual();
-            new SequenceNumbers(call).copy(part.znodes(), from, to, copies);
-        }
-    }
-
-    private static boolean isWriting(Plan plan) {
-        return !plan.isEmpty() || plan.isMarkerStale();
     }
 
     private void write(Plan plan, DesiredTree desired) throws KeeperException, InterruptedException {
+        Apply apply = writer.prepare(to.zooKeeper(), scope, plan, desired.revision());
         extra.addAll(plan.extra());
         if (!call.has("--continuous")) {
             ProvisionOptions.announce(call, plan);
@@ -86,7 +72,7 @@ final class MirrorTarget {
         }
         if (!call.has("--dry-run")) {
             beforeWriting.accept(plan);
-            writer.write(to.zooKeeper(), servers(), scope, plan, desired.revision());
+            writer.write(servers(), scope, plan, apply);
         } else if (!plan.isEmpty()) {
             throw ShellFailure.silent(ExitStatus.DIFFERENT);
         }

@@ -3,6 +3,7 @@ package io.paddock.shell.command;
 import io.paddock.shell.provision.Marker;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanStep;
+import io.paddock.shell.provision.Sequences;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -70,7 +71,9 @@ final class MirrorWatch implements AutoCloseable {
     /** Ignores the events of a plan that the mirror is about to execute. */
     void expect(Plan plan) {
         for (PlanStep change : plan.changes()) {
-            if (isTargetPersistent && change.kind() != PlanStep.Kind.SET_ACL) {
+            if (isTargetPersistent
+                    && change.kind() != PlanStep.Kind.SET_ACL
+                    && change.kind() != PlanStep.Kind.SET_SEQUENCE) {
                 expected.add(change.path());
             }
         }
@@ -116,7 +119,7 @@ final class MirrorWatch implements AutoCloseable {
         }
         String path = event.getPath();
         String name = ZnodePaths.name(path);
-        boolean isOwn = expected.remove(path) || name.equals(Marker.NAME) || name.equals(SequenceNumbers.PASSING);
+        boolean isOwn = expected.remove(path) || name.equals(Marker.NAME) || name.equals(Sequences.PASSING);
         if (!isOwn) {
             add(ZnodePaths.under(from.path(), ZnodePaths.relative(to.path(), path)));
         }

@@ -84,6 +84,11 @@ final class Place implements AutoCloseable {
                 && call.session().isSameEnsemble(servers, other.servers);
     }
 
+    /** Returns the path from a place that contains this one. */
+    String relativeTo(Place above) {
+        return ZnodePaths.relative(above.fullPath(), fullPath());
+    }
+
     private String fullPath() {
         String chroot = new ConnectStringParser(servers).getChrootPath();
         return chroot == null ? path : ZnodePaths.under(chroot, ZnodePaths.relative("/", path));

@@ -13,6 +13,7 @@ final class PlanCommand implements ShellCommand {
         return ProvisionOptions.scope(ProvisionOptions.source(Syntax.named(
                                 "plan", "Prints what 'apply' would change. Exits with status 2 if there are changes.")
                         .twoIsForDifferences()))
+                .flag("plan for an apply that keeps no rollback file", "--no-backup")
                 .argument("source", "a directory, a .yaml, .json or .properties file, or - for YAML on standard input")
                 .example("plan config.yaml --root /app", "+ new, - removed, ~ changed")
                 .example("plan base.yaml --overlay prod.yaml --prune", "also lists the znodes to remove");
@@ -23,6 +24,7 @@ final class PlanCommand implements ShellCommand {
         String source = call.argument(0);
         Scope scope = ProvisionOptions.scope(call, ProvisionOptions.root(call), ProvisionOptions.nameOf(source));
         Plan plan = ProvisionOptions.plan(call, call.zooKeeper(), scope, ProvisionOptions.read(call, source));
+        new PlanWriter(call).prepare(call.zooKeeper(), scope, plan, "");
         ProvisionOptions.print(call, plan);
         if (!plan.isEmpty()) {
             throw ShellFailure.silent(ExitStatus.DIFFERENT);

@@ -2,6 +2,7 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.Apply;
+import io.paddock.shell.provision.Permissions;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.RollbackFile;
 import io.paddock.shell.provision.Scope;
@@ -10,7 +11,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.function.IntConsumer;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -25,6 +28,9 @@ final class PlanWriter {
 
     private final Invocation call;
     private boolean isBackupWanted;
+
+    /** A continuous mirror does not repeat these with each change. */
+    private Set<String> lastWarnings = Set.of();
 
     /** Creates a writer, which saves a backup of what its first plan replaces unless an option disables that. */
     PlanWriter(Invocation call) {
@@ -43,17 +49,48 @@ final class PlanWriter {
                         "--batch-bytes");
     }
 
-    /** Executes a plan on the shell's own servers. For an empty plan, it writes only the marker, if that changes. */
-    void write(Scope scope, Plan plan, String revision) throws KeeperException, InterruptedException {
-        write(call.zooKeeper(), call.session().servers(), scope, plan, revision);
+    /** Checks that a plan can be executed, and prints its warnings. Changes nothing. */
+    Apply prepare(ZooKeeper zooKeeper, Scope scope, Plan plan, String revision)
+            throws KeeperException, InterruptedException {
+        Apply apply = Apply.prepare(
+                new Permissions(zooKeeper, scope.identities()),
+                scope,
+                plan,
+                ProvisionOptions.marker(call, scope, plan, revision),
+                call.intValue("--batch-bytes", Batches.BYTES_MAX));
+        if (isBackupWanted) {
+            RollbackFile.check(plan).forEach(note -> call.output().remark("Note: " + note));
+        }
+        warn(plan, apply);
+        return apply;
     }
 
-    /** Executes a plan on other servers, whose name the backup contains. */
-    void write(ZooKeeper zooKeeper, String servers, Scope scope, Plan plan, String revision)
-            throws KeeperException, InterruptedException {
+    /** Prints what a plan cannot keep or protect. Fails for an open secret if the user has asked for that. */
+    void warn(Plan plan, Apply apply) {
+        Set<String> warnings = new LinkedHashSet<>(plan.warnings());
+        warnings.addAll(apply.warnings());
+        List<String> open = plan.openSecrets();
+        open.forEach(path -> warnings.add(
+                "the secret " + path + " is readable without a login; protect it with $acl or $subtreeAcl"));
+        warnings.stream()
+                .filter(warning -> !lastWarnings.contains(warning))
+                .forEach(warning -> call.output().remark("Warning: " + warning));
+        lastWarnings = warnings;
+        if (!open.isEmpty() && call.has("--strict-secrets")) {
+            throw ShellFailure.refused(
+                    "--strict-secrets forbids open secrets such as " + open.get(0) + "; nothing was changed");
+        }
+    }
+
+    /**
+     * Executes a prepared plan. For an empty plan, it writes only the marker, if that changes.
+     *
+     * @param servers their name, for the backup
+     */
+    void write(String servers, Scope scope, Plan plan, Apply apply) throws KeeperException, InterruptedException {
         if (plan.isEmpty()) {
             if (plan.isMarkerStale()) {
-                apply(zooKeeper, scope, plan, revision, done -> {});
+                run(apply);
                 call.output().remark("Recorded that '" + scope.source() + "' owns " + plan.root());
             }
             return;
@@ -63,28 +100,27 @@ final class PlanWriter {
             throw ShellFailure.refused("Cancelled; nothing was changed");
         }
         if (isBackupWanted) {
-            keepBackup(servers, plan);
+            keepBackup(servers, scope, plan);
             isBackupWanted = false;
         }
         int all = plan.changes().size();
-        try {
-            apply(zooKeeper, scope, plan, revision, done -> call.output().progress(bar(done, all)));
-        } finally {
-            call.output().endProgress();
-        }
+        run(apply);
         call.output().remark("Applied " + all + (all == 1 ? " change" : " changes"));
     }
 
-    private void apply(ZooKeeper zooKeeper, Scope scope, Plan plan, String revision, IntConsumer progress)
-            throws KeeperException, InterruptedException {
-        new Apply(zooKeeper, scope, call.intValue("--batch-bytes", Batches.BYTES_MAX), progress)
-                .run(plan, ProvisionOptions.marker(call, scope, plan, revision));
+    /** Sends the requests without a question or a backup, and shows the progress. */
+    void run(Apply apply) throws KeeperException, InterruptedException {
+        try {
+            apply.run(done -> call.output().progress(bar(done, apply.stepCount())));
+        } finally {
+            call.output().endProgress();
+        }
     }
 
-    private void keepBackup(String servers, Plan plan) {
+    private void keepBackup(String servers, Scope scope, Plan plan) {
         Path file = Path.of(
                 call.value("--backup").orElseGet(() -> "paddock-backup-" + STAMP.format(Instant.now()) + ".json"));
-        RollbackFile.write(file, servers, plan);
+        RollbackFile.write(file, servers, scope, plan);
         call.output().remark("The replaced data is saved in " + file);
     }
 

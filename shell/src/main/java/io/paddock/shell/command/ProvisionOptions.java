@@ -4,12 +4,12 @@ import io.paddock.shell.output.Colour;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.provision.DesiredTree;
 import io.paddock.shell.provision.Marker;
-import io.paddock.shell.provision.Markers;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanText;
 import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.PublicPlan;
 import io.paddock.shell.provision.Scope;
+import io.paddock.shell.provision.SourceFormat;
 import io.paddock.shell.provision.SourceReader;
 import io.paddock.shell.session.ShellSession;
 import io.paddock.shell.tree.FetchedZnode;
@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -26,16 +27,28 @@ final class ProvisionOptions {
     /** By default, ZooKeeper accepts requests of one megabyte, which includes more than the data. */
     private static final int DATA_BYTES_MAX = 1_000_000;
 
+    static final String NO_NUMBERS = "do not continue the sequence numbers of sequential znodes";
+
     private ProvisionOptions() {}
 
     static Syntax source(Syntax syntax) {
         return syntax.value("path", "the znode that the source is mounted on (default: /)", "--root")
                 .values("file", "a source that overrides it; may be given several times", "--overlay")
-                .flag("replace ${NAME} in the files of a directory too", "--env");
+                .flag("replace ${NAME} in the files of a directory too", "--env")
+                .flag("store all text as it is, without replacing variables", "--literal")
+                .value("format", "yaml, json, properties, zkui or zk-shell (default: by name and content)", "--format")
+                .values("number", "the YAML document to read, from 1; later ones override earlier ones", "--document");
+    }
+
+    static Syntax record(Syntax syntax) {
+        return syntax.value("path", "the znode outside the subtree that takes the place of .provisioned", "--record");
     }
 
     static Syntax scope(Syntax syntax) {
-        return syntax.flag("remove znodes that are not in the source, in a subtree that it owns", "--prune")
+        return record(syntax)
+                .flag("fail if a secret would be readable without a login", "--strict-secrets")
+                .flag(NO_NUMBERS, "--no-numbers")
+                .flag("remove znodes that are not in the source, in a subtree that it owns", "--prune")
                 .flag("take ownership of the subtree, even from another source", "--adopt")
                 .values("path", "a subtree to leave unchanged; may be given several times", "--protect")
                 .value("name", "the owner name to record in the subtree (default: the file's name)", "--source")
@@ -47,12 +60,39 @@ final class ProvisionOptions {
         if (source.isEmpty() || call.values("--overlay").contains("")) {
             throw call.usage("The name of a source is empty; write . for the current folder");
         }
-        return new SourceReader(call.host().environment(), call.host()::standardInput, call.has("--env"))
-                .read(source, call.values("--overlay"));
+        return new SourceReader(call.host().environment(), call.host()::standardInput, substitution(call))
+                .read(source, selection(call), call.values("--overlay"));
+    }
+
+    private static SourceReader.Substitution substitution(Invocation call) {
+        if (!call.has("--literal")) {
+            return call.has("--env") ? SourceReader.Substitution.EVERYWHERE : SourceReader.Substitution.IN_FILES;
+        }
+        if (call.has("--env")) {
+            throw call.usage("--literal cannot be combined with --env");
+        }
+        return SourceReader.Substitution.NOWHERE;
+    }
+
+    private static SourceReader.Selection selection(Invocation call) {
+        List<String> documents = call.values("--document");
+        if (!documents.stream().allMatch(number -> number.matches("\\d{1,9}"))) {
+            throw call.usage("--document takes the number of a document, from 1");
+        }
+        Optional<SourceFormat> format = call.value("--format")
+                .map(name -> SourceFormat.named(name)
+                        .orElseThrow(() -> call.usage(
+                                "Expected the format yaml, json, properties, zkui or zk-shell, not '" + name + "'")));
+        return new SourceReader.Selection(
+                format, documents.stream().map(Integer::valueOf).toList());
+    }
+
+    static DesiredTree numbered(Invocation call, DesiredTree desired) {
+        return call.has("--no-numbers") ? desired.withoutNumbers() : desired;
     }
 
     static Scope scope(Invocation call, String root, String source) {
-        return new Scope(
+        Scope scope = new Scope(
                 root,
                 call.value("--source").orElse(source),
                 call.has("--prune"),
@@ -60,6 +100,7 @@ final class ProvisionOptions {
                 call.values("--protect").stream().map(call::absolute).toList(),
                 call.intValue("--max-bytes", DATA_BYTES_MAX),
                 call.session().authenticatedIds());
+        return call.value("--record").map(call::absolute).map(scope::withMarker).orElse(scope);
     }
 
     /** Returns whether the command deletes what the source does not have. */
@@ -81,7 +122,7 @@ final class ProvisionOptions {
             throws KeeperException, InterruptedException {
         Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
         NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
-        return planner.plan(desired, actual, Markers.of(actual.values()).andAbove(zooKeeper, scope.root()));
+        return planner.plan(numbered(call, desired), actual, planner.markers(zooKeeper, actual));
     }
 
     /** Returns the plan for a part of the source, given as paths below its root. */
@@ -89,14 +130,14 @@ final class ProvisionOptions {
             throws KeeperException, InterruptedException {
         Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
         NavigableMap<String, FetchedZnode> actual = planner.read(zooKeeper, part, desired);
-        return planner.plan(desired, actual, Markers.of(actual.values()).andAbove(zooKeeper, scope.root()));
+        return planner.plan(numbered(call, desired), actual, planner.markers(zooKeeper, actual));
     }
 
     static Plan differences(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
         Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
         NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
-        return planner.differences(desired, actual, Markers.of(actual.values()).andAbove(zooKeeper, scope.root()));
+        return planner.differences(desired, actual, planner.markers(zooKeeper, actual));
     }
 
     /**

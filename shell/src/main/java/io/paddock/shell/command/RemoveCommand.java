@@ -63,7 +63,7 @@ final class RemoveCommand implements ShellCommand {
         Collection<FetchedZnode> znodes = Subtree.read(
                         call, place.zooKeeper(), place.path(), Detail.STAT, path -> isRecursive)
                 .values();
-        new SubtreeCopy(call).write(place.zooKeeper(), SubtreeCopy.removing(List.copyOf(znodes)), "Removed");
+        new SubtreeRemoval(call).write(place.zooKeeper(), SubtreeRemoval.removing(List.copyOf(znodes)), "Removed");
         return znodes.size();
     }
 }

@@ -2,14 +2,18 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.provision.Apply;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.RollbackFile;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.tree.FetchedZnode;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.zookeeper.KeeperException;
 
 /** Undoes an apply. */
@@ -21,6 +25,7 @@ final class RollbackCommand implements ShellCommand {
                         "Undoes an 'apply' with its rollback file, unless somebody has changed the znodes since."))
                 .flag("also undo changes to znodes that somebody has changed since", "--force")
                 .flag("undo it on these servers, although the file names others", "--here")
+                .flag(ProvisionOptions.NO_NUMBERS, "--no-numbers")
                 .flag("only print the plan", "--dry-run")
                 .argument("backup", "the file that 'apply' wrote")
                 .example("rollback paddock-backup-20260101-120000-000.json", "");
@@ -32,21 +37,32 @@ final class RollbackCommand implements ShellCommand {
         if (!call.has("--here")) {
             refuseElsewhere(call, RollbackFile.servers(file));
         }
-        Scope unnamed =
-                ProvisionOptions.scope(call, RollbackFile.root(file), ProvisionOptions.nameOf(call.argument(0)));
+        Optional<String> marker = RollbackFile.marker(file);
+        UnaryOperator<Scope> withMarker = usual -> marker.map(usual::withMarker).orElse(usual);
+        Scope unnamed = withMarker.apply(
+                ProvisionOptions.scope(call, RollbackFile.root(file), ProvisionOptions.nameOf(call.argument(0))));
         Planner planner = new Planner(unnamed);
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, call.zooKeeper(), planner);
         // The subtree keeps its owner.
-        Scope scope = ProvisionOptions.scope(
-                call, unnamed.root(), planner.owner(actual).orElse(unnamed.source()));
-        Plan plan = RollbackFile.undo(file, actual, call.has("--force"));
+        Scope scope = withMarker.apply(ProvisionOptions.scope(
+                call, unnamed.root(), planner.owner(actual).orElse(unnamed.source())));
+        Set<RollbackFile.Option> options = EnumSet.noneOf(RollbackFile.Option.class);
+        if (call.has("--force")) {
+            options.add(RollbackFile.Option.FORCE);
+        }
+        if (call.has("--no-numbers")) {
+            options.add(RollbackFile.Option.NO_NUMBERS);
+        }
+        Plan plan = RollbackFile.undo(file, planner, actual, options);
+        PlanWriter writer = new PlanWriter(call);
+        Apply apply = writer.prepare(call.zooKeeper(), scope, plan, "rolled back");
         ProvisionOptions.announce(call, plan);
         if (call.has("--dry-run")) {
             if (!plan.isEmpty()) {
                 throw ShellFailure.silent(ExitStatus.DIFFERENT);
             }
         } else {
-            new PlanWriter(call).write(scope, plan, "rolled back");
+            writer.write(call.session().servers(), scope, plan, apply);
         }
     }
 

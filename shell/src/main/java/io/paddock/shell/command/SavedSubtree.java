@@ -3,15 +3,18 @@ package io.paddock.shell.command;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.provision.Markers;
 import io.paddock.shell.snapshot.BackupInput;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.ZnodeKind;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
@@ -21,15 +24,20 @@ final class SavedSubtree {
     private SavedSubtree() {}
 
     /**
-     * Returns the znodes without those below {@code /zookeeper}, parents first. Their stats contain only the owner.
+     * Returns the znodes without those below {@code /zookeeper}, parents first. Their stats contain only the session
+     * and the sequence number. The markers of the whole snapshot are added to {@code markers}.
      *
+     * @param isMarker tells by the path whether a znode is a marker
      * @throws ShellFailure if the snapshot cannot be read or does not contain the root of the subtree
      */
-    static Collection<FetchedZnode> read(Path snapshot, String root) {
+    static Collection<FetchedZnode> read(Path snapshot, String root, Predicate<String> isMarker, Markers markers) {
         TreeMap<String, FetchedZnode> found = new TreeMap<>(ZnodePaths.ORDER);
         try {
             new BackupInput(snapshot).read(saved -> {
                 String path = saved.path();
+                if (isMarker.test(path)) {
+                    markers.and(znode(saved));
+                }
                 if (ZnodePaths.isWithin(root, path) && !ZnodePaths.isWithin("/zookeeper", path)) {
                     found.put(path, znode(saved));
                 }
@@ -45,10 +53,18 @@ final class SavedSubtree {
 
     private static FetchedZnode znode(SavedZnode saved) {
         Stat stat = new Stat();
-        stat.setEphemeralOwner(saved.stat().owner());
+        long owner = saved.stat().owner();
+        stat.setEphemeralOwner(saved.isEphemeral() ? owner : 0);
+        // As if all children had been deleted again.
+        stat.setCversion(2 * Math.max(0, saved.stat().childCreates()));
         List<ACL> acl = saved.acl().stream()
                 .map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())))
                 .toList();
-        return new FetchedZnode(saved.path(), Content.ofNullable(saved.data()), acl, stat);
+        return new FetchedZnode(
+                saved.path(),
+                Content.ofNullable(saved.data()),
+                acl,
+                stat,
+                saved.isEphemeral() ? ZnodeKind.UNKNOWN : ZnodeKind.ofOwner(owner));
     }
 }

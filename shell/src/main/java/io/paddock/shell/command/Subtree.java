@@ -1,8 +1,12 @@
 package io.paddock.shell.command;
 
+import io.paddock.shell.provision.Original;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.SubtreeReader;
 import io.paddock.shell.tree.SubtreeReader.Detail;
+import java.util.Collection;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException;
@@ -27,5 +31,17 @@ final class Subtree {
         } finally {
             call.output().endProgress();
         }
+    }
+
+    /**
+     * Returns what a copy takes from the znodes, with open ACLs for {@code --open}, and prints what it lacks.
+     *
+     * @param wayOut the end of the message if the server hides a part of an ACL
+     */
+    static List<FetchedZnode> original(Invocation call, Collection<FetchedZnode> read, String wayOut) {
+        Original original = call.has("--open") ? Original.of(read).opened() : Original.of(read);
+        HiddenAcl.refuse(original.znodes(), wayOut);
+        original.remarks().forEach(call.output()::remark);
+        return original.znodes();
     }
 }

@@ -3,6 +3,7 @@ package io.paddock.shell.file;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -20,6 +21,18 @@ public final class OwnerOnlyFiles {
     /** Creates a folder and its missing parents. Existing ones keep their permissions. */
     public static void createFolders(Path folder) throws IOException {
         Files.createDirectories(folder, permissions(folder, FOLDER));
+    }
+
+    /** Creates a directory, whose parent must exist. */
+    public static void createDirectory(Path directory) throws IOException {
+        Files.createDirectory(directory, permissions(directory, FOLDER));
+    }
+
+    /** Waits until a file is on disk. */
+    public static void force(Path file) throws IOException {
+        try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            written.force(true);
+        }
     }
 
     /** Creates a file, which must not exist. */

@@ -2,7 +2,6 @@ package io.paddock.shell.file;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -42,6 +41,29 @@ public final class TargetFile {
             replace(file, contents);
             return;
         }
+        if (Files.isRegularFile(file) && !isDescriptor(file)) {
+            overwriteWhenComplete(file, contents);
+        } else {
+            overwrite(file, contents);
+        }
+    }
+
+    /** In a read-only directory, nothing can be renamed. The old bytes still stay until the new ones are complete. */
+    private static <E extends Exception> void overwriteWhenComplete(Path file, Contents<E> contents)
+            throws IOException, InterruptedException, E {
+        Path complete = Files.createTempFile("paddock-", ".part");
+        complete.toFile().deleteOnExit();
+        try {
+            overwrite(complete, contents);
+            overwrite(file, out -> Files.copy(complete, out));
+            OwnerOnlyFiles.force(file);
+        } finally {
+            Files.deleteIfExists(complete);
+        }
+    }
+
+    private static <E extends Exception> void overwrite(Path file, Contents<E> contents)
+            throws IOException, InterruptedException, E {
         OwnerOnlyFiles.restrict(file);
         try (OutputStream out =
                 Files.newOutputStream(file, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
@@ -84,9 +106,7 @@ public final class TargetFile {
             try (OutputStream out = Files.newOutputStream(unfinished, StandardOpenOption.WRITE)) {
                 contents.writeTo(out);
             }
-            try (FileChannel written = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
+            OwnerOnlyFiles.force(unfinished);
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(unfinished);

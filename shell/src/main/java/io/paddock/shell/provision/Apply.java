@@ -2,114 +2,272 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.session.ShellSession;
+import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Batches;
+import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.Parents;
+import io.paddock.shell.tree.ZnodeKind;
 import io.paddock.shell.tree.ZnodePaths;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntConsumer;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
 
 /**
- * Executes a plan. Each step requires that its znode has not changed since the plan was made.
+ * The requests that execute a plan. Every command that copies znodes writes through this class. Used by one thread.
  *
- * <p>Data is written in transactions below the size limit of a request: parents first, deletions last, children before
- * parents. The first transaction also checks the owner's marker, so if two clients apply at once, the second one fails
- * without an effect. The last transaction writes the marker. ACLs follow one by one with their own version checks,
- * because transactions cannot change them.
+ * <p>Preparing them changes nothing, and fails if the server would reject one; {@code plan} stops there. Each request
+ * requires that its znode has not changed since it was read.
+ *
+ * <p>Data is written in transactions below the size limit of a request: parents first, then sequence numbers, and
+ * deletions last. The first transaction also checks the owner's marker, so if two clients apply at once, the second one
+ * fails. The last one writes the marker. {@link AclSchedule} places the changes of ACLs around them.
  */
 public final class Apply {
-    private final ZooKeeper zooKeeper;
-    private final Scope scope;
+    /** The default of {@code jute.maxbuffer}. */
+    private static final int REQUEST_BYTES_USUAL = 0xfffff;
+
+    /** What {@link ShellSession#isWriteAllowed} adds for the path and the ACL, which a step counts itself. */
+    private static final int REST_BYTES = 4096;
+
+    private static final int ACL_ENTRY_BYTES = 12;
+
+    private final Permissions permissions;
     private final int bytesMax;
-    private final IntConsumer progress;
+    private final AclSchedule acls;
+    private final List<Batches.Step> writes = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
-    /** @param progress receives the number of completed steps after each transaction */
-    public Apply(ZooKeeper zooKeeper, Scope scope, int bytesMax, IntConsumer progress) {
-        this.zooKeeper = zooKeeper;
-        this.scope = scope;
+    private Apply(Permissions permissions, int bytesMax, AclSchedule acls) {
+        this.permissions = permissions;
         this.bytesMax = bytesMax;
-        this.progress = progress;
+        this.acls = acls;
     }
 
-    /** Executes the plan. A failure names the znode that another client has changed, and the completed steps. */
-    public void run(Plan plan, Marker marker) throws KeeperException, InterruptedException {
-        Parents.create(zooKeeper, plan.root(), ZooDefs.Ids.OPEN_ACL_UNSAFE);
-        List<Batches.Step> steps = steps(plan, marker);
-        try {
-            Batches.write(zooKeeper, steps, Batches.Limit.ofBytes(bytesMax), progress);
-        } catch (Batches.Refused e) {
-            throw explain(e.step().path(), e.reason(), e.doneBefore(), plan);
+    /** Prepares a plan and its marker. */
+    public static Apply prepare(Permissions permissions, Scope scope, Plan plan, Marker marker, int bytesMax)
+            throws KeeperException, InterruptedException {
+        List<PlanStep> steps = new ArrayList<>(plan.changes());
+        if (!plan.isEmpty() || plan.isMarkerStale()) {
+            steps.addAll(MarkerSteps.of(permissions, scope, plan, marker));
         }
-        int done = steps.size();
-        for (PlanStep change : plan.changes()) {
-            if (change.kind() == PlanStep.Kind.SET_ACL) {
-                try {
-                    // The client asks the list whether it contains null, which an immutable list refuses.
-                    zooKeeper.setACL(
-                            change.path(),
-                            new ArrayList<>(change.after().acl()),
-                            change.before().aclVersion());
-                } catch (KeeperException e) {
-                    throw explain(change.path(), e, done, plan);
-                }
-                progress.accept(++done);
-            }
+        Apply apply = prepare(permissions, steps, plan.actual(), bytesMax);
+        FetchedZnode there = plan.actual().get(scope.marker());
+        if (there != null) {
+            apply.writes.add(
+                    0, new Batches.Step(Op.check(there.path(), there.stat().getVersion()), there.path(), 0));
         }
+        return apply;
     }
 
-    private List<Batches.Step> steps(Plan plan, Marker marker) {
-        Map<String, FetchedZnode> actual = plan.actual();
-        FetchedZnode markerThere = actual.get(scope.marker());
-        List<Batches.Step> steps = new ArrayList<>();
-        if (markerThere != null) {
-            int version = markerThere.stat().getVersion();
-            steps.add(new Batches.Step(Op.check(scope.marker(), version), scope.marker(), 0));
-        }
-        for (PlanStep change : plan.changes()) {
-            byte[] data = change.after().content().bytesOrNull();
-            int size = change.after().content().size();
-            switch (change.kind()) {
-                case CREATE ->
-                    steps.add(new Batches.Step(
-                            Op.create(change.path(), data, change.after().acl(), CreateMode.PERSISTENT),
-                            change.path(),
-                            size));
-                case SET ->
-                    steps.add(new Batches.Step(
-                            Op.setData(change.path(), data, change.before().version()), change.path(), size));
-                case DELETE, SET_ACL -> {
-                    // ACLs follow later.
+    /**
+     * Prepares steps in their order. Missing parents are created without data and with an open ACL.
+     *
+     * @param actual at least the znodes that the steps change or delete
+     * @param bytesMax the size of a transaction
+     */
+    public static Apply prepare(
+            Permissions permissions, List<PlanStep> changes, Map<String, FetchedZnode> actual, int bytesMax)
+            throws KeeperException, InterruptedException {
+        Map<String, FetchedZnode> existing = new HashMap<>(actual);
+        Set<String> created = new HashSet<>();
+        List<PlanStep> steps = withParents(permissions.zooKeeper(), changes, existing, created);
+        refuseRemainingChildren(steps, existing);
+        Map<String, Integer> numbers = Sequences.missing(steps);
+        Apply apply = new Apply(permissions, bytesMax, AclSchedule.of(permissions, steps, existing, numbers.keySet()));
+        int firstDeletion = (int) steps.stream()
+                .takeWhile(step -> step.kind() != PlanStep.Kind.DELETE)
+                .count();
+        apply.add(steps.subList(0, firstDeletion));
+        numbers.forEach((parent, count) -> {
+            String child = ZnodePaths.child(parent, Sequences.PASSING);
+            while (existing.containsKey(child) || created.contains(child)) {
+                child += "-";
+            }
+            apply.writes.addAll(Sequences.passing(child, count, bytesMax));
+        });
+        apply.add(steps.subList(firstDeletion, steps.size()));
+        apply.refuseTooLarge();
+        return apply;
+    }
+
+    /** Adds each parent to {@code existing}, or else to {@code created} and to the steps. */
+    private static List<PlanStep> withParents(
+            ZooKeeper zooKeeper, List<PlanStep> changes, Map<String, FetchedZnode> existing, Set<String> created)
+            throws KeeperException, InterruptedException {
+        List<PlanStep> steps = new ArrayList<>();
+        for (PlanStep change : changes) {
+            boolean isCreation = change.kind() == PlanStep.Kind.CREATE;
+            if (isCreation) {
+                created.add(change.path());
+            }
+            int at = steps.size();
+            steps.add(change);
+            if (!isCreation && change.kind() != PlanStep.Kind.DELETE) {
+                continue;
+            }
+            String parent = ZnodePaths.parent(change.path());
+            while (!existing.containsKey(parent) && !created.contains(parent)) {
+                Optional<FetchedZnode> found = withoutData(zooKeeper, parent);
+                if (found.isPresent()) {
+                    existing.put(parent, found.get());
+                } else if (parent.equals("/")) {
+                    throw KeeperException.create(KeeperException.Code.NONODE, parent);
+                } else {
+                    created.add(parent);
+                    steps.add(at, PlanStep.creating(parent, State.wanted(Content.NULL, ZooDefs.Ids.OPEN_ACL_UNSAFE)));
+                    parent = ZnodePaths.parent(parent);
                 }
             }
-        }
-        for (PlanStep change : plan.changes()) {
-            if (change.kind() == PlanStep.Kind.DELETE) {
-                steps.add(new Batches.Step(
-                        Op.delete(change.path(), change.before().version()), change.path(), 0));
+            if (existing.containsKey(parent) && existing.get(parent).isEphemeral()) {
+                throw KeeperException.create(KeeperException.Code.NOCHILDRENFOREPHEMERALS, parent);
             }
         }
-        byte[] markerData = marker.content().bytesOrNull();
-        Op mark = markerThere == null
-                ? Op.create(scope.marker(), markerData, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
-                : Op.setData(scope.marker(), markerData, markerThere.stat().getVersion());
-        steps.add(new Batches.Step(mark, scope.marker(), markerData.length));
         return steps;
     }
 
-    private static ShellFailure explain(String path, KeeperException reason, int doneBefore, Plan plan) {
+    /** Returns a znode if it exists. Its ACL is empty if this session may not read it. */
+    public static Optional<FetchedZnode> withoutData(ZooKeeper zooKeeper, String path)
+            throws KeeperException, InterruptedException {
+        Stat stat = new Stat();
+        try {
+            return Optional.of(new FetchedZnode(path, Content.NULL, zooKeeper.getACL(path, stat), stat));
+        } catch (KeeperException.NoAuthException closed) {
+            return Optional.of(new FetchedZnode(path, Content.NULL, List.of(), stat));
+        } catch (KeeperException.NoNodeException missing) {
+            return Optional.empty();
+        }
+    }
+
+    private static void refuseRemainingChildren(List<PlanStep> steps, Map<String, FetchedZnode> existing) {
+        Map<String, Integer> deletedChildren = new HashMap<>();
+        for (PlanStep step : steps) {
+            if (step.kind() == PlanStep.Kind.DELETE) {
+                if (existing.get(step.path()).stat().getNumChildren() > deletedChildren.getOrDefault(step.path(), 0)) {
+                    throw ShellFailure.overtaken(
+                            step.path() + " has children that the plan does not delete; nothing was changed");
+                }
+                deletedChildren.merge(ZnodePaths.parent(step.path()), 1, Integer::sum);
+            }
+        }
+    }
+
+    private void add(List<PlanStep> steps) throws KeeperException, InterruptedException {
+        for (PlanStep step : steps) {
+            String path = step.path();
+            Content content = step.after().content();
+            int version = step.before().version();
+            switch (step.kind()) {
+                case CREATE -> addCreation(step);
+                case SET ->
+                    writes.add(
+                            new Batches.Step(Op.setData(path, content.bytesOrNull(), version), path, content.size()));
+                case DELETE -> writes.add(new Batches.Step(Op.delete(path, version), path, 0));
+                case SET_ACL, SET_SEQUENCE -> {
+                    // These have their own places in the order.
+                }
+            }
+        }
+    }
+
+    private void addCreation(PlanStep step) throws KeeperException, InterruptedException {
+        ZnodeKind kind = step.after().kind();
+        if (!permissions.supports(kind)) {
+            warnings.add(step.path() + " becomes persistent: the server does not support '" + kind.text() + "'"
+                    + (kind.mode().isTTL() ? " without extendedTypesEnabled=true" : ""));
+            kind = ZnodeKind.PERSISTENT;
+        }
+        List<ACL> acl = acls.atCreation(step);
+        Content content = step.after().content();
+        int aclBytes = acl.equals(ZooDefs.Ids.OPEN_ACL_UNSAFE)
+                ? 0
+                : AclText.text(acl).getBytes(StandardCharsets.UTF_8).length + ACL_ENTRY_BYTES * acl.size();
+        writes.add(new Batches.Step(kind.create(step.path(), content, acl), step.path(), content.size() + aclBytes));
+    }
+
+    private void refuseTooLarge() {
+        writes.stream()
+                .max(Comparator.comparingInt(Batches.Step::size))
+                .filter(step -> step.size() > REQUEST_BYTES_USUAL)
+                .filter(step -> !ShellSession.isWriteAllowed(permissions.zooKeeper(), step.size() - REST_BYTES))
+                .ifPresent(step -> {
+                    throw ShellFailure.refused(step.path() + " is too large: " + step.bytes()
+                            + " bytes exceed the server's limit (jute.maxbuffer)");
+                });
+    }
+
+    /** Returns what the server cannot keep. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** Returns whether requests follow the last transaction. */
+    public boolean endsWithAcls() {
+        return !acls.late().isEmpty();
+    }
+
+    /** Returns the number that the progress reaches. */
+    public int stepCount() {
+        return acls.early().size() + writes.size() + acls.late().size();
+    }
+
+    /**
+     * Sends the requests. A failure names the znode that another client has changed, and the completed steps.
+     *
+     * @param progress receives the number of completed steps after each request
+     */
+    public void run(IntConsumer progress) throws KeeperException, InterruptedException {
+        int early = acls.early().size();
+        setAcls(acls.early(), 0, progress);
+        try {
+            Batches.write(
+                    permissions.zooKeeper(),
+                    writes,
+                    Batches.Limit.ofBytes(bytesMax),
+                    done -> progress.accept(early + done));
+        } catch (Batches.Refused e) {
+            boolean isParentGone = e.reason().code() == KeeperException.Code.NONODE
+                    && e.step().ops().get(0) instanceof Op.Create;
+            throw explain(
+                    isParentGone ? ZnodePaths.parent(e.step().path()) : e.step().path(),
+                    e.reason(),
+                    early + e.doneBefore());
+        }
+        setAcls(acls.late(), early + writes.size(), progress);
+    }
+
+    private void setAcls(List<AclSchedule.Change> changes, int doneBefore, IntConsumer progress)
+            throws InterruptedException {
+        int done = doneBefore;
+        for (AclSchedule.Change change : changes) {
+            try {
+                // The client asks the list whether it contains null, which an immutable list refuses.
+                permissions.zooKeeper().setACL(change.path(), new ArrayList<>(change.acl()), change.version());
+            } catch (KeeperException e) {
+                throw explain(change.path(), e, done);
+            }
+            progress.accept(++done);
+        }
+    }
+
+    private static ShellFailure explain(String path, KeeperException reason, int doneBefore) {
         String overtaken = switch (reason.code()) {
             case BADVERSION -> path + " was changed by somebody else since the plan was made";
             case NODEEXISTS -> path + " was created by somebody else since the plan was made";
-            case NONODE ->
-                (path.equals(plan.root()) ? ZnodePaths.parent(path) : path)
-                        + " was removed by somebody else since the plan was made";
+            case NONODE -> path + " was removed by somebody else since the plan was made";
             case NOTEMPTY -> path + " has children that the plan does not delete";
             default -> "";
         };

@@ -1,6 +1,7 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.tree.Content;
+import io.paddock.shell.tree.ZnodeKind;
 import java.util.List;
 import org.apache.zookeeper.data.ACL;
 
@@ -10,12 +11,21 @@ import org.apache.zookeeper.data.ACL;
  * @param isContentGiven whether the source contains its data; if not, an existing znode keeps its data
  * @param content the data
  * @param isSecret whether the data must not be printed
- * @param isAclGiven whether the source contains its ACL; if not, an existing znode keeps its ACL
- * @param acl the ACL
+ * @param isAclGiven whether the source decides its ACL; if not, an existing znode keeps its ACL
+ * @param acl the ACL; empty while a {@code $subtreeAcl} of an overlay may still decide it
+ * @param kind the kind of a new znode
+ * @param sequence the least number of its next sequential child, or {@link Sequences#NOT_GIVEN}
  * @param where the position in the source, for messages
  */
 record Desired(
-        boolean isContentGiven, Content content, boolean isSecret, boolean isAclGiven, List<ACL> acl, String where) {
+        boolean isContentGiven,
+        Content content,
+        boolean isSecret,
+        boolean isAclGiven,
+        List<ACL> acl,
+        ZnodeKind kind,
+        int sequence,
+        String where) {
     Desired {
         acl = List.copyOf(acl);
     }
@@ -25,14 +35,24 @@ record Desired(
         return new Desired(
                 isContentGiven || over.isContentGiven,
                 over.isContentGiven ? over.content : content,
-                over.isContentGiven ? over.isSecret : isSecret,
+                over.isSecret || (isSecret && !over.isContentGiven),
                 isAclGiven || over.isAclGiven,
                 over.isAclGiven ? over.acl : acl,
+                over.kind.isKnown() ? over.kind : kind,
+                over.sequence == Sequences.NOT_GIVEN ? sequence : over.sequence,
                 over.where);
     }
 
-    /** Returns a copy in which missing values are replaced by defaults. */
-    Desired exact(List<ACL> aclWhereNoneIsGiven) {
-        return new Desired(true, content, isSecret, true, isAclGiven ? acl : aclWhereNoneIsGiven, where);
+    /** Returns a copy that decides the data and the ACL, also where the source leaves them out. */
+    Desired exact() {
+        return new Desired(true, content, isSecret, true, acl, kind, sequence, where);
+    }
+
+    Desired withAcl(List<ACL> other) {
+        return new Desired(isContentGiven, content, isSecret, true, other, kind, sequence, where);
+    }
+
+    Desired withoutNumber() {
+        return new Desired(isContentGiven, content, isSecret, isAclGiven, acl, kind, 0, where);
     }
 }

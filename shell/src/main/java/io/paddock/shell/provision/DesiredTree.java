@@ -5,16 +5,18 @@ import io.paddock.shell.session.SecretSource;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.ZnodeKind;
 import io.paddock.shell.tree.ZnodePaths;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -26,20 +28,51 @@ import org.apache.zookeeper.data.ACL;
  * The znodes that a source describes, by path below the root of the source: {@code ""} is the root, {@code "db/host"} a
  * znode under it.
  *
- * <p>Names that start with a dollar sign are directives: {@code $data} (the data of a znode with children; null is no
- * data), {@code $base64}, {@code $secret} ({@code @FILE} or {@code env:NAME}), {@code $acl}, {@code $delete} (an
- * overlay takes the znode out), and at the top {@code $exact} (what is left open is null data and an open ACL) and
- * {@code $base} (the source this one is laid over). A name with a dollar sign of its own has two.
+ * <p>Names that start with a dollar sign are the directives that {@code docs/copies.md} lists. A name with a dollar
+ * sign of its own has two.
  */
 public final class DesiredTree {
-    /** A variable, with a default after a colon and a dash; and the doubled dollar sign that makes a brace a mere brace. */
-    private static final Pattern VARIABLE =
-            Pattern.compile("\\$\\$\\{|\\$\\{([A-Za-z_][A-Za-z0-9_]*)(?::-([^}]*))?}|\\$\\{");
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
+
+    /** The znodes without inherited ACLs, on which an overlay builds. */
+    private final NavigableMap<String, Desired> written;
+
+    /** By path with a leading slash. */
+    private final Map<String, List<ACL>> subtreeAcls;
 
     private final NavigableMap<String, Desired> znodes;
 
-    private DesiredTree(NavigableMap<String, Desired> znodes) {
-        this.znodes = Collections.unmodifiableNavigableMap(znodes);
+    private DesiredTree(NavigableMap<String, Desired> written, Map<String, List<ACL>> subtreeAcls) {
+        this.written = written;
+        this.subtreeAcls = subtreeAcls;
+        NavigableMap<String, Desired> resolved = new TreeMap<>(written);
+        resolved.replaceAll((path, znode) -> znode.acl().isEmpty() ? inheriting(path, znode) : znode);
+        this.znodes = Collections.unmodifiableNavigableMap(resolved);
+    }
+
+    private Desired inheriting(String path, Desired znode) {
+        return subtreeAcl(path)
+                .map(znode::withAcl)
+                .orElseGet(() -> znode.isAclGiven() ? znode.withAcl(ZooDefs.Ids.OPEN_ACL_UNSAFE) : znode);
+    }
+
+    /** Returns the nearest {@code $subtreeAcl} at or above a path. */
+    Optional<List<ACL>> subtreeAcl(String path) {
+        return ZnodePaths.innermost(subtreeAcls.keySet(), "/" + path).map(subtreeAcls::get);
+    }
+
+    /** Returns the same tree, which leaves all sequence numbers as they come. */
+    public DesiredTree withoutNumbers() {
+        NavigableMap<String, Desired> changed = new TreeMap<>(written);
+        changed.replaceAll((path, znode) -> znode.withoutNumber());
+        return new DesiredTree(changed, subtreeAcls);
+    }
+
+    List<String> secrets() {
+        return znodes.entrySet().stream()
+                .filter(entry -> entry.getValue().isSecret())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Returns the length of the longest data. */
@@ -57,17 +90,32 @@ public final class DesiredTree {
     /** Returns the tree for a subtree that was read from an ensemble, with the same secrets. */
     public static DesiredTree of(ZooKeeper zooKeeper, String root, Collection<FetchedZnode> read)
             throws KeeperException, InterruptedException {
+        return of(
+                root,
+                read.stream()
+                        .filter(znode -> !znode.isEphemeral() && !Marker.isWithinOne(znode.path()))
+                        .toList(),
+                Markers.of(read).andAbove(zooKeeper, root));
+    }
+
+    /** Returns the tree with exactly these znodes and all that a copy keeps of them. */
+    public static DesiredTree of(String root, Collection<FetchedZnode> originals, Markers markers) {
         NavigableMap<String, Desired> znodes = emptyMap();
-        Markers markers = Markers.of(read).andAbove(zooKeeper, root);
-        for (FetchedZnode znode : read) {
+        for (FetchedZnode znode : originals) {
             String path = znode.path();
-            if (!znode.isEphemeral() && !Marker.isWithinOne(path)) {
-                znodes.put(
-                        ZnodePaths.relative(root, path),
-                        new Desired(true, znode.content(), markers.isSecret(path), true, znode.acl(), path));
-            }
+            znodes.put(
+                    ZnodePaths.relative(root, path),
+                    new Desired(
+                            true,
+                            znode.content(),
+                            markers.isSecret(path),
+                            true,
+                            znode.acl(),
+                            znode.kind(),
+                            znode.sequence(),
+                            path));
         }
-        return new DesiredTree(znodes);
+        return new DesiredTree(znodes, Map.of());
     }
 
     /** Returns whether it contains the data of a znode. */
@@ -82,7 +130,7 @@ public final class DesiredTree {
     }
 
     static NavigableMap<String, Desired> emptyMap() {
-        return new TreeMap<>((left, right) -> ZnodePaths.ORDER.compare("/" + left, "/" + right));
+        return new TreeMap<>(ZnodePaths.ORDER);
     }
 
     /**
@@ -94,21 +142,22 @@ public final class DesiredTree {
      */
     static DesiredTree over(DesiredTree base, SourceNode root, Reading reading) {
         NavigableMap<String, Desired> znodes = emptyMap();
-        znodes.putAll(base.znodes);
+        znodes.putAll(base.written);
         if (root.kind() != SourceNode.Kind.CHILDREN && root.kind() != SourceNode.Kind.NOTHING) {
             throw SourceNode.failure(root.where(), "the source must be a mapping from znode names to their content");
         }
         Builder builder = new Builder(znodes, reading);
+        builder.subtreeAcls.putAll(base.subtreeAcls);
         builder.add("", root);
         if (builder.isTrue(root, "$exact")) {
-            znodes.replaceAll((path, desired) -> desired.exact(ZooDefs.Ids.OPEN_ACL_UNSAFE));
+            znodes.replaceAll((path, desired) -> desired.exact());
         }
-        return new DesiredTree(znodes);
+        return new DesiredTree(znodes, builder.subtreeAcls);
     }
 
     /** Returns an empty tree. */
     static DesiredTree empty() {
-        return new DesiredTree(emptyMap());
+        return new DesiredTree(emptyMap(), Map.of());
     }
 
     /**
@@ -124,23 +173,7 @@ public final class DesiredTree {
         }
 
         String substitute(String text, String where) {
-            // The search for the pattern takes long in a large text.
-            if (!isSubstituting || !text.contains("${")) {
-                return text;
-            }
-            return VARIABLE.matcher(text).replaceAll(found -> {
-                if (found.group().equals("$${")) {
-                    return Matcher.quoteReplacement("${");
-                }
-                if (found.group(1) == null) {
-                    throw SourceNode.failure(where, "write a variable as ${NAME}, and a literal ${ as $${");
-                }
-                String value = environment.getOrDefault(found.group(1), found.group(2));
-                if (value == null) {
-                    throw SourceNode.failure(where, "the environment variable " + found.group(1) + " is not set");
-                }
-                return Matcher.quoteReplacement(value);
-            });
+            return isSubstituting ? Variables.replace(environment, text, where) : text;
         }
 
         Content secret(String source, String where) {
@@ -160,6 +193,7 @@ public final class DesiredTree {
     private static final class Builder {
         private final NavigableMap<String, Desired> znodes;
         private final Reading reading;
+        private final Map<String, List<ACL>> subtreeAcls = new HashMap<>();
 
         Builder(NavigableMap<String, Desired> znodes, Reading reading) {
             this.znodes = znodes;
@@ -170,6 +204,7 @@ public final class DesiredTree {
             checkPath(path, node.where());
             if (isTrue(node, "$delete")) {
                 znodes.keySet().removeIf(other -> ZnodePaths.isWithin("/" + path, "/" + other));
+                subtreeAcls.keySet().removeIf(other -> ZnodePaths.isWithin("/" + path, other));
                 return;
             }
             znodes.merge(path, desired(path, node), Desired::under);
@@ -203,6 +238,7 @@ public final class DesiredTree {
             boolean isSecret = false;
             Content content = Content.NULL;
             List<ACL> acl = List.of();
+            int sequence = Sequences.NOT_GIVEN;
             if (node.kind() != SourceNode.Kind.CHILDREN) {
                 isGiven = !(path.isEmpty() && node.kind() == SourceNode.Kind.NOTHING);
                 content = data(node);
@@ -219,13 +255,46 @@ public final class DesiredTree {
                         content = content(entry.getKey(), value);
                     }
                     case "$acl" -> acl = acl(value);
-                    case "$delete" -> {
-                        // The directive is false here.
+                    case "$subtreeAcl" -> subtreeAcls.put("/" + path, acl(value));
+                    case "$sequence" -> sequence = (int) number("$sequence", value, 0, Integer.MAX_VALUE);
+                    case "$delete", "$sensitive", "$container", "$ttl" -> {
+                        // These are looked up by name.
                     }
                     default -> checkDirective(path, entry.getKey(), value);
                 }
             }
-            return new Desired(isGiven, content, isSecret, !acl.isEmpty(), acl, node.where());
+            return new Desired(
+                    isGiven,
+                    content,
+                    isTrue(node, "$sensitive") || isSecret,
+                    !acl.isEmpty(),
+                    acl,
+                    kind(node),
+                    sequence,
+                    node.where());
+        }
+
+        private ZnodeKind kind(SourceNode node) {
+            SourceNode ttl = node.children().get("$ttl");
+            if (isTrue(node, "$container")) {
+                if (ttl != null) {
+                    throw SourceNode.failure(ttl.where(), "use only one of $container and $ttl");
+                }
+                return ZnodeKind.CONTAINER;
+            }
+            if (ttl != null) {
+                return ZnodeKind.ofTtl(number("$ttl", ttl, 1, ZnodeKind.TTL_MS_MAX));
+            }
+            return node.children().containsKey("$container") ? ZnodeKind.PERSISTENT : ZnodeKind.UNKNOWN;
+        }
+
+        private long number(String directive, SourceNode value, long min, long max) {
+            String text = text(value);
+            long number = text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
+            if (number < min || number > max) {
+                throw SourceNode.failure(value.where(), directive + " must be a number from " + min + " to " + max);
+            }
+            return number;
         }
 
         private Content content(String directive, SourceNode value) {
@@ -237,7 +306,8 @@ public final class DesiredTree {
                 return reading.secret(text, value.where());
             }
             try {
-                return Content.ofNullable(Base64.getMimeDecoder().decode(text));
+                return Content.ofNullable(
+                        Base64.getDecoder().decode(BLANKS.matcher(text).replaceAll("")));
             } catch (IllegalArgumentException e) {
                 throw SourceNode.failure(value.where(), "not base64: " + e.getMessage());
             }

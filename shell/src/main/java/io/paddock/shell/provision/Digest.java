@@ -25,7 +25,8 @@ final class Digest {
         for (Map.Entry<String, Desired> entry : tree.znodes().entrySet()) {
             Desired desired = entry.getValue();
             String line = entry.getKey() + "\n" + desired.isContentGiven() + of(desired.content())
-                    + desired.isAclGiven() + desired.acl() + "\n";
+                    + desired.isAclGiven() + desired.acl()
+                    + (desired.kind().isPersistent() ? "" : desired.kind().text()) + "\n";
             digest.update(line.getBytes(StandardCharsets.UTF_8));
         }
         return HexFormat.of().formatHex(digest.digest()).substring(0, SHORT);

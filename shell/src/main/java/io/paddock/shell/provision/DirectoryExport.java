@@ -1,6 +1,7 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.file.OwnerOnlyFiles;
+import io.paddock.shell.file.TargetDirectory;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
@@ -8,91 +9,91 @@ import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** Exports a subtree to a directory, see {@link DirectorySource}. */
+/**
+ * Exports a subtree to a directory, see {@link DirectorySource}. A znode whose name or path is too long for a file
+ * system has its data among the directives, as do its descendants.
+ */
 public final class DirectoryExport {
-    private final List<String> directives = new ArrayList<>();
+    private static final int NAME_BYTES_MAX = 255;
 
-    private DirectoryExport() {}
+    /** Leaves room for the path of the directory within 1024 bytes, the lowest limit of common systems. */
+    private static final int PATH_BYTES_MAX = 700;
+
+    private final Path top;
+    private final List<String> directives = new ArrayList<>(List.of("\"$exact\": true"));
+
+    private DirectoryExport(Path top) {
+        this.top = top;
+    }
 
     /** Writes to a directory that does not exist, is empty, or contains an earlier export, which is replaced. */
-    public static void write(Path directory, String root, Collection<FetchedZnode> znodes) {
+    public static void write(Path directory, String root, Collection<FetchedZnode> znodes, Markers markers) {
+        Export.Node tree = Export.tree(root, znodes, markers);
         try {
-            clear(directory);
-            DirectoryExport export = new DirectoryExport();
-            export.directives.add("\"$exact\": true");
-            Export.Node tree = Export.tree(root, znodes);
-            export.directory(directory, tree);
-            String text = "{\n  " + String.join(",\n  ", export.directives) + "\n}\n";
-            Path file = directory.resolve(DirectorySource.DIRECTIVES);
-            Files.deleteIfExists(file);
-            OwnerOnlyFiles.create(file, text.getBytes(StandardCharsets.UTF_8));
+            TargetDirectory.write(directory, DirectorySource.DIRECTIVES, empty -> new DirectoryExport(empty).all(tree));
         } catch (IOException e) {
             throw ShellFailure.refused("Cannot write the export to " + directory + ": " + FileFailures.reason(e));
         }
     }
 
-    private static void clear(Path directory) throws IOException {
-        OwnerOnlyFiles.createFolders(directory);
-        boolean isExport = Files.exists(directory.resolve(DirectorySource.DIRECTIVES));
-        for (Path file : list(directory)) {
-            boolean isOurs = !file.getFileName().toString().startsWith(".");
-            if (isOurs && !isExport) {
-                throw ShellFailure.refused(directory + " is neither empty nor an earlier export");
-            }
-            if (isOurs) {
-                remove(file);
-            }
-        }
-    }
-
-    private static void remove(Path file) throws IOException {
-        try (Stream<Path> files = Files.walk(file)) {
-            for (Path one : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(one);
-            }
-        }
-    }
-
-    private static List<Path> list(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-        }
+    private void all(Export.Node tree) throws IOException {
+        directory(top, tree);
+        String text = "{\n  " + String.join(",\n  ", directives) + "\n}\n";
+        OwnerOnlyFiles.create(top.resolve(DirectorySource.DIRECTIVES), text.getBytes(StandardCharsets.UTF_8));
     }
 
     private void directory(Path directory, Export.Node node) throws IOException {
-        OwnerOnlyFiles.createFolders(directory);
         Content content = node.znode().content();
         if (!content.isNull()) {
             OwnerOnlyFiles.create(directory.resolve(DirectorySource.DATA), content.bytesOrNull());
         }
-        directive(node, false);
+        directive(node, true);
         for (Export.Node child : node.children()) {
-            Path file = directory.resolve(DirectorySource.fileName(child.name()));
-            boolean isLeaf = child.children().isEmpty();
+            String name = DirectorySource.fileName(child.name());
+            Path file = directory.resolve(name);
+            boolean isTooLong = name.length() > NAME_BYTES_MAX
+                    || file.toString().length() - top.toString().length() > PATH_BYTES_MAX;
             Content data = child.znode().content();
-            if (!isLeaf) {
-                directory(file, child);
+            if (isTooLong || (child.children().isEmpty() && data.isNull())) {
+                withoutFiles(child);
+            } else if (child.children().isEmpty()) {
+                OwnerOnlyFiles.create(file, data.bytesOrNull());
+                directive(child, true);
             } else {
-                if (!data.isNull()) {
-                    OwnerOnlyFiles.create(file, data.bytesOrNull());
-                }
-                directive(child, data.isNull());
+                OwnerOnlyFiles.createDirectory(file);
+                directory(file, child);
             }
         }
     }
 
-    private void directive(Export.Node node, boolean isUnseen) {
-        if (!node.isOpen() || isUnseen) {
-            String acl = node.isOpen() ? "" : "\"$acl\": " + Json.string(node.acl());
-            directives.add(Json.string("/" + node.path()) + ": {" + acl + "}");
+    private void withoutFiles(Export.Node node) {
+        directive(node, false);
+        node.children().forEach(this::withoutFiles);
+    }
+
+    private void directive(Export.Node node, boolean hasFile) {
+        List<String> fields = new ArrayList<>();
+        if (!node.isOpen()) {
+            fields.add(field("$acl", Json.string(node.acl())));
         }
+        node.directives().forEach((name, value) -> fields.add(field(name, value)));
+        Content content = node.znode().content();
+        if (!hasFile && !content.isNull()) {
+            fields.add(content.printable()
+                    .map(text -> field("$data", Json.string(text)))
+                    .orElseGet(() -> field("$base64", Json.string(content.base64()))));
+        }
+        if (!hasFile || !fields.isEmpty()) {
+            directives.add(Json.string("/" + node.path()) + ": {" + String.join(", ", fields) + "}");
+        }
+    }
+
+    private static String field(String name, Json value) {
+        return Json.string(name) + ": " + value;
     }
 }

@@ -1,6 +1,7 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.file.InputFiles;
+import io.paddock.shell.file.TargetDirectory;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Content;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads a directory: a file is a znode with its bytes as data, a directory a znode with children. The file {@code
- * _data} holds the data of the directory it lies in. ACLs and null data are in {@code .znodes.json} at the top, by
+ * _data} holds the data of the directory it lies in. Directives and null data are in {@code .znodes.json} at the top, by
  * path. Other names that start with a dot are skipped; {@code %2E} is such a dot as part of a name.
  */
 final class DirectorySource {
@@ -26,11 +27,18 @@ final class DirectorySource {
     private DirectorySource() {}
 
     static SourceNode read(Path directory) {
+        if (TargetDirectory.isUnfinished(directory)) {
+            throw SourceNode.failure(directory.toString(), "the export is incomplete; export again");
+        }
         SourceNode root = directory(directory);
         Path directives = directory.resolve(DIRECTIVES);
         if (!Files.notExists(directives, LinkOption.NOFOLLOW_LINKS)) {
             SourceNode extra = JsonSource.parse(directives.toString(), InputFiles.read(directives));
             extra.children().forEach((key, node) -> merge(root, key, node));
+        } else if (root.children().isEmpty()) {
+            throw SourceNode.failure(
+                    directory.toString(),
+                    "it is empty; write {} to " + DIRECTIVES + " in it if the tree is to be empty");
         }
         return root;
     }
@@ -40,7 +48,7 @@ final class DirectorySource {
         StringBuilder escaped = new StringBuilder();
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
         for (int at = 0; at < bytes.length; at++) {
-            boolean isSpecialFirst = at == 0 && (bytes[at] == '.' || bytes[at] == '_');
+            boolean isSpecialFirst = at == 0 && (bytes[at] == '.' || name.equals(DATA));
             boolean isPlain = bytes[at] >= ' ' && bytes[at] < 0x7f && bytes[at] != '%';
             if (isPlain && !isSpecialFirst) {
                 escaped.append((char) bytes[at]);
@@ -112,22 +120,7 @@ final class DirectorySource {
             root.add(key, extra);
             return;
         }
-        Map<String, SourceNode> children = root.children();
-        SourceNode node = root;
-        for (String name : key.substring(1).split("/", -1)) {
-            if (!name.isEmpty()) {
-                String childKey = name.startsWith("$") ? "$" + name : name;
-                SourceNode child = children.computeIfAbsent(childKey, absent -> SourceNode.parent(extra.where()));
-                if (child.kind() != SourceNode.Kind.CHILDREN) {
-                    SourceNode parent = SourceNode.parent(child.where());
-                    parent.add("$data", child);
-                    children.put(childKey, parent);
-                    child = parent;
-                }
-                node = child;
-                children = child.children();
-            }
-        }
+        SourceNode node = root.descendant(key.replaceAll("/+(?=/)|(?<=.)/$", ""), extra.where());
         for (Map.Entry<String, SourceNode> directive : extra.children().entrySet()) {
             node.add(directive.getKey(), directive.getValue());
         }

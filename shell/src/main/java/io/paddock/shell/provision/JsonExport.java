@@ -15,9 +15,7 @@ final class JsonExport {
 
     private static Json object(Export.Node node, Map<String, Json> first) {
         Map<String, Json> fields = new LinkedHashMap<>(first);
-        if (!node.isOpen()) {
-            fields.put("$acl", Json.string(node.acl()));
-        }
+        fields.putAll(node.withEscapedAcl());
         Content content = node.znode().content();
         if (content.text().isPresent()) {
             fields.put("$data", text(content));
@@ -33,7 +31,7 @@ final class JsonExport {
     private static Json value(Export.Node node) {
         Content content = node.znode().content();
         boolean isText = content.isNull() || content.text().isPresent();
-        if (node.children().isEmpty() && node.isOpen() && isText) {
+        if (node.isOnlyData() && isText) {
             return content.isNull() ? Json.NULL : text(content);
         }
         return object(node, Map.of());

@@ -3,24 +3,40 @@ package io.paddock.shell.provision;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.tree.Content;
+import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
 
 /**
- * The znode at the root of a subtree that records which source owns it.
+ * The znode that records which source owns a subtree. It is a child of its root, unless the user names another path.
  *
  * @param source the name of the source
  * @param revision its revision
  * @param time when it was applied
  * @param by who applied it
  * @param secrets the znodes whose data must not be printed, by path below the root
+ * @param root the root of the subtree; empty if that is the parent of the marker
  */
-public record Marker(String source, String revision, String time, String by, List<String> secrets) {
+public record Marker(String source, String revision, String time, String by, List<String> secrets, String root) {
     /** The name of the znode. */
     public static final String NAME = ".provisioned";
 
     /** Copies the list. */
     public Marker {
         secrets = List.copyOf(secrets);
+    }
+
+    /** Creates a marker for the subtree of its parent. */
+    public Marker(String source, String revision, String time, String by, List<String> secrets) {
+        this(source, revision, time, by, secrets, "");
+    }
+
+    Marker withRoot(String other) {
+        return new Marker(source, revision, time, by, secrets, other);
+    }
+
+    /** Returns the root of the subtree that this marker describes if it is at this path. */
+    String rootAt(String path) {
+        return root.isEmpty() ? ZnodePaths.parent(path) : root;
     }
 
     /** Returns whether a path is a marker or below one. */
@@ -34,6 +50,9 @@ public record Marker(String source, String revision, String time, String by, Lis
                 .and("revision", Json.string(revision))
                 .and("time", Json.string(time))
                 .and("by", Json.string(by));
+        if (!root.isEmpty()) {
+            json = json.and("root", Json.string(root));
+        }
         return Content.of((secrets.isEmpty() ? json : json.and("secrets", Json.strings(secrets))).toString());
     }
 
@@ -51,7 +70,8 @@ public record Marker(String source, String revision, String time, String by, Lis
                         text(root, "by"),
                         secrets == null
                                 ? List.of()
-                                : secrets.list().stream().map(SourceNode::text).toList());
+                                : secrets.list().stream().map(SourceNode::text).toList(),
+                        text(root, "root"));
             }
         } catch (ShellFailure notJson) {
             throw ShellFailure.refused("The znode " + path + " is not the marker of a source: " + notJson.getMessage());

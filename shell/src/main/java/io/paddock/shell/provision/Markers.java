@@ -37,7 +37,7 @@ public final class Markers {
         return markers;
     }
 
-    /** Adds the markers above a path. Ignores those that this client may not read. */
+    /** Adds the markers above a path. One that this client may not read still has an owner. */
     public Markers andAbove(ZooKeeper zooKeeper, String root) throws KeeperException, InterruptedException {
         String path = root;
         while (!path.equals("/")) {
@@ -46,10 +46,18 @@ public final class Markers {
             try {
                 add(marker, Content.ofNullable(zooKeeper.getData(marker, false, new Stat())))
                         .ifPresent(ownersAbove::add);
-            } catch (KeeperException.NoNodeException | KeeperException.NoAuthException noWord) {
-                // There is no owner, or this client may not know it.
+            } catch (KeeperException.NoNodeException noOwner) {
+                // A marker may follow further up.
+            } catch (KeeperException.NoAuthException closed) {
+                ownersAbove.add("(hidden by the ACL of " + marker + ")");
             }
         }
+        return this;
+    }
+
+    /** Adds a marker with any name. */
+    public Markers and(FetchedZnode marker) {
+        add(marker.path(), marker.content());
         return this;
     }
 
@@ -59,7 +67,7 @@ public final class Markers {
     }
 
     /** Returns whether the data of this znode must not be printed. */
-    boolean isSecret(String path) {
+    public boolean isSecret(String path) {
         return secrets.contains(path);
     }
 
@@ -72,7 +80,7 @@ public final class Markers {
         try {
             Marker marker = Marker.read(path, content);
             for (String relative : marker.secrets()) {
-                secrets.add(ZnodePaths.under(ZnodePaths.parent(path), relative));
+                secrets.add(ZnodePaths.under(marker.rootAt(path), relative));
             }
             return Optional.of(marker.source());
         } catch (ShellFailure notAMarker) {

@@ -1,77 +1,176 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.outcome.ExitStatus;
-import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.HiddenAcl;
+import io.paddock.shell.tree.ZnodeKind;
 import io.paddock.shell.tree.ZnodePaths;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
 /**
- * Checks in advance whether the server will allow the changes, so that a missing permission is reported before the
- * first write.
+ * Finds out in advance what the server will allow this session. Used by one thread.
  *
- * <p>The client's identities by address or certificate are unknown here, so an ACL entry for these is assumed to allow
- * the change.
+ * <p>Only the server knows the super user, identities by address, SASL or certificate, its ACL schemes and whether it
+ * has TTLs. So where an ACL does not settle a question, this class sends a request that fails in any case, and looks
+ * at the reason. It asks once for each ACL.
  */
-final class Permissions {
-    private static final Set<String> KNOWN_SCHEMES = Set.of("world", "digest");
+public final class Permissions {
+    private static final String PROBE = ".paddock-probe";
+    private static final int NO_VERSION = -2;
+    private static final List<ACL> OPEN = ZooDefs.Ids.OPEN_ACL_UNSAFE;
 
+    private final ZooKeeper zooKeeper;
     private final List<Id> identities;
+    private final Map<List<Object>, Code> answers = new HashMap<>();
 
-    Permissions(Scope scope) {
-        this.identities = scope.identities();
+    /** @param identities the digest identities of the session */
+    public Permissions(ZooKeeper zooKeeper, List<Id> identities) {
+        this.zooKeeper = zooKeeper;
+        this.identities = List.copyOf(identities);
     }
 
-    void check(List<PlanStep> changes, Map<String, FetchedZnode> actual) {
-        boolean isSuper = identities.stream().anyMatch(id -> id.getId().startsWith("super:"));
-        if (isSuper) {
-            return;
-        }
-        // A new znode has its ACL at once, which applies to the creation of its children.
-        Map<String, List<ACL>> acls = new HashMap<>();
-        actual.forEach((path, znode) -> acls.put(path, znode.acl()));
-        for (PlanStep change : changes) {
-            switch (change.kind()) {
-                case CREATE -> {
-                    check(change, ZnodePaths.parent(change.path()), ZooDefs.Perms.CREATE, acls);
-                    acls.put(change.path(), change.after().acl());
-                }
-                case DELETE -> check(change, ZnodePaths.parent(change.path()), ZooDefs.Perms.DELETE, acls);
-                case SET -> check(change, change.path(), ZooDefs.Perms.WRITE, acls);
-                case SET_ACL -> check(change, change.path(), ZooDefs.Perms.ADMIN, acls);
-            }
-        }
+    static boolean allowsAnyone(List<ACL> acl, int permissions) {
+        return grants(acl, permissions, List.of());
     }
 
-    private void check(PlanStep change, String path, int permission, Map<String, List<ACL>> acls) {
-        List<ACL> acl = acls.getOrDefault(path, List.of());
-        if (acl.isEmpty() || isAllowed(acl, permission)) {
-            return;
-        }
-        throw new ShellFailure(
-                ExitStatus.NOT_AUTHORISED,
-                "No permission to "
-                        + change.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + change.path()
-                        + ": the ACL of " + path + " does not allow it");
+    /** An address is no login, and a client with the admin permission can give itself the others. */
+    static boolean isReadableWithoutLogin(List<ACL> acl) {
+        return acl.stream()
+                .filter(entry -> (entry.getPerms() & (Perms.READ | Perms.ADMIN)) != 0)
+                .map(entry -> entry.getId().getScheme())
+                .anyMatch(scheme -> scheme.equals("world") || scheme.equals("ip"));
     }
 
-    private boolean isAllowed(List<ACL> acl, int permission) {
+    private static boolean grants(List<ACL> acl, int permissions, List<Id> identities) {
+        int granted = 0;
         for (ACL entry : acl) {
-            if ((entry.getPerms() & permission) != 0) {
-                Id id = entry.getId();
-                boolean isUnknown = !KNOWN_SCHEMES.contains(id.getScheme());
-                if (isUnknown || id.getScheme().equals("world") || identities.contains(id)) {
-                    return true;
-                }
+            if (entry.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE) || identities.contains(entry.getId())) {
+                granted |= entry.getPerms();
             }
         }
-        return false;
+        return (granted & permissions) == permissions;
+    }
+
+    ZooKeeper zooKeeper() {
+        return zooKeeper;
+    }
+
+    /** Returns whether the ACL alone shows that this session has all these permissions. */
+    boolean isGranted(List<ACL> acl, int permissions) {
+        return grants(acl, permissions, identities);
+    }
+
+    /** Returns whether this session has one permission on an existing znode, whose ACL is empty if it is unreadable. */
+    boolean allows(FetchedZnode znode, int permission) throws KeeperException, InterruptedException {
+        if (isGranted(znode.acl(), permission)) {
+            return true;
+        }
+        String path = znode.path();
+        String child = ZnodePaths.child(path, PROBE);
+        boolean isAclKnown = !znode.acl().isEmpty() && !HiddenAcl.isHidden(znode.acl());
+        // ZooKeeper 3.9.5 checks the permission before the version, and before it looks for the child.
+        Code answer = ask(List.of("allows", isAclKnown ? znode.acl() : path, permission), () -> switch (permission) {
+            case Perms.CREATE -> attempt(List.of(creation(child, OPEN)));
+            case Perms.DELETE -> attempt(List.of(Op.delete(child, -1)));
+            case Perms.WRITE -> attempt(List.of(Op.setData(path, null, NO_VERSION)));
+            default -> attemptAcl(znode);
+        });
+        return answer != Code.NOAUTH;
+    }
+
+    /** Returns whether this session could create, and if asked delete, children of a new znode below an existing one. */
+    boolean wouldAllow(List<ACL> acl, int permissions, String existing) throws KeeperException, InterruptedException {
+        if (isGranted(acl, permissions)) {
+            return true;
+        }
+        String parent = ZnodePaths.child(existing, PROBE);
+        String child = ZnodePaths.child(parent, PROBE);
+        List<Op> ops = List.of(creation(parent, acl), creation(child, OPEN), Op.delete(child, -1));
+        return ask(
+                        List.of("would allow", acl, permissions),
+                        () -> attempt(permissions == Perms.CREATE ? ops.subList(0, 2) : ops))
+                == Code.OK;
+    }
+
+    /** Returns whether the server accepts an ACL for a child of this existing znode. */
+    boolean isValid(List<ACL> acl, String existing) throws KeeperException, InterruptedException {
+        return acl.stream()
+                        .allMatch(entry -> entry.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE)
+                                || identities.contains(entry.getId()))
+                || ask(List.of("valid", acl), () -> attempt(List.of(creation(ZnodePaths.child(existing, PROBE), acl))))
+                        != Code.INVALIDACL;
+    }
+
+    /** Returns whether {@code auth} in an ACL stands for anything. */
+    boolean hasLogin() throws KeeperException, InterruptedException {
+        return !identities.isEmpty() || isValid(ZooDefs.Ids.CREATOR_ALL_ACL, "/");
+    }
+
+    /** Returns whether the server creates znodes of this kind. */
+    boolean supports(ZnodeKind kind) throws KeeperException, InterruptedException {
+        if (kind.isPersistent()) {
+            return true;
+        }
+        Code answer = ask(
+                List.of("supports", kind.mode()), () -> attempt(List.of(kind.create("/" + PROBE, Content.NULL, OPEN))));
+        return answer != Code.UNIMPLEMENTED && answer != Code.MARSHALLINGERROR;
+    }
+
+    private static Op creation(String path, List<ACL> acl) {
+        return ZnodeKind.PERSISTENT.create(path, Content.NULL, acl);
+    }
+
+    private Code ask(List<Object> question, Attempt attempt) throws KeeperException, InterruptedException {
+        if (!answers.containsKey(question)) {
+            answers.put(question, attempt.run());
+        }
+        return answers.get(question);
+    }
+
+    /** Returns the first error of these operations in a transaction that ends with two contradictory checks. */
+    private Code attempt(List<Op> ops) throws KeeperException, InterruptedException {
+        List<Op> failing = new ArrayList<>(ops);
+        failing.addAll(List.of(Op.check("/", 0), Op.check("/", 1)));
+        try {
+            zooKeeper.multi(failing);
+        } catch (KeeperException.UnimplementedException | KeeperException.MarshallingErrorException e) {
+            return e.code();
+        } catch (KeeperException e) {
+            if (e.getResults() == null) {
+                throw e;
+            }
+            boolean hasFailed = e.getResults().stream()
+                    .limit(ops.size())
+                    .anyMatch(result -> result instanceof OpResult.ErrorResult error && error.getErr() != 0);
+            return hasFailed ? e.code() : Code.OK;
+        }
+        throw new IllegalStateException("expected the root to have one version, but it has two");
+    }
+
+    private Code attemptAcl(FetchedZnode znode) throws KeeperException, InterruptedException {
+        try {
+            zooKeeper.setACL(znode.path(), new ArrayList<>(znode.acl()), NO_VERSION);
+            return Code.OK;
+        } catch (KeeperException.BadVersionException
+                | KeeperException.NoAuthException
+                | KeeperException.InvalidACLException e) {
+            return e.code();
+        }
+    }
+
+    private interface Attempt {
+        Code run() throws KeeperException, InterruptedException;
     }
 }

@@ -1,8 +1,12 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.ZnodePaths;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import org.apache.zookeeper.data.ACL;
 
 /**
  * The changes that make a subtree match a source, in a stable order: by path, with deletions at the end.
@@ -13,6 +17,7 @@ import java.util.NavigableMap;
  * @param actual the current znodes
  * @param secrets the znodes whose data must not be printed in future, by path below the root
  * @param isMarkerStale whether the marker changes, even if nothing else does
+ * @param warnings what the plan cannot keep or do
  */
 public record Plan(
         String root,
@@ -20,12 +25,14 @@ public record Plan(
         List<String> extra,
         NavigableMap<String, FetchedZnode> actual,
         List<String> secrets,
-        boolean isMarkerStale) {
+        boolean isMarkerStale,
+        List<String> warnings) {
     /** Copies the lists. */
     public Plan {
         changes = List.copyOf(changes);
         extra = List.copyOf(extra);
         secrets = List.copyOf(secrets);
+        warnings = List.copyOf(warnings);
     }
 
     /** Returns whether there are no changes. */
@@ -35,7 +42,33 @@ public record Plan(
 
     /** Returns a copy with another list of znodes that remain. */
     public Plan withExtra(List<String> other) {
-        return new Plan(root, changes, other, actual, secrets, isMarkerStale);
+        return new Plan(root, changes, other, actual, secrets, isMarkerStale, warnings);
+    }
+
+    /** Returns the paths of the secrets that a client without credentials could read after the changes. */
+    public List<String> openSecrets() {
+        if (secrets.isEmpty()) {
+            return List.of();
+        }
+        Map<String, List<ACL>> acls = aclsAfter();
+        return secrets.stream()
+                .map(path -> ZnodePaths.under(root, path))
+                .filter(path -> Permissions.isReadableWithoutLogin(acls.getOrDefault(path, List.of())))
+                .toList();
+    }
+
+    /** Returns the ACLs after the changes, for look-up by path. */
+    Map<String, List<ACL>> aclsAfter() {
+        Map<String, List<ACL>> acls = new HashMap<>();
+        actual.forEach((path, znode) -> acls.put(path, znode.acl()));
+        changes.stream()
+                .filter(change -> change.kind() != PlanStep.Kind.SET && change.kind() != PlanStep.Kind.SET_SEQUENCE)
+                .forEach(change -> acls.put(change.path(), change.after().acl()));
+        return acls;
+    }
+
+    long countOfUpdates() {
+        return changes.size() - count(PlanStep.Kind.CREATE) - count(PlanStep.Kind.DELETE);
     }
 
     long count(PlanStep.Kind kind) {

@@ -1,5 +1,7 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.tree.FetchedZnode;
+
 /**
  * A step of a plan.
  *
@@ -10,6 +12,15 @@ package io.paddock.shell.provision;
  * @param isSecret whether its data must not be printed
  */
 public record PlanStep(Kind kind, String path, State before, State after, boolean isSecret) {
+    /** Returns the step that deletes a znode, unless its data changes first. */
+    public static PlanStep deleting(FetchedZnode znode) {
+        return new PlanStep(Kind.DELETE, znode.path(), State.of(znode), State.ABSENT, false);
+    }
+
+    static PlanStep creating(String path, State state) {
+        return new PlanStep(Kind.CREATE, path, State.ABSENT, state, false);
+    }
+
     /** The operations. */
     public enum Kind {
         /** Creates the znode. */
@@ -18,6 +29,8 @@ public record PlanStep(Kind kind, String path, State before, State after, boolea
         SET,
         /** Sets the ACL. */
         SET_ACL,
+        /** Raises the number of the next sequential child. */
+        SET_SEQUENCE,
         /** Deletes the znode. */
         DELETE
     }

@@ -3,6 +3,7 @@ package io.paddock.shell.provision;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Content;
+import io.paddock.shell.tree.ZnodeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +36,7 @@ public final class PlanText {
                 plan.isEmpty()
                         ? "No differences"
                         : plan.count(PlanStep.Kind.CREATE) + " only right, "
-                                + (plan.count(PlanStep.Kind.SET) + plan.count(PlanStep.Kind.SET_ACL)) + " different, "
+                                + plan.countOfUpdates() + " different, "
                                 + plan.count(PlanStep.Kind.DELETE) + " only left");
         return lines;
     }
@@ -60,25 +61,32 @@ public final class PlanText {
     public static Json totalsJson(Plan plan) {
         return Json.object("root", Json.string(plan.root()))
                 .and("toCreate", Json.number(plan.count(PlanStep.Kind.CREATE)))
-                .and("toChange", Json.number(plan.count(PlanStep.Kind.SET) + plan.count(PlanStep.Kind.SET_ACL)))
+                .and("toChange", Json.number(plan.countOfUpdates()))
                 .and("toDelete", Json.number(plan.count(PlanStep.Kind.DELETE)));
     }
 
     private static String sum(Plan plan) {
         return plan.count(PlanStep.Kind.CREATE) + " to create, "
-                + (plan.count(PlanStep.Kind.SET) + plan.count(PlanStep.Kind.SET_ACL)) + " to change, "
+                + plan.countOfUpdates() + " to change, "
                 + plan.count(PlanStep.Kind.DELETE) + " to delete";
     }
 
     private static String line(PlanStep change) {
         return switch (change.kind()) {
-            case CREATE -> "+ " + change.path() + " " + shown(change, change.after()) + aclUnlessOpen(change.after());
+            case CREATE ->
+                "+ " + change.path() + " " + shown(change, change.after()) + aclUnlessOpen(change.after())
+                        + (change.after().kind().isPersistent()
+                                ? ""
+                                : " " + change.after().kind().text());
             case SET ->
                 "~ " + change.path() + " " + shown(change, change.before()) + " -> " + shown(change, change.after());
             case SET_ACL ->
                 "~ " + change.path() + " acl "
                         + AclText.text(change.before().acl()) + " -> "
                         + AclText.text(change.after().acl());
+            case SET_SEQUENCE ->
+                "~ " + change.path() + " sequence " + change.before().sequence() + " -> "
+                        + change.after().sequence();
             case DELETE -> "- " + change.path() + " " + shown(change, change.before());
         };
     }
@@ -112,7 +120,14 @@ public final class PlanText {
         Json json = Json.object("change", Json.string(change.kind().name().toLowerCase(Locale.ROOT)))
                 .and("path", Json.string(change.path()));
         return switch (change.kind()) {
-            case CREATE -> json.and("after", value(change, change.after())).and("acl", acl(change.after()));
+            case CREATE -> {
+                Json created = json.and("after", value(change, change.after())).and("acl", acl(change.after()));
+                ZnodeKind kind = change.after().kind();
+                yield kind.isPersistent() ? created : created.and("kind", Json.string(kind.text()));
+            }
+            case SET_SEQUENCE ->
+                json.and("before", Json.number(change.before().sequence()))
+                        .and("after", Json.number(change.after().sequence()));
             case SET -> json.and("before", value(change, change.before())).and("after", value(change, change.after()));
             case SET_ACL -> json.and("before", acl(change.before())).and("after", acl(change.after()));
             case DELETE -> json.and("before", value(change, change.before()));

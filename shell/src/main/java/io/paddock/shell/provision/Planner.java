@@ -9,6 +9,7 @@ import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -39,7 +40,7 @@ public final class Planner {
         this.scope = scope;
     }
 
-    /** Returns the current znodes below the root, without protected ones. Empty if the root does not exist. */
+    /** Returns the current znodes below the root, without protected ones, and the marker. */
     public NavigableMap<String, FetchedZnode> read(ZooKeeper zooKeeper, IntConsumer progress)
             throws KeeperException, InterruptedException {
         if (scope.isProtected(scope.root())) {
@@ -47,11 +48,11 @@ public final class Planner {
         }
         SubtreeReader reader =
                 new SubtreeReader(zooKeeper, SubtreeReader.Detail.ALL, path -> !scope.isProtected(path), progress);
-        try {
-            return reader.read(scope.root());
-        } catch (KeeperException.NoNodeException rootNotThere) {
-            return new TreeMap<>(ZnodePaths.ORDER);
+        NavigableMap<String, FetchedZnode> actual = reader.readSubtrees(List.of(scope.root()));
+        if (scope.hasMarkerOutside()) {
+            actual.putAll(reader.readEach(List.of(scope.marker())));
         }
+        return actual;
     }
 
     /**
@@ -69,7 +70,7 @@ public final class Planner {
                 .map(path -> ZnodePaths.under(scope.root(), path))
                 .filter(path -> !scope.isProtected(path))
                 .toList());
-        List<String> markers = new ArrayList<>();
+        Set<String> markers = new TreeSet<>(List.of(scope.marker()));
         Set<String> doomed = new TreeSet<>();
         for (String path : actual.keySet()) {
             if (!scope.isPruning() || desired.znodes().containsKey(ZnodePaths.relative(scope.root(), path))) {
@@ -84,24 +85,33 @@ public final class Planner {
         return actual;
     }
 
+    /** Returns the markers in the subtree, above it, and at the path of the scope. */
+    public Markers markers(ZooKeeper zooKeeper, NavigableMap<String, FetchedZnode> actual)
+            throws KeeperException, InterruptedException {
+        Markers markers = Markers.of(actual.values()).andAbove(zooKeeper, scope.root());
+        return actual.containsKey(scope.marker()) ? markers.and(actual.get(scope.marker())) : markers;
+    }
+
     /** Returns the source that owns the subtree, according to its marker. */
     public Optional<String> owner(NavigableMap<String, FetchedZnode> actual) {
         return marker(actual).map(Marker::source);
     }
 
     /**
-     * Returns the plan that makes the znodes match the source. Fails if a change is not allowed or not possible.
+     * Returns the plan that makes the znodes match the source. Fails if it changes what the source must not.
      *
      * @param desired the source
      * @param actual the current znodes
      * @param markers the markers in the subtree and above
      */
     public Plan plan(DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Markers markers) {
-        List<PlanStep> changes = writes(desired, actual, markers);
+        List<String> warnings = new ArrayList<>();
+        List<PlanStep> changes = completed(writes(desired, actual, markers), desired, actual, warnings);
         Set<String> roots = rootsOfOthers(actual);
         List<String> extra = extra(desired, actual, roots);
         // Without a marker, the subtree belongs to the owner of the surrounding one, unless it does not exist yet.
-        Optional<String> owner = owner(actual).or(() -> actual.isEmpty() ? Optional.empty() : markers.ownerAbove());
+        Optional<String> owner =
+                owner(actual).or(() -> actual.containsKey(scope.root()) ? markers.ownerAbove() : Optional.empty());
         boolean isRemoving = scope.isPruning() && !extra.isEmpty();
         if (isRemoving) {
             changes.addAll(removals(extra, actual, markers));
@@ -110,31 +120,83 @@ public final class Planner {
         if (isRemoving) {
             refuseUnowned(extra, actual);
         }
-        new Permissions(scope).check(changes, actual);
+        for (String path : isRemoving ? List.<String>of() : extra) {
+            if (desired.subtreeAcl(ZnodePaths.relative(scope.root(), path)).isPresent()) {
+                warnings.add(path + " is not in the source, so $subtreeAcl does not apply to it");
+            }
+        }
         List<String> secrets = secretsFromThenOn(desired, actual, changes);
         boolean isMarkerStale = isOurs(owner) && !isMarked(actual, secrets);
-        return new Plan(scope.root(), changes, isRemoving ? List.of() : extra, actual, secrets, isMarkerStale);
+        return new Plan(
+                scope.root(), changes, isRemoving ? List.of() : extra, actual, secrets, isMarkerStale, warnings);
+    }
+
+    /** Returns the plan for a copy that nobody owns. It deletes nothing, and replaces no ACL that protects anything. */
+    public Plan copy(DesiredTree desired, NavigableMap<String, FetchedZnode> actual) {
+        List<PlanStep> all = new ArrayList<>();
+        desired.znodes().forEach((relative, znode) -> {
+            String path = ZnodePaths.under(scope.root(), relative);
+            check(path, znode, actual);
+            add(all, znode, false, path, actual.get(path));
+        });
+        List<PlanStep> writes = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        for (PlanStep step : all) {
+            if (step.kind() == PlanStep.Kind.SET_ACL && !step.before().acl().equals(ZooDefs.Ids.OPEN_ACL_UNSAFE)) {
+                warnings.add(step.path() + " exists and keeps its own ACL");
+            } else {
+                writes.add(step);
+            }
+        }
+        List<PlanStep> changes = completed(writes, desired, actual, warnings);
+        return new Plan(scope.root(), changes, List.of(), actual, desired.secrets(), false, warnings);
+    }
+
+    /** Adds the sequence numbers to the writes, and warns of kinds that they cannot change. */
+    private List<PlanStep> completed(
+            List<PlanStep> writes, DesiredTree desired, Map<String, FetchedZnode> actual, List<String> warnings) {
+        Map<String, Integer> numbers = new LinkedHashMap<>();
+        desired.znodes().forEach((relative, znode) -> {
+            String path = ZnodePaths.under(scope.root(), relative);
+            if (znode.sequence() != Sequences.NOT_GIVEN) {
+                numbers.put(path, znode.sequence());
+            }
+            FetchedZnode there = actual.get(path);
+            if (there != null
+                    && there.kind().isKnown()
+                    && znode.kind().isKnown()
+                    && !there.kind().equals(znode.kind())) {
+                warnings.add(
+                        path + " exists and keeps the kind '" + there.kind().text() + "'; delete it first to get '"
+                                + znode.kind().text() + "'");
+            }
+        });
+        return Sequences.added(writes, numbers, actual, warnings);
     }
 
     /**
-     * Returns all differences regardless of owners and permissions. As in every source, ephemerals and markers do not
+     * Returns the differences in data and ACLs, whoever owns them. As in every source, ephemerals and markers do not
      * count.
      */
     public Plan differences(DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Markers markers) {
         NavigableMap<String, FetchedZnode> lasting = new TreeMap<>(actual);
         lasting.values().removeIf(znode -> znode.isEphemeral() || Marker.isWithinOne(znode.path()));
+        lasting.remove(scope.marker());
         List<PlanStep> changes = writes(desired, lasting, markers);
         List<String> extra = lasting.keySet().stream()
                 .filter(path -> !desired.znodes().containsKey(ZnodePaths.relative(scope.root(), path)))
                 .toList();
         changes.addAll(removals(extra, lasting, markers));
-        return new Plan(scope.root(), changes, List.of(), actual, List.of(), false);
+        return new Plan(scope.root(), changes, List.of(), actual, List.of(), false, List.of());
     }
 
     private List<PlanStep> writes(DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Markers markers) {
         List<PlanStep> changes = new ArrayList<>();
         for (Map.Entry<String, Desired> entry : desired.znodes().entrySet()) {
             String path = ZnodePaths.under(scope.root(), entry.getKey());
+            if (path.equals(scope.usualMarker())) {
+                throw SourceNode.failure(entry.getValue().where(), path + " is reserved for the marker of the owner");
+            }
             check(path, entry.getValue(), actual);
             add(changes, entry.getValue(), markers.isSecret(path), path, actual.get(path));
         }
@@ -153,12 +215,7 @@ public final class Planner {
     /** Returns the secrets of the source, and earlier ones that remain and that the source does not mention. */
     private List<String> secretsFromThenOn(
             DesiredTree desired, NavigableMap<String, FetchedZnode> actual, List<PlanStep> changes) {
-        NavigableSet<String> secrets = new TreeSet<>();
-        desired.znodes().forEach((path, one) -> {
-            if (one.isSecret()) {
-                secrets.add(path);
-            }
-        });
+        NavigableSet<String> secrets = new TreeSet<>(desired.secrets());
         Set<String> removed = changes.stream()
                 .filter(change -> change.kind() == PlanStep.Kind.DELETE)
                 .map(change -> ZnodePaths.relative(scope.root(), change.path()))
@@ -174,24 +231,32 @@ public final class Planner {
     }
 
     private boolean isMarked(NavigableMap<String, FetchedZnode> actual, List<String> secrets) {
-        return marker(actual)
-                .filter(marker -> marker.source().equals(scope.source())
-                        && marker.secrets().equals(secrets))
-                .isPresent();
+        return actual.containsKey(scope.marker())
+                && marker(actual)
+                        .filter(marker -> marker.source().equals(scope.source())
+                                && marker.secrets().equals(secrets))
+                        .isPresent();
     }
 
-    private Optional<Marker> marker(NavigableMap<String, FetchedZnode> actual) {
-        return Optional.ofNullable(actual.get(scope.marker()))
-                .map(znode -> Marker.read(scope.marker(), znode.content()));
+    /** A marker in the subtree counts until a plan moves it outside. */
+    Optional<Marker> marker(NavigableMap<String, FetchedZnode> actual) {
+        FetchedZnode znode = actual.getOrDefault(scope.usualMarker(), actual.get(scope.marker()));
+        FetchedZnode own = actual.get(scope.marker());
+        String root = own == null
+                ? scope.root()
+                : Marker.read(own.path(), own.content()).rootAt(own.path());
+        if (!root.equals(scope.root())) {
+            throw ShellFailure.refused(
+                    scope.marker() + " is the record of " + root + "; choose another path with --record");
+        }
+        return Optional.ofNullable(znode).map(found -> Marker.read(found.path(), found.content()));
     }
 
     private void check(String path, Desired desired, Map<String, FetchedZnode> actual) {
         if (scope.isProtected(path) && !path.equals("/")) {
             throw SourceNode.failure(desired.where(), path + " is protected");
         }
-        if (path.equals(scope.marker())) {
-            throw SourceNode.failure(desired.where(), path + " is reserved for the marker of the owner");
-        }
+
         if (desired.content().size() > scope.dataBytesMax()) {
             throw SourceNode.failure(
                     desired.where(),
@@ -210,7 +275,11 @@ public final class Planner {
         List<ACL> acl = desired.isAclGiven() ? resolve(desired) : ZooDefs.Ids.OPEN_ACL_UNSAFE;
         if (actualOrNull == null) {
             changes.add(new PlanStep(
-                    PlanStep.Kind.CREATE, path, State.ABSENT, State.wanted(desired.content(), acl), isSecret));
+                    PlanStep.Kind.CREATE,
+                    path,
+                    State.ABSENT,
+                    State.wanted(desired.content(), acl).withKind(desired.kind()),
+                    isSecret));
             return;
         }
         State before = State.of(actualOrNull);
@@ -244,13 +313,14 @@ public final class Planner {
     }
 
     private static List<ACL> sorted(List<ACL> acl) {
-        return acl.stream().sorted(ACL_ORDER).toList();
+        return acl.stream().distinct().sorted(ACL_ORDER).toList();
     }
 
     /** Returns the roots of subtrees below this one that other sources own. */
     private Set<String> rootsOfOthers(NavigableMap<String, FetchedZnode> actual) {
         return actual.keySet().stream()
                 .filter(path -> ZnodePaths.name(path).equals(Marker.NAME) && !path.equals(scope.marker()))
+                .filter(path -> !path.equals(scope.usualMarker()))
                 .map(ZnodePaths::parent)
                 .collect(Collectors.toSet());
     }
@@ -265,13 +335,12 @@ public final class Planner {
         Set<String> aboveKept = ZnodePaths.withThoseAbove(kept);
         List<String> extra = new ArrayList<>();
         for (String path : actual.keySet()) {
+            if (path.equals(scope.marker()) || ZnodePaths.isWithin(scope.usualMarker(), path)) {
+                continue;
+            }
             boolean isWanted = desired.znodes().containsKey(ZnodePaths.relative(scope.root(), path));
             boolean isOthers = ZnodePaths.innermost(rootsOfOthers, path).isPresent();
-            if (!isWanted
-                    && !isOthers
-                    && !aboveKept.contains(path)
-                    && !path.equals(scope.marker())
-                    && !path.equals(scope.root())) {
+            if (!isWanted && !isOthers && !aboveKept.contains(path) && !path.equals(scope.root())) {
                 extra.add(path);
             }
         }

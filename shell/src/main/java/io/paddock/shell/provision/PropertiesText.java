@@ -1,5 +1,6 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.file.FalseBlanks;
 import io.paddock.shell.tree.Content;
 
 /** Writes Java properties. */
@@ -18,8 +19,9 @@ final class PropertiesText {
         String key = node.path().isEmpty() ? "/" : node.path().replace("$", "$$");
         Content content = node.znode().content();
         if (!node.isOpen()) {
-            line(key + "$acl", node.acl());
+            line(key + "$acl", Export.escapeVariables(node.acl()));
         }
+        node.directives().forEach((name, value) -> line(key + name, value.toString()));
         if (content.isNull()) {
             if (node.children().isEmpty() && !node.path().isEmpty()) {
                 line(key + "$null", "");
@@ -48,7 +50,13 @@ final class PropertiesText {
                 case '\f' -> escaped.append("\\f");
                 case '=', ':', '#', '!' -> escaped.append(isKey ? "\\" : "").append(c);
                 case ' ' -> escaped.append(isKey || at == 0 ? "\\ " : " ");
-                default -> escaped.append(c);
+                default -> {
+                    if (FalseBlanks.contains(c)) {
+                        escaped.append(String.format("\\u%04x", (int) c));
+                    } else {
+                        escaped.append(c);
+                    }
+                }
             }
         }
         return escaped.toString();

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.data.ACL;
 
 /** Prepares a plan for output that may end up in a log: without password hashes, and without data that an ACL protects. */
 public final class PublicPlan {
@@ -26,18 +25,21 @@ public final class PublicPlan {
                         withoutHashes(change.after()),
                         change.isSecret() || protectedPaths.contains(change.path())))
                 .toList();
-        return new Plan(plan.root(), changes, plan.extra(), plan.actual(), plan.secrets(), plan.isMarkerStale());
+        return new Plan(
+                plan.root(),
+                changes,
+                plan.extra(),
+                plan.actual(),
+                plan.secrets(),
+                plan.isMarkerStale(),
+                plan.warnings());
     }
 
     private static boolean isProtected(State state) {
-        return !state.acl().isEmpty() && state.acl().stream().noneMatch(PublicPlan::letsAnyoneRead);
-    }
-
-    private static boolean letsAnyoneRead(ACL entry) {
-        return entry.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE) && (entry.getPerms() & ZooDefs.Perms.READ) != 0;
+        return !state.acl().isEmpty() && !Permissions.allowsAnyone(state.acl(), ZooDefs.Perms.READ);
     }
 
     private static State withoutHashes(State state) {
-        return new State(state.content(), HiddenAcl.hide(state.acl()), state.version(), state.aclVersion());
+        return state.withAcl(HiddenAcl.hide(state.acl()));
     }
 }

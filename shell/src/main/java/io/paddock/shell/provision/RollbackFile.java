@@ -9,6 +9,7 @@ import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
+import io.paddock.shell.tree.ZnodeKind;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,10 +18,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The znodes that an apply replaces, in a file that only its owner can read, and the plan that restores it.
@@ -30,24 +35,44 @@ import java.util.Optional;
 public final class RollbackFile {
     private RollbackFile() {}
 
+    /** The options of a rollback. */
+    public enum Option {
+        /** Also overwrites later changes. */
+        FORCE,
+        /** Does not restore sequence numbers. */
+        NO_NUMBERS
+    }
+
+    /** Fails if the file could not restore the ACLs of the znodes that the plan deletes. Returns warnings otherwise. */
+    public static List<String> check(Plan plan) {
+        List<FetchedZnode> deleted = plan.changes().stream()
+                .filter(change -> change.kind() == PlanStep.Kind.DELETE)
+                .map(change -> plan.actual().get(change.path()))
+                .toList();
+        HiddenAcl.refuse(deleted, ", or keep no rollback file with --no-backup");
+        return deleted.stream().allMatch(znode -> znode.kind().isKnown())
+                ? List.of()
+                : List.of(Original.KINDS_HIDDEN + "; a rollback creates persistent znodes");
+    }
+
     /** Writes the file, which must not exist, for a plan on these servers. */
-    public static void write(Path file, String servers, Plan plan) {
-        HiddenAcl.refuse(
-                plan.changes().stream()
-                        .filter(change -> change.kind() == PlanStep.Kind.DELETE)
-                        .map(change -> plan.actual().get(change.path()))
-                        .toList(),
-                ", or keep no rollback file with --no-backup");
-        List<Json> changes = plan.changes().stream().map(RollbackFile::json).toList();
+    public static void write(Path file, String servers, Scope scope, Plan plan) {
+        // A sequence number cannot be lowered again.
+        List<Json> changes = plan.changes().stream()
+                .filter(change -> change.kind() != PlanStep.Kind.SET_SEQUENCE)
+                .map(RollbackFile::json)
+                .toList();
         String text = Json.object("format", Json.number(1))
                 + "\n"
                 + Json.object("servers", Json.string(servers))
                         .and("root", Json.string(plan.root()))
+                        .and("record", Json.string(scope.hasMarkerOutside() ? scope.marker() : ""))
                         .and("changes", Json.array(changes));
         try {
             OwnerOnlyFiles.createFolders(file.toAbsolutePath().getParent());
             // The first line contains only the format of the second one.
             OwnerOnlyFiles.create(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
+            OwnerOnlyFiles.force(file);
         } catch (FileAlreadyExistsException e) {
             throw ShellFailure.usage("The rollback file " + file + " already exists");
         } catch (IOException e) {
@@ -61,6 +86,13 @@ public final class RollbackFile {
         return Optional.ofNullable(read(file).children().get("servers")).map(SourceNode::text);
     }
 
+    /** Returns the path of the marker if it is outside the subtree. */
+    public static Optional<String> marker(Path file) {
+        return Optional.ofNullable(read(file).children().get("record"))
+                .map(SourceNode::text)
+                .filter(path -> !path.isEmpty());
+    }
+
     /** Returns the root of the subtree in a file. */
     public static String root(Path file) {
         return field(read(file), "root").text();
@@ -70,32 +102,50 @@ public final class RollbackFile {
      * Returns the plan that undoes an apply, even if that was interrupted. Fails if another client has changed a znode
      * since, unless forced.
      */
-    public static Plan undo(Path file, NavigableMap<String, FetchedZnode> actual, boolean isForced) {
+    public static Plan undo(
+            Path file, Planner planner, NavigableMap<String, FetchedZnode> actual, Set<Option> options) {
         SourceNode backup = read(file);
         List<PlanStep> writes = new ArrayList<>();
         List<PlanStep> removals = new ArrayList<>();
         List<SourceNode> entries = new ArrayList<>(field(backup, "changes").list());
         entries.sort((left, right) -> ZnodePaths.ORDER.compare(
                 field(left, "path").text(), field(right, "path").text()));
+        Map<String, Integer> numbers = new LinkedHashMap<>();
         for (SourceNode entry : entries) {
-            Undo undo = Undo.of(entry);
+            Undo undo = parse(entry);
+            if (undo.kind() == PlanStep.Kind.DELETE) {
+                numbers.put(
+                        undo.path(),
+                        options.contains(Option.NO_NUMBERS) ? 0 : undo.before().sequence());
+            }
             boolean isRoot = undo.kind() == PlanStep.Kind.CREATE
                     && undo.path().equals(field(backup, "root").text());
             if (isRoot) {
                 // The owner's marker shows that.
                 continue;
             }
-            undo.change(actual.get(undo.path()), isForced)
+            undo.change(actual.get(undo.path()), options.contains(Option.FORCE))
                     .ifPresent(change -> (change.kind() == PlanStep.Kind.DELETE ? removals : writes).add(change));
         }
         Collections.reverse(removals);
-        writes.addAll(removals);
+        numbers.values().removeIf(number -> number == Sequences.NOT_GIVEN);
+        List<String> warnings = new ArrayList<>();
+        List<PlanStep> changes = Sequences.added(writes, numbers, actual, warnings);
+        changes.addAll(removals);
         String root = field(backup, "root").text();
-        FetchedZnode marker = actual.get(ZnodePaths.child(root, Marker.NAME));
-        List<String> secrets = marker == null
-                ? List.of()
-                : Marker.read(marker.path(), marker.content()).secrets();
-        return new Plan(root, writes, List.of(), actual, secrets, false);
+        Set<String> secrets =
+                new TreeSet<>(planner.marker(actual).map(Marker::secrets).orElse(List.of()));
+        writes.stream().filter(PlanStep::isSecret).forEach(step -> secrets.add(ZnodePaths.relative(root, step.path())));
+        removals.forEach(step -> secrets.remove(ZnodePaths.relative(root, step.path())));
+        return new Plan(root, changes, List.of(), actual, List.copyOf(secrets), false, warnings);
+    }
+
+    private static Undo parse(SourceNode entry) {
+        try {
+            return Undo.of(entry);
+        } catch (IllegalArgumentException e) {
+            throw SourceNode.failure(entry.where(), "not a rollback file: this change has an invalid value");
+        }
     }
 
     static SourceNode field(SourceNode node, String name) {
@@ -111,7 +161,12 @@ public final class RollbackFile {
         Content content = data.kind() == SourceNode.Kind.NOTHING
                 ? Content.NULL
                 : Content.ofNullable(Base64.getDecoder().decode(data.text()));
-        return State.wanted(content, AclText.parse(field(node, "acl").text()));
+        State state = State.wanted(content, AclText.parse(field(node, "acl").text()));
+        // Files of releases before 0.4.0 have neither field.
+        return node.children().containsKey("kind")
+                ? state.withKind(ZnodeKind.parse(field(node, "kind").text()))
+                        .withSequence(Integer.parseInt(field(node, "sequence").text()))
+                : state.withSequence(Sequences.NOT_GIVEN);
     }
 
     private static SourceNode read(Path file) {
@@ -135,7 +190,9 @@ public final class RollbackFile {
         if (change.kind() != PlanStep.Kind.CREATE) {
             Content content = change.before().content();
             Json before = Json.object("base64", content.isNull() ? Json.NULL : Json.string(content.base64()))
-                    .and("acl", Json.string(AclText.text(change.before().acl())));
+                    .and("acl", Json.string(AclText.text(change.before().acl())))
+                    .and("kind", Json.string(change.before().kind().text()))
+                    .and("sequence", Json.number(change.before().sequence()));
             json = json.and("before", before);
         }
         return json.and("afterDigest", Json.string(Digest.of(change.after().content())))

@@ -1,5 +1,6 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
 import org.apache.zookeeper.data.Id;
@@ -14,6 +15,7 @@ import org.apache.zookeeper.data.Id;
  * @param protectedPaths subtrees that are never changed, in addition to {@code /zookeeper}
  * @param dataBytesMax the longest allowed data
  * @param identities the identities that {@code auth} in an ACL stands for
+ * @param marker the path of the znode that records the owner
  */
 public record Scope(
         String root,
@@ -22,16 +24,47 @@ public record Scope(
         boolean isAdopting,
         List<String> protectedPaths,
         int dataBytesMax,
-        List<Id> identities) {
+        List<Id> identities,
+        String marker) {
     /** Copies the lists. */
     public Scope {
         protectedPaths = List.copyOf(protectedPaths);
         identities = List.copyOf(identities);
     }
 
+    /** Creates a scope whose marker is a child of the root. */
+    public Scope(
+            String root,
+            String source,
+            boolean isPruning,
+            boolean isAdopting,
+            List<String> protectedPaths,
+            int dataBytesMax,
+            List<Id> identities) {
+        this(
+                root,
+                source,
+                isPruning,
+                isAdopting,
+                protectedPaths,
+                dataBytesMax,
+                identities,
+                ZnodePaths.child(root, Marker.NAME));
+    }
+
+    /** Returns a copy whose marker is at this path. Fails unless that is outside the subtree. */
+    public Scope withMarker(String path) {
+        boolean isOverlapping = ZnodePaths.isWithin(root, path) || ZnodePaths.isWithin(path, root);
+        if (isOverlapping || isProtected(path)) {
+            throw ShellFailure.usage("Cannot keep the record at " + path
+                    + ": choose an unprotected path that is neither in nor above " + root);
+        }
+        return new Scope(root, source, isPruning, isAdopting, protectedPaths, dataBytesMax, identities, path);
+    }
+
     /** Returns a copy with another limit for data. */
     public Scope withDataBytesMax(int other) {
-        return new Scope(root, source, isPruning, isAdopting, protectedPaths, other, identities);
+        return new Scope(root, source, isPruning, isAdopting, protectedPaths, other, identities, marker);
     }
 
     /** Returns whether a path is in a protected subtree. */
@@ -40,7 +73,11 @@ public record Scope(
                 || protectedPaths.stream().anyMatch(guarded -> ZnodePaths.isWithin(guarded, path));
     }
 
-    String marker() {
+    boolean hasMarkerOutside() {
+        return !marker.equals(usualMarker());
+    }
+
+    String usualMarker() {
         return ZnodePaths.child(root, Marker.NAME);
     }
 }

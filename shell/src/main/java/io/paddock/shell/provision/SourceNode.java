@@ -59,6 +59,29 @@ record SourceNode(
         }
     }
 
+    /** Returns the node for a path with a leading slash, ready for directives. Adds it and its parents if they are missing. */
+    SourceNode descendant(String path, String position) {
+        String[] names = path.equals("/") ? new String[0] : path.substring(1).split("/", -1);
+        if (names.length > LEVELS_MAX) {
+            throw tooDeep(position);
+        }
+        SourceNode node = this;
+        for (String name : names) {
+            node = node.children.compute(
+                    Export.key(name), (key, child) -> child == null ? parent(position) : child.asParent());
+        }
+        return node;
+    }
+
+    private SourceNode asParent() {
+        if (kind == Kind.CHILDREN) {
+            return this;
+        }
+        SourceNode parent = parent(where);
+        parent.add("$data", this);
+        return parent;
+    }
+
     /** Returns the failure for a source with more than {@link #LEVELS_MAX} levels. */
     static ShellFailure tooDeep(String where) {
         return failure(where, "deeper than " + LEVELS_MAX + " levels");

@@ -10,27 +10,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Reads sources of every format, with their bases and overlays. */
 public final class SourceReader {
     private final Map<String, String> environment;
     private final Supplier<byte[]> standardInput;
-    private final boolean isSubstitutingInDirectories;
+    private final Substitution substitution;
+
+    /** Where {@code ${NAME}} stands for a variable. */
+    public enum Substitution {
+        /** All text is stored as it is. */
+        NOWHERE,
+        /** In YAML, JSON and properties; the files of a directory are taken byte by byte. */
+        IN_FILES,
+        /** Also in the files of a directory. */
+        EVERYWHERE
+    }
 
     /**
-     * A reader.
+     * How to read the first source.
      *
-     * @param environment the variables that {@code ${NAME}} stands for
-     * @param standardInput what the source {@code -} is, as YAML
-     * @param isSubstitutingInDirectories whether {@code ${NAME}} counts in the files of a directory too, which otherwise are
-     *     taken byte by byte
+     * @param format empty to go by its name and content
+     * @param documents the numbers of the YAML documents, of which later ones override earlier ones; empty for the only one
      */
-    public SourceReader(
-            Map<String, String> environment, Supplier<byte[]> standardInput, boolean isSubstitutingInDirectories) {
+    public record Selection(Optional<SourceFormat> format, List<Integer> documents) {
+        static final Selection USUAL = new Selection(Optional.empty(), List.of());
+    }
+
+    /** @param standardInput what the source {@code -} is */
+    public SourceReader(Map<String, String> environment, Supplier<byte[]> standardInput, Substitution substitution) {
         this.environment = environment;
         this.standardInput = standardInput;
-        this.isSubstitutingInDirectories = isSubstitutingInDirectories;
+        this.substitution = substitution;
     }
 
     /**
@@ -38,20 +51,24 @@ public final class SourceReader {
      * the column.
      */
     public DesiredTree read(String source, List<String> overlays) {
-        DesiredTree tree = read(DesiredTree.empty(), source, List.of());
+        return read(source, Selection.USUAL, overlays);
+    }
+
+    /** Like {@link #read(String, List)}, with the user's choices. */
+    public DesiredTree read(String source, Selection selection, List<String> overlays) {
+        DesiredTree tree = layer(DesiredTree.empty(), source, selection, List.of());
         for (String overlay : overlays) {
-            tree = read(tree, overlay, List.of());
+            tree = layer(tree, overlay, Selection.USUAL, List.of());
         }
         return tree;
     }
 
-    private DesiredTree read(DesiredTree below, String source, List<Path> openedBy) {
-        if (source.equals("-")) {
-            String text = InputFiles.decode("standard input", standardInput.get());
-            SourceNode root = YamlSource.parse("standard input", refusingEmpty("standard input", text, "{}"));
-            return DesiredTree.over(below, root, reading(Path.of("."), true));
-        }
+    private DesiredTree layer(DesiredTree below, String source, Selection selection, List<Path> openedBy) {
         Path file = Path.of(source);
+        if (source.equals("-")) {
+            return layerOfText(
+                    below, file, InputFiles.decode("standard input", standardInput.get()), selection, openedBy);
+        }
         Path real = realPath(file);
         List<Path> opened = new ArrayList<>(openedBy);
         opened.add(real);
@@ -60,40 +77,69 @@ public final class SourceReader {
                     + String.join(" over ", opened.stream().map(Path::toString).toList()));
         }
         if (Files.isDirectory(file)) {
-            return DesiredTree.over(below, DirectorySource.read(file), reading(file, isSubstitutingInDirectories));
+            if (!selection.equals(Selection.USUAL)) {
+                throw ShellFailure.usage(file + " is a directory; --format and --document are for files");
+            }
+            return DesiredTree.over(
+                    below,
+                    DirectorySource.read(file),
+                    new DesiredTree.Reading(environment, substitution == Substitution.EVERYWHERE, file));
         }
-        SourceNode root = parse(file);
-        DesiredTree base = below;
-        SourceNode baseName = root.children().get("$base");
-        if (baseName != null) {
-            base = read(below, file.resolveSibling(baseName.text()).toString(), opened);
-        }
-        return DesiredTree.over(base, root, reading(file.toAbsolutePath().getParent(), true));
-    }
-
-    private DesiredTree.Reading reading(Path folder, boolean isSubstituting) {
-        return new DesiredTree.Reading(environment, isSubstituting, folder);
-    }
-
-    private static SourceNode parse(Path file) {
-        String name = file.toString();
-        String lower = name.toLowerCase(Locale.ROOT);
-        if (lower.endsWith(".json")) {
-            return JsonSource.parse(name, InputFiles.read(file));
-        }
-        if (lower.endsWith(".properties")) {
-            return PropertiesSource.parse(
-                    name, refusingEmpty(name, InputFiles.read(file), "a line with only a # comment"));
-        }
-        if (lower.endsWith(".yaml") || lower.endsWith(".yml")) {
-            return YamlSource.parse(name, refusingEmpty(name, InputFiles.read(file), "{}"));
-        }
-        if (lower.endsWith(".snapshot")) {
+        if (source.toLowerCase(Locale.ROOT).endsWith(".snapshot")) {
             throw ShellFailure.usage(
-                    name
+                    file
                             + " is a backup: restore it with 'snapshot restore', or turn it into a source with 'export --from'");
         }
-        throw ShellFailure.usage(name + ": a source must be a directory, or a .yaml, .yml, .json or .properties file");
+        return layerOfText(below, file, InputFiles.read(file), selection, opened);
+    }
+
+    private DesiredTree layerOfText(DesiredTree below, Path file, String text, Selection selection, List<Path> opened) {
+        String name = file.toString().equals("-") ? "standard input" : file.toString();
+        SourceFormat format = selection.format().orElseGet(() -> formatOf(file.toString(), text));
+        if (format != SourceFormat.YAML && !selection.documents().isEmpty()) {
+            throw ShellFailure.usage(name + ": only YAML has documents; leave out --document");
+        }
+        Export.refuseIncomplete(name, text);
+        List<SourceNode> documents = switch (format) {
+            case YAML -> YamlSource.parse(name, refusingEmpty(name, text, "{}"), selection.documents());
+            case JSON, ZK_SHELL -> List.of(JsonSource.parse(name, text));
+            case PROPERTIES ->
+                List.of(PropertiesSource.parse(name, refusingEmpty(name, text, "a line with only a # comment")));
+            case ZKUI -> List.of(ZkuiSource.parse(name, refusingEmpty(name, text, "a line with only a # comment")));
+        };
+        DesiredTree tree = below;
+        for (SourceNode root : documents) {
+            SourceNode base = root.children().get("$base");
+            if (base != null) {
+                tree = layer(tree, file.resolveSibling(base.text()).toString(), Selection.USUAL, opened);
+            }
+            boolean isOfZkShell = format == SourceFormat.ZK_SHELL || ZkShellSource.isOne(root);
+            boolean isSubstituting =
+                    substitution != Substitution.NOWHERE && format != SourceFormat.ZKUI && !isOfZkShell;
+            if (substitution == Substitution.NOWHERE && root.children().containsKey("$exact") && text.contains("$${")) {
+                throw ShellFailure.usage(name + " is an export, in which $${ stands for ${; leave out --literal");
+            }
+            tree = DesiredTree.over(
+                    tree,
+                    isOfZkShell ? ZkShellSource.convert(root) : root,
+                    new DesiredTree.Reading(
+                            environment, isSubstituting, file.toAbsolutePath().getParent()));
+        }
+        return tree;
+    }
+
+    private static SourceFormat formatOf(String name, String text) {
+        if (text.startsWith(ZkuiSource.HEADER)) {
+            return SourceFormat.ZKUI;
+        }
+        return SourceFormat.named(
+                        name.equals("-")
+                                ? "yaml"
+                                : name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT))
+                .orElseThrow(
+                        () -> ShellFailure.usage(
+                                name
+                                        + ": a source must be a directory, or a .yaml, .yml, .json or .properties file; otherwise name its --format"));
     }
 
     /** A failed export or pipe leaves an empty text, and with {@code --prune} that would delete every znode. */

@@ -35,6 +35,7 @@ record Undo(PlanStep.Kind kind, String path, State before, String afterDigest, S
             case DELETE -> make(nowOrNull, isForced);
             case SET -> resetData(nowOrNull, isForced);
             case SET_ACL -> resetAcl(nowOrNull, isForced);
+            case SET_SEQUENCE -> Optional.empty();
         };
     }
 
@@ -48,7 +49,8 @@ record Undo(PlanStep.Kind kind, String path, State before, String afterDigest, S
 
     private Optional<PlanStep> make(FetchedZnode now, boolean isForced) {
         if (now == null) {
-            return Optional.of(new PlanStep(PlanStep.Kind.CREATE, path, State.ABSENT, before, isSecret));
+            return Optional.of(
+                    new PlanStep(PlanStep.Kind.CREATE, path, State.ABSENT, before.withSequence(0), isSecret));
         }
         boolean isAsBefore = now.content().equals(before.content());
         refuseUnless(isForced || isAsBefore);

@@ -41,6 +41,11 @@ final class YamlSource {
      * @param file the name of the file, for messages
      */
     static SourceNode parse(String file, String text) {
+        return parse(file, text, List.of()).get(0);
+    }
+
+    /** Parses the documents with these numbers, counted from 1, or without numbers the only one. */
+    static List<SourceNode> parse(String file, String text, List<Integer> numbers) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(CODE_POINTS_MAX);
         options.setMaxAliasesForCollections(NODES_MAX);
@@ -50,8 +55,11 @@ final class YamlSource {
         YamlCharacters characters = new YamlCharacters(text);
         try {
             Composer composer = new Composer(new ParserImpl(characters, options), new Resolver(), options);
-            Node root = composer.getSingleNode();
-            return root == null ? SourceNode.parent(file) : new YamlSource(file).convert(root);
+            List<Node> documents = new ArrayList<>();
+            while (composer.checkNode()) {
+                documents.add(composer.getNode());
+            }
+            return new YamlSource(file).select(documents, numbers);
         } catch (MarkedYAMLException e) {
             throw mistake.explain(e);
         } catch (YAMLException e) {
@@ -60,6 +68,26 @@ final class YamlSource {
             boolean isTooDeep = e.getMessage().startsWith("Nesting Depth");
             throw isTooDeep ? SourceNode.tooDeep(where) : SourceNode.failure(where, "not YAML: " + e.getMessage());
         }
+    }
+
+    private List<SourceNode> select(List<Node> documents, List<Integer> numbers) {
+        if (numbers.isEmpty()) {
+            if (documents.size() > 1) {
+                throw SourceNode.failure(
+                        where(file, documents.get(1).getStartMark()),
+                        "the file has " + documents.size()
+                                + " YAML documents, separated by ---; select some with --document NUMBER, or store the file in one znode with 'put PATH @FILE' or by applying its directory");
+            }
+            return List.of(documents.isEmpty() ? SourceNode.parent(file) : convert(documents.get(0)));
+        }
+        List<SourceNode> selected = new ArrayList<>();
+        for (int number : numbers) {
+            if (number < 1 || number > documents.size()) {
+                throw SourceNode.failure(file, "there is no document " + number + "; the file has " + documents.size());
+            }
+            selected.add(convert(documents.get(number - 1)));
+        }
+        return selected;
     }
 
     private SourceNode convert(Node node) {

@@ -6,6 +6,9 @@ import java.util.List;
 
 /** Writes YAML. Texts with several lines remain as such, so that version control shows changes line by line. */
 final class YamlText {
+    /** YAML finds the colon only within 1024 characters, so a longer key needs a question mark before it. */
+    private static final int SIMPLE_KEY_CHARS_MAX = 1000;
+
     private final StringBuilder out = new StringBuilder("$exact: true\n");
 
     private YamlText() {}
@@ -20,12 +23,13 @@ final class YamlText {
     private void children(List<Export.Node> children, String margin) {
         for (Export.Node child : children) {
             String key = Export.key(child.name());
+            String written = Export.isPlain(key) ? key : Json.string(key).toString();
             out.append(margin)
-                    .append(Export.isPlain(key) ? key : Json.string(key))
+                    .append(written.length() > SIMPLE_KEY_CHARS_MAX ? "? " + written + "\n" + margin : written)
                     .append(":");
             Content content = child.znode().content();
             boolean isText = content.isNull() || content.printable().isPresent();
-            if (child.children().isEmpty() && child.isOpen() && isText) {
+            if (child.isOnlyData() && isText) {
                 value(content, margin);
             } else {
                 out.append("\n");
@@ -36,9 +40,12 @@ final class YamlText {
     }
 
     private void directives(Export.Node node, String margin) {
-        if (!node.isOpen()) {
-            out.append(margin).append("$acl: ").append(Json.string(node.acl())).append("\n");
-        }
+        node.withEscapedAcl()
+                .forEach((name, value) -> out.append(margin)
+                        .append(name)
+                        .append(": ")
+                        .append(value)
+                        .append("\n"));
         Content content = node.znode().content();
         if (content.isNull()) {
             return;

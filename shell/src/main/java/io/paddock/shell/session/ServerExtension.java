@@ -2,11 +2,13 @@ package io.paddock.shell.session;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -27,6 +29,8 @@ public final class ServerExtension {
     /** With this version, the server deletes the subtree even if old data has a znode at the path of the request. */
     private static final int ALWAYS_THE_TREE = Integer.MAX_VALUE;
 
+    private static final String KINDS = "znode.kinds";
+    private static final int KINDS_REQUEST_CHARS = 16_000;
     private static final String CHANGES = "changes";
     /** Longer names are rare. */
     private static final int NAME_BYTES = 256;
@@ -144,6 +148,35 @@ public final class ServerExtension {
             names.addAll(page);
         } while (!page.isEmpty());
         return names;
+    }
+
+    /** Returns the server's word for the kind of each znode, by path. Empty if the server does not offer that. */
+    public static Map<String, String> kinds(ZooKeeper client, List<String> paths)
+            throws KeeperException, InterruptedException {
+        Optional<ServerExtension> extension = of(client, KINDS);
+        return extension.isPresent() ? extension.get().kinds(paths) : Map.of();
+    }
+
+    private Map<String, String> kinds(List<String> paths) throws KeeperException, InterruptedException {
+        int pathsMax = Integer.parseInt(features.get(KINDS));
+        String chroot = client.serverPath("/");
+        Map<String, String> kinds = new LinkedHashMap<>();
+        int end = 0;
+        while (end < paths.size()) {
+            int begin = end;
+            StringJoiner request = new StringJoiner("/", FEATURES + "/kinds", "");
+            while (end < paths.size() && end - begin < pathsMax && request.length() < KINDS_REQUEST_CHARS) {
+                String path = paths.get(end++);
+                request.add(chroot.equals("/") ? path : client.serverPath(path));
+            }
+            List<String> lines = new String(read(request.toString(), paths.get(begin)), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            for (int at = begin; at < end; at++) {
+                kinds.put(paths.get(at), lines.get(at - begin));
+            }
+        }
+        return kinds;
     }
 
     /** Returns the zxid of the last change that the server has applied, if it records changes. */

@@ -1,7 +1,9 @@
 package io.paddock.shell.tree;
 
 import java.io.Serial;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.apache.zookeeper.KeeperException;
@@ -40,15 +42,21 @@ public final class Batches {
     private Batches() {}
 
     /**
-     * One operation.
+     * Operations on one znode that stay in one transaction.
      *
-     * @param op the operation
+     * @param ops the operations
      * @param path its znode
-     * @param bytes how much data it carries
+     * @param bytes how much data and ACL they carry
      */
-    public record Step(Op op, String path, int bytes) {
-        int size() {
-            return bytes + 2 * path.length() + OVERHEAD_BYTES;
+    public record Step(List<Op> ops, String path, int bytes) {
+        /** Creates a step with one operation. */
+        public Step(Op op, String path, int bytes) {
+            this(List.of(op), path, bytes);
+        }
+
+        /** Returns an upper bound for its length in a request. */
+        public int size() {
+            return bytes + ops.size() * (2 * path.getBytes(StandardCharsets.UTF_8).length + OVERHEAD_BYTES);
         }
     }
 
@@ -89,15 +97,19 @@ public final class Batches {
         List<List<Step>> parts = new ArrayList<>();
         List<Step> part = new ArrayList<>();
         int size = 0;
+        int operations = 0;
         for (Step step : steps) {
-            boolean isFull = size + step.size() > limit.bytesMax() || part.size() == limit.operationsMax();
+            boolean isFull = size + step.size() > limit.bytesMax()
+                    || operations + step.ops().size() > limit.operationsMax();
             if (isFull && !part.isEmpty()) {
                 parts.add(part);
                 part = new ArrayList<>();
                 size = 0;
+                operations = 0;
             }
             part.add(step);
             size += step.size();
+            operations += step.ops().size();
         }
         if (!part.isEmpty()) {
             parts.add(part);
@@ -111,7 +123,8 @@ public final class Batches {
         int done = 0;
         for (List<Step> part : cut(steps, limit)) {
             try {
-                zooKeeper.multi(part.stream().map(Step::op).toList());
+                zooKeeper.multi(
+                        part.stream().flatMap(step -> step.ops().stream()).toList());
             } catch (KeeperException e) {
                 throw refusal(part, done, e);
             }
@@ -125,12 +138,15 @@ public final class Batches {
         if (results == null) {
             throw reason;
         }
-        for (int at = 0; at < Math.min(part.size(), results.size()); at++) {
+        List<Step> byOperation = part.stream()
+                .flatMap(step -> Collections.nCopies(step.ops().size(), step).stream())
+                .toList();
+        for (int at = 0; at < Math.min(byOperation.size(), results.size()); at++) {
             if (results.get(at) instanceof OpResult.ErrorResult error) {
                 KeeperException.Code code = KeeperException.Code.get(error.getErr());
                 boolean isCause = code != KeeperException.Code.OK && code != KeeperException.Code.RUNTIMEINCONSISTENCY;
                 if (isCause) {
-                    Step step = part.get(at);
+                    Step step = byOperation.get(at);
                     return new Refused(step, doneBefore, KeeperException.create(code, step.path()));
                 }
             }

@@ -1,10 +1,14 @@
 package io.paddock.shell.tree;
 
+import io.paddock.shell.session.ServerExtension;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +36,7 @@ public final class SubtreeReader {
         STAT,
         /** The stat and the data. */
         DATA,
-        /** The ACL too. */
+        /** The ACL and the kind too. */
         ALL
     }
 
@@ -99,7 +103,26 @@ public final class SubtreeReader {
             }
             level = next;
         }
+        if (detail == Detail.ALL && !found.isEmpty()) {
+            addKinds(found);
+        }
         return found;
+    }
+
+    private void addKinds(NavigableMap<String, FetchedZnode> found) throws KeeperException, InterruptedException {
+        Map<String, String> kinds = ServerExtension.kinds(zooKeeper, List.copyOf(found.keySet()));
+        Set<String> gone = new HashSet<>();
+        kinds.forEach((path, kind) -> {
+            FetchedZnode znode = found.get(path);
+            found.put(path, new FetchedZnode(path, znode.content(), znode.acl(), znode.stat(), ZnodeKind.parse(kind)));
+            if (kind.equals("missing")) {
+                gone.add(path);
+            }
+        });
+        if (!gone.isEmpty()) {
+            // Otherwise a TTL znode that has just expired would be copied as a persistent one.
+            found.keySet().removeIf(path -> ZnodePaths.innermost(gone, path).isPresent());
+        }
     }
 
     private void readPart(

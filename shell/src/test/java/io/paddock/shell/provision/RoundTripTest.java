@@ -57,7 +57,7 @@ public class RoundTripTest {
             Path directory = Files.createDirectory(folder.resolve("tree" + i));
 
             assertAll("seed " + SEED + ": " + tree.keySet(), () -> {
-                DirectoryExport.write(directory, "/r", tree.values());
+                DirectoryExport.write(directory, "/r", tree.values(), Markers.of(List.of()));
                 SourceNode parsed = DirectorySource.read(directory);
                 assertSame(tree, DesiredTree.over(DesiredTree.empty(), parsed, reading(false)), "");
             });
@@ -83,19 +83,27 @@ public class RoundTripTest {
     private static String name(Random random) {
         return random.nextBoolean()
                 ? oneOf(random, List.of("a", "b", "null", "yes", "1.0", "<<", "$data", "$", "_data", ".hid"))
-                : text(random, 1 + random.nextInt(8), "aZ09 .:=#!%$-_'\"\\{}[],&*?|>@`~+äß漢");
+                : text(random, 1 + random.nextInt(8), "aZ09 .:=#!%$-_'\"\\{}[],&*?|>@`~+äß漢\u00a0\u200b\u2028");
     }
 
     private static Content content(Random random) {
         return switch (random.nextInt(3)) {
-            case 0 -> Content.of(text(random, random.nextInt(25), "ab \t\n\r:#-'\"\\${}|>%äß漢\u0000\u0085\u2028"));
+            case 0 ->
+                Content.of(text(random, random.nextInt(25), "ab \t\n\r:#-'\"\\${}|>%äß漢\u00a0\u0000\u0085\u2028"));
             case 1 -> {
                 byte[] bytes = new byte[random.nextInt(17)];
                 random.nextBytes(bytes);
                 yield Content.ofNullable(bytes);
             }
             default ->
-                oneOf(random, List.of(Content.NULL, Content.of(""), Content.of("${HOME}"), Content.of("𝄞\n\n")));
+                oneOf(
+                        random,
+                        List.of(
+                                Content.NULL,
+                                Content.of(""),
+                                Content.of("${HOME}"),
+                                Content.of("\u00a0a\n\u3000"),
+                                Content.of("𝄞\n\n")));
         };
     }
 

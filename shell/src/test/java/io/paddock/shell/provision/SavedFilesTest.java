@@ -190,7 +190,7 @@ class SavedFilesTest {
 
     private List<String> values(Path file) {
         List<String> values = new ArrayList<>();
-        new SourceReader(Map.of(), () -> new byte[0], false)
+        new SourceReader(Map.of(), () -> new byte[0], SourceReader.Substitution.IN_FILES)
                 .read(file.toString(), List.of())
                 .znodes()
                 .forEach((path, one) ->

@@ -1,0 +1,39 @@
+package io.paddock.shell.provision;
+
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.tree.FetchedZnode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * What a copy takes from a subtree that was read, and what it cannot take.
+ *
+ * @param znodes those without a session, parents first
+ * @param remarks tell the user what the copy lacks
+ */
+public record Original(List<FetchedZnode> znodes, List<String> remarks) {
+    static final String KINDS_HIDDEN = "the server does not show which znodes are containers or have a TTL";
+
+    /** Fails if nothing remains to be copied. */
+    public static Original of(Collection<FetchedZnode> read) {
+        List<FetchedZnode> lasting =
+                read.stream().filter(znode -> !znode.isEphemeral()).toList();
+        if (lasting.isEmpty()) {
+            throw ShellFailure.refused(read.iterator().next().path() + " is ephemeral: it belongs to a session");
+        }
+        List<String> remarks = new ArrayList<>();
+        if (lasting.size() < read.size()) {
+            remarks.add((read.size() - lasting.size()) + " ephemeral znodes are left out");
+        }
+        if (lasting.stream().anyMatch(znode -> !znode.kind().isKnown())) {
+            remarks.add("Note: " + KINDS_HIDDEN + "; all copies are persistent");
+        }
+        return new Original(lasting, remarks);
+    }
+
+    /** Returns the same with open ACLs. */
+    public Original opened() {
+        return new Original(znodes.stream().map(FetchedZnode::opened).toList(), remarks);
+    }
+}

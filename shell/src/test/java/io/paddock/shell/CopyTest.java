@@ -1,0 +1,235 @@
+package io.paddock.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.shell.outcome.ExitStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Copies, plans and secrets, as far as they are the same on Paddock and on ZooKeeper. */
+@OnAServer
+class CopyTest {
+    private static final String QUEUE = "create /q;" + " create -s /q/n-;".repeat(5)
+            + " delete /q/n-0000000000; delete /q/n-0000000001; delete /q/n-0000000004";
+    private static final String YES = " --yes --no-backup";
+    private static final String SECRET = "db: {%s: 'auth::cdrwa', password: {$secret: 'env:SECRET'}}";
+
+    private String servers = "";
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void takeAnEmptyTree(ServerUnderTest.Server server) throws Exception {
+        servers = server.addressOfEmptyTree();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cp -r /q /to", "mv /q /to", "create /to; cp -r -f /q /to", "mirror /q /to" + YES})
+    void aCopiedQueueContinuesItsNumbers(String copy) {
+        assertThat(stranger(0, QUEUE + "; " + copy + "; create -s /to/n-")).contains("Created /to/n-0000000005");
+    }
+
+    @Test
+    void aPlanShowsTheNumberOfAnExistingQueueUntilItIsReached() throws IOException {
+        String file = source("q: {$sequence: 730}");
+
+        assertThat(stranger(2, QUEUE + "; plan " + file)).contains("~ /q sequence 5 -> 730");
+        assertThat(stranger(0, "apply " + file + YES + "; plan " + file + "; create -s /q/n-"))
+                .contains("n-0000000730");
+    }
+
+    @Test
+    void anExportHasTheKindsOrSaysThatTheServerHidesThem(ServerUnderTest.Server server) throws IOException {
+        boolean isPaddock = new ShellUnderTest(Map.of())
+                        .run("-s", server.address(), "get", "/zookeeper/paddock")
+                        .code()
+                == 0;
+        assertThat(stranger(0, "apply " + source("c: {$container: true}\nt: {$ttl: 900000}") + YES))
+                .contains("+ /c null container", "+ /t null ttl 900000")
+                .doesNotContain("Warning");
+
+        assertThat(stranger(0, "export /"))
+                .contains(
+                        isPaddock ? List.of("$container: true", "$ttl: 900000") : List.of("all copies are persistent"));
+    }
+
+    @Test
+    void aReadOnlyParentGetsItsChildrenWithoutALogin() throws IOException {
+        String file = source("$subtreeAcl: world:anyone:r\na: {b: x}");
+
+        stranger(0, "apply " + file + " --root /new/app" + YES + "; cp -r /new/app /copy; diff /copy @" + file);
+
+        stranger(4, "create /copy/a/c");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "create /p x world:anyone:r | /p/missing/app | a: 1 | No permission to create /p/missing",
+                "create /p x ip:192.0.2.1:cdrwa | /p/app | a: 1 | No permission to create /p/app",
+                "create /p x world:anyone:rw | /p | $data: y | No permission to create /p/.provisioned",
+                "create /p x world:anyone:r,ip:192.0.2.1:w | / | p: y | No permission to set /p",
+                "create /p x world:anyone:r | / | p: {$acl: 'world:anyone:rw'} | No permission to set acl /p",
+                "create /p x world:anyone:rc | / | p: {$sequence: 3} | No permission to set sequence /p",
+                "create -e /p | /p/app | a: 1 | Ephemerals cannot have children",
+                "create /p | /p | a: {$acl: 'nonsense:x:r'} | Acl is not valid",
+                "create /p | /p | $acl: 'ip:nonsense:r' | Acl is not valid"
+            })
+    void aPlanFailsIfTheApplyWould(String before, String root, String yaml, String message) throws IOException {
+        ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", servers));
+
+        ExitStatus status = shell.run("-c", before + "; plan " + source(yaml) + " --root " + root);
+
+        assertThat(shell.transcript().text()).contains(message);
+        assertThat(status.code()).isNotIn(0, 2);
+    }
+
+    @Test
+    void anAddressInAnAclCountsAsTheServerDecides() throws IOException {
+        String acl = "$subtreeAcl: 'ip:127.0.0.1:cdrwa'\n";
+        stranger(0, "apply " + source(acl + "a: {b: 1, c: 1}") + " --root /app" + YES);
+
+        assertThat(stranger(
+                        0, "apply " + source(acl + "a: {b: 2, d: 1}") + " --root /app --prune" + YES + "; ls /app/a"))
+                .contains("[b, d]");
+    }
+
+    @Test
+    void anAclIsWrittenBeforeTheDataThatNeedsIt() throws IOException {
+        ann(0, "create /a old auth::ra");
+
+        assertThat(ann(
+                        0,
+                        "apply " + source("a: {$acl: 'auth::rwa', $data: fresh, b: 1}") + YES + "; get /a; getAcl /a"))
+                .contains("fresh", ": rwa")
+                .doesNotContain(": c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, create -e /a/b/e", "4, setAcl /a/b world:anyone:r"})
+    void aMoveThatCannotDeleteTheOriginalChangesNothing(int status, String obstacle, ServerUnderTest.Server server)
+            throws Exception {
+        String other = server.addressOfEmptyTree();
+
+        stranger(status, "create -p /a/b/c; " + obstacle + "; mv /a " + other + "/to");
+
+        stranger(0, "stat /a/b/c");
+        servers = other;
+        stranger(1, "stat /to");
+    }
+
+    @Test
+    void aMoveDoesNotDeleteItsOwnCopy() {
+        assertThat(stranger(1, "create -p /a/b/b; mv -f /a/b /a")).contains("would replace the original");
+    }
+
+    @Test
+    void aForcedCopyClosesOpenZnodesAndOpensNoClosedOnes() {
+        ann(0, "create /closed x auth::cdrwa; create /open y; create /target");
+
+        assertThat(ann(0, "cp -f /closed /target; cp -f /open /target"))
+                .contains("/target exists and keeps its own ACL");
+        stranger(4, "get /target");
+    }
+
+    @Test
+    void aDryRunOfARollbackNoticesNewChildren() throws IOException {
+        Path backup = directory.resolve("backup.json");
+        stranger(0, "apply " + source("a: 1") + " --yes --backup " + backup + "; create /a/later");
+
+        assertThat(stranger(1, "rollback --dry-run " + backup))
+                .contains("/a has children that the plan does not delete");
+    }
+
+    @Test
+    void anOpenSecretCausesAWarningOrOnRequestAnError() throws IOException {
+        String file = source(SECRET.formatted("$acl"));
+        String warning = "the secret /db/password is readable without a login";
+
+        assertThat(ann(1, "apply " + file + " --strict-secrets" + YES)).contains(warning);
+        assertThat(ann(2, "plan " + file)).contains(warning, "+ /db ");
+        assertThat(ann(0, "apply " + file + YES)).contains(warning);
+        assertThat(ann(0, "plan " + file)).contains(warning, "Nothing to do");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$acl", "$subtreeAcl"})
+    void aSubtreeAclProtectsTheSecretAndTheRecord(String earlier) throws IOException {
+        ann(0, "apply " + source(SECRET.formatted(earlier)) + YES);
+
+        ann(0, "apply " + source(SECRET.formatted("$subtreeAcl")) + " --strict-secrets" + YES);
+
+        stranger(4, "get /db/password");
+        stranger(4, "set /db/password x");
+        stranger(4, "get /.provisioned");
+    }
+
+    @Test
+    void aSecretStaysOneInAnExport() throws IOException {
+        Path file = directory.resolve("export.json");
+        ann(0, "apply " + source(SECRET.formatted("$subtreeAcl")) + YES);
+
+        assertThat(ann(1, "export --open /db")).contains("--with-secrets").doesNotContain("hunter2");
+        assertThat(ann(2, "export --open --with-secrets /db " + file + "; plan " + file + " --root /to"))
+                .contains("the export contains the secret /db/password", "the secret /to/password is readable")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void theRecordMovesOutOfTheSubtreeAndARollbackFindsIt() throws IOException {
+        Path backup = directory.resolve("backup.json");
+        String record = " --record /records/solr";
+        stranger(0, "apply " + source("a: 1") + " --root /configs" + YES);
+
+        assertThat(stranger(
+                        0,
+                        "apply " + source("b: 1") + " --root /configs --prune --yes --backup " + backup + record
+                                + "; ls /configs"))
+                .contains("[b]");
+        assertThat(stranger(0, "rollback " + backup + YES + "; ls /configs")).contains("[a]");
+        assertThat(stranger(1, "plan " + source("c: 1") + " --root /configs --source other" + record))
+                .contains("owned by the source 'c.yaml'");
+        assertThat(stranger(1, "plan " + source("c: 1") + " --root /other" + record))
+                .contains("is the record of /configs");
+    }
+
+    @Test
+    void theDocumentsOfASpringFileAreSelectedAndStoredLiterally() throws IOException {
+        String file = source("id: ${spring.application.name}\nport: 1\n---\nport: 2\n---\nport: 3\n");
+
+        assertThat(stranger(1, "plan " + file)).contains("3 YAML documents", "--document", "put PATH @FILE");
+        assertThat(stranger(1, "plan --document 1 " + file)).contains("--literal");
+        assertThat(stranger(2, "plan --document 1 --document 3 --literal " + file))
+                .contains("+ /id \"${spring.application.name}\"", "+ /port \"3\"");
+    }
+
+    private String source(String yaml) throws IOException {
+        return Files.writeString(directory.resolve("c.yaml"), yaml).toString();
+    }
+
+    private String stranger(int status, String commands) {
+        return run(Map.of(), status, commands);
+    }
+
+    private String ann(int status, String commands) {
+        return run(Map.of("PADDOCK_AUTH", "digest:ann:pw", "SECRET", "hunter2"), status, commands);
+    }
+
+    private String run(Map<String, String> environment, int status, String commands) {
+        ShellUnderTest shell = new ShellUnderTest(environment);
+        int code = shell.run("-s", servers, "-c", commands).code();
+        assertThat(code).as("%s: %s", commands, shell.transcript().text()).isEqualTo(status);
+        return shell.transcript().text();
+    }
+}

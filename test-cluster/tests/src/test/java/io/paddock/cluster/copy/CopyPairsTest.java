@@ -1,0 +1,174 @@
+package io.paddock.cluster.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.copy.AwkwardTrees.Kept;
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.shell.command.CommandTable;
+import io.paddock.shell.provision.Export;
+import io.paddock.shell.provision.SourceFormat;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Every way to copy a subtree keeps what {@code docs/copies.md} lists, whichever tool wrote the znodes or the file.
+ * {@code -Dpaddock.copy.trees=N} tries more trees.
+ */
+final class CopyPairsTest {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
+    private static final String SUPER = "super:secret";
+    private static final List<CopyRows> ROWS = new ArrayList<>();
+
+    @TempDir
+    private static Path directory;
+
+    private static LocalEnsemble ensemble;
+    private static OfficialClient client;
+    private static ShellRows shell;
+
+    /** A copier, or an exporter followed by an importer. */
+    private record Route(String reader, String format, String writer, CopyRows.Transfer<String, String> transfer) {}
+
+    @BeforeAll
+    static void start() throws Exception {
+        ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .withConfig("extendedTypesEnabled", "true")
+                .withConfig(
+                        "DigestAuthenticationProvider.superDigest",
+                        DigestAuthenticationProvider.generateDigest(SUPER)));
+        client = OfficialClient.connect(ensemble.connectString(), 30_000);
+        client.zookeeper().addAuthInfo("digest", SUPER.getBytes(StandardCharsets.UTF_8));
+        shell = new ShellRows(ensemble.connectString(), SUPER, directory);
+        ROWS.add(shell.rows());
+    }
+
+    @AfterAll
+    static void stop() {
+        Optional.ofNullable(client).ifPresent(OfficialClient::close);
+        Optional.ofNullable(ensemble).ifPresent(LocalEnsemble::close);
+    }
+
+    static LongStream seeds() {
+        return LongStream.range(0, Long.getLong("paddock.copy.trees", 1)).map(index -> SEED + index);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void everyToolCopiesWhatEveryToolHasWritten(long seed) throws Exception {
+        NavigableMap<String, Kept> tree = AwkwardTrees.generate(seed);
+        String original = "/original" + seed;
+        String copies = "/copies" + seed;
+        AwkwardTrees.plant(client.zookeeper(), original, tree);
+        client.zookeeper().create(copies, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        List<Route> routes = routes();
+        Collections.shuffle(routes, new Random(seed));
+
+        // One result of each writing tool goes below one parent, so that each reading tool needs one run for all.
+        Set<String> writers = new HashSet<>();
+        for (Route route : routes) {
+            assertCopies(
+                    route, tree, original, copies + (writers.add(route.writer()) ? "/" : "-") + routes.indexOf(route));
+        }
+        Map<String, Kept> written = AwkwardTrees.read(client.zookeeper(), copies);
+        Set<String> readers = new HashSet<>();
+        for (Route route : routes) {
+            if (readers.add(route.reader())) {
+                assertCopies(route, written, copies, copies + "-again" + readers.size());
+            }
+        }
+
+        assertThat(AwkwardTrees.read(client.zookeeper(), original)).isEqualTo(tree);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anExportOfAnotherProgramIsAppliedWithAllThatItHolds(ForeignFormat format) throws Exception {
+        Map<String, Kept> held = format.held(AwkwardTrees.generate(SEED));
+        Path file = directory.resolve(format == ForeignFormat.ZKUI ? "zkui.txt" : "zk-shell.json");
+
+        shell.apply(Files.writeString(file, format.file(held)), "/" + format.word());
+
+        Map<String, Kept> copy = AwkwardTrees.read(client.zookeeper(), "/" + format.word());
+        assertThat(copy.get("/queue1").sequence()).isEqualTo(5);
+        copy.replaceAll((path, znode) -> znode.withSequence(0));
+        assertThat(AwkwardTrees.differences(held, copy)).as("seed " + SEED).isEmpty();
+    }
+
+    @Test
+    void everyCommandAndFormatOfTheShellHasItsRow() {
+        Set<String> commands = new TreeSet<>(ShellRows.OTHER_COMMANDS);
+        routes().forEach(route -> commands.addAll(List.of(route.reader(), route.writer())));
+        List<String> written =
+                shell.rows().exporters().stream().map(CopyRows.Exporter::format).toList();
+        List<String> read = Stream.concat(
+                        shell.rows().importers().stream().map(CopyRows.Importer::format),
+                        Stream.of(ForeignFormat.values()).map(ForeignFormat::word))
+                .toList();
+
+        assertThat(commands).containsAll(CommandTable.names());
+        assertThat(Export.Format.values())
+                .allMatch(format -> written.contains(format.name().toLowerCase(Locale.ROOT)));
+        assertThat(SourceFormat.values()).allMatch(format -> read.contains(format.word()));
+    }
+
+    private static void assertCopies(Route route, Map<String, Kept> expected, String from, String to) throws Exception {
+        route.transfer().run(from, to);
+        assertThat(AwkwardTrees.differences(expected, AwkwardTrees.read(client.zookeeper(), to)))
+                .as("%s, %s, %s, from %s", route.reader(), route.format(), route.writer(), from)
+                .isEmpty();
+    }
+
+    private static List<Route> routes() {
+        List<Route> routes = new ArrayList<>();
+        for (CopyRows rows : ROWS) {
+            rows.copiers()
+                    .forEach(copier ->
+                            routes.add(new Route(copier.tool(), "no file", copier.tool(), copier.transfer())));
+            for (CopyRows.Exporter exporter : rows.exporters()) {
+                List<Route> pairs = ROWS.stream()
+                        .flatMap(other -> other.importers().stream())
+                        .filter(importer -> importer.format().equals(exporter.format()))
+                        .map(importer -> through(exporter, importer))
+                        .toList();
+                assertThat(pairs).as("importers of " + exporter.format()).isNotEmpty();
+                routes.addAll(pairs);
+            }
+        }
+        return routes;
+    }
+
+    private static Route through(CopyRows.Exporter exporter, CopyRows.Importer importer) {
+        return new Route(exporter.tool(), exporter.format(), importer.tool(), (from, to) -> {
+            Path file = Files.createTempDirectory(directory, "route").resolve("tree." + exporter.format());
+            exporter.transfer().run(from, file);
+            importer.transfer().run(file, to);
+        });
+    }
+}

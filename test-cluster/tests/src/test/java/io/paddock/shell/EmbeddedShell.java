@@ -1,0 +1,26 @@
+package io.paddock.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** Runs commands of the shell in this process, for tests with too many of them to start a JVM for each. */
+public record EmbeddedShell(String servers, String digestLogin) {
+    /** Runs a command, which must succeed, and returns everything that it prints. */
+    public String run(String... words) {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        Map<String, String> environment = Map.of("PADDOCK_SERVERS", servers, "PADDOCK_AUTH", "digest:" + digestLogin);
+        int status = new Shell(environment, InputStream.nullInputStream(), out, out)
+                .run(words)
+                .code();
+        String text = printed.toString(StandardCharsets.UTF_8);
+        assertThat(status).as("%s: %s", List.of(words), text).isZero();
+        return text;
+    }
+}
