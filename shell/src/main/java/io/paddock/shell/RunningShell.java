@@ -114,6 +114,11 @@ final class RunningShell implements CommandHost {
     }
 
     @Override
+    public Class<?> watchdogMain() {
+        return WatchdogMain.class;
+    }
+
+    @Override
     public String completionScript(String shell) {
         return CompletionScript.of(shell);
     }

@@ -161,6 +161,17 @@ class InteractiveTest {
     }
 
     @Test
+    void aProgramUnderALockCanUseTheTerminal() throws Exception {
+        try (TerminalSession session = start(Map.of())) {
+            session.type("lock /lock -- sh -c 'echo begun; read word </dev/tty; echo got-$word'\r");
+            session.awaitOutput("begun\r\n");
+            session.type("this\r");
+            session.awaitOutput("got-this");
+            session.awaitOutput("(CONNECTED) 1] ");
+        }
+    }
+
+    @Test
     void ctrlCInTheEditorReachesOnlyTheEditor(ServerUnderTest.Server server) throws Exception {
         create(server, "/text");
         // The signal ends a read, with which this editor begins again.

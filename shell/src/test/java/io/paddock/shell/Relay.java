@@ -1,20 +1,26 @@
 package io.paddock.shell;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.zookeeper.ZooDefs.OpCode;
 
 /** A port that forwards to a server unless it is cut. To a client, the cut looks like a lost network. */
 final class Relay implements AutoCloseable {
+    private static final int FRAME_BYTES_MAX = 16 << 20;
+
     private final int ownPort;
     private final String host;
     private final int port;
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private volatile ServerSocket listening;
     private volatile Thread accepting;
+    private volatile boolean isWithoutQuorum;
 
     Relay(String address) throws IOException {
         int colon = address.indexOf(':');
@@ -29,12 +35,22 @@ final class Relay implements AutoCloseable {
         return "127.0.0.1:" + ownPort;
     }
 
+    /** Returns the number of open connections. */
+    long connections() {
+        return open.stream().filter(socket -> !socket.isClosed()).count() / 2;
+    }
+
     /** Closes what is open and takes nothing more. */
     void cut() throws IOException {
         listening.close();
         for (Socket socket : open) {
             socket.close();
         }
+    }
+
+    /** From now on, acts as a server that is cut off from its leader: it answers pings and reads, but no transaction. */
+    void loseQuorum() {
+        isWithoutQuorum = true;
     }
 
     /** Passes on again, at the same port. */
@@ -63,13 +79,43 @@ final class Relay implements AutoCloseable {
                         near.close();
                         far.close();
                     }
-                    start("relay-in", () -> pass(near, far));
+                    start("relay-in", () -> passRequests(near, far));
                     start("relay-out", () -> pass(far, near));
                 }
             } catch (IOException cut) {
                 // The end of this relay.
             }
         });
+    }
+
+    private void passRequests(Socket from, Socket to) {
+        try (from;
+                to) {
+            DataInputStream in = new DataInputStream(from.getInputStream());
+            boolean isBlocked = false;
+            for (boolean isHandshake = true; ; isHandshake = false) {
+                int length = in.readInt();
+                if (length < 0 || length > FRAME_BYTES_MAX) {
+                    // A four-letter command, or TLS.
+                    to.getOutputStream()
+                            .write(ByteBuffer.allocate(Integer.BYTES)
+                                    .putInt(length)
+                                    .array());
+                    pass(from, to);
+                    return;
+                }
+                ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + length).putInt(length);
+                in.readFully(frame.array(), Integer.BYTES, length);
+                int type = isHandshake ? OpCode.createSession : frame.getInt(2 * Integer.BYTES);
+                // Replies keep their order, so later requests wait too.
+                isBlocked |= isWithoutQuorum && type == OpCode.multi;
+                if (!isBlocked || type == OpCode.ping) {
+                    to.getOutputStream().write(frame.array());
+                }
+            }
+        } catch (IOException cut) {
+            // The end of this connection.
+        }
     }
 
     private static void pass(Socket from, Socket to) {

@@ -39,6 +39,9 @@ public interface CommandHost {
     /** Runs a program that has the terminal to itself, including Ctrl-C. Returns its status. */
     int runAtTerminal(List<String> program) throws InterruptedException;
 
+    /** Returns the main class of the process that watches a program under a lock. */
+    Class<?> watchdogMain();
+
     /** Returns the completion script for {@code bash} or {@code zsh}. */
     String completionScript(String shell);
 

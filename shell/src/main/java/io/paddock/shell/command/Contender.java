@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
@@ -28,6 +29,7 @@ import org.apache.zookeeper.data.Stat;
 final class Contender {
     private static final int NUMBER_LENGTH = 10;
     private static final long LOOK_MS = 1_000;
+    private static final int ATTEMPTS_MAX = 10;
 
     private final OtherSession session;
     private final String queue;
@@ -41,21 +43,25 @@ final class Contender {
         this.label = label.clone();
     }
 
-    /** Joins the queue. */
-    void enter() throws KeeperException, InterruptedException {
-        ZooKeeper zooKeeper = session.zooKeeper();
-        Parents.create(zooKeeper, queue + "/any", ZooDefs.Ids.OPEN_ACL_UNSAFE);
+    /** Joins the queue, and returns the path of its znode. */
+    String enter() throws KeeperException, InterruptedException {
+        retrying(zooKeeper -> {
+            Parents.create(zooKeeper, ZnodePaths.child(queue, "any"), ZooDefs.Ids.OPEN_ACL_UNSAFE);
+            return queue;
+        });
         try {
-            create(zooKeeper);
+            return create(session.zooKeeper());
         } catch (KeeperException.ConnectionLossException answerLost) {
-            if (mine().isEmpty()) {
-                create(session.zooKeeper());
-            }
+            return retrying(zooKeeper -> {
+                zooKeeper.sync(queue);
+                Optional<String> created = mine(names());
+                return created.isPresent() ? ZnodePaths.child(queue, created.get()) : create(zooKeeper);
+            });
         }
     }
 
     /**
-     * Waits until it is the first in the queue, and returns whether it is. Fails when the session is lost.
+     * Waits until it is the first in the queue, and returns whether it is. Fails when its znode is gone.
      *
      * @param timeoutMs the maximum wait
      * @param waiting receives the number of contenders before it
@@ -63,9 +69,10 @@ final class Contender {
     boolean awaitFirst(long timeoutMs, IntConsumer waiting) throws KeeperException, InterruptedException {
         long startNanos = System.nanoTime();
         Semaphore changed = new Semaphore(0);
+        Watcher watcher = event -> changed.release();
         while (true) {
             List<String> names = names();
-            int place = names.indexOf(mine().orElseThrow(this::gone));
+            int place = names.indexOf(mine(names).orElseThrow(this::gone));
             if (place == 0) {
                 return true;
             }
@@ -75,47 +82,57 @@ final class Contender {
             }
             waiting.accept(place);
             String before = ZnodePaths.child(queue, names.get(place - 1));
-            if (session.zooKeeper().exists(before, event -> changed.release()) != null) {
-                awaitChange(changed, Math.min(leftMs, LOOK_MS));
+            if (retrying(zooKeeper -> zooKeeper.exists(before, watcher)) != null
+                    && changed.tryAcquire(Math.min(leftMs, LOOK_MS), TimeUnit.MILLISECONDS)) {
+                changed.drainPermits();
             }
         }
     }
 
-    /** Returns the stat of its znode. The czxid increases with each holder. */
-    Stat stat() throws KeeperException, InterruptedException {
-        return Optional.ofNullable(session.zooKeeper().exists(path(), false)).orElseThrow(this::gone);
+    /** Returns the fencing token of its znode: the czxid, which increases with each holder. */
+    long fence(String path) throws KeeperException, InterruptedException {
+        Stat stat = retrying(zooKeeper -> zooKeeper.exists(path, false));
+        return Optional.ofNullable(stat).orElseThrow(this::gone).getCzxid();
     }
 
-    String path() throws KeeperException, InterruptedException {
-        return ZnodePaths.child(queue, mine().orElseThrow(this::gone));
-    }
-
-    private void create(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
-        zooKeeper.create(
+    private String create(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
+        return zooKeeper.create(
                 ZnodePaths.child(queue, prefix), label, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
     }
 
-    private void awaitChange(Semaphore changed, long timeoutMs) throws InterruptedException {
-        if (changed.tryAcquire(timeoutMs, TimeUnit.MILLISECONDS)) {
-            changed.drainPermits();
-        }
-        if (session.isLost()) {
+    private Optional<String> mine(List<String> names) {
+        return names.stream().filter(name -> name.startsWith(prefix)).findFirst();
+    }
+
+    private List<String> names() throws KeeperException, InterruptedException {
+        try {
+            return retrying(zooKeeper -> zooKeeper.getChildren(queue, false)).stream()
+                    .filter(name -> name.length() > NUMBER_LENGTH)
+                    .sorted(Comparator.comparing(name -> name.substring(name.length() - NUMBER_LENGTH)))
+                    .toList();
+        } catch (KeeperException.NoNodeException queueDeleted) {
             throw gone();
         }
     }
 
-    private Optional<String> mine() throws KeeperException, InterruptedException {
-        return names().stream().filter(name -> name.startsWith(prefix)).findFirst();
-    }
-
-    private List<String> names() throws KeeperException, InterruptedException {
-        return session.zooKeeper().getChildren(queue, false).stream()
-                .filter(name -> name.length() > NUMBER_LENGTH)
-                .sorted(Comparator.comparing(name -> name.substring(name.length() - NUMBER_LENGTH)))
-                .toList();
+    /** Keeps the place in the queue through an election. Each attempt waits for a connection, or fails. */
+    private <T> T retrying(Request<T> request) throws KeeperException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return request.send(session.zooKeeper());
+            } catch (KeeperException.ConnectionLossException lost) {
+                if (attempt == ATTEMPTS_MAX) {
+                    throw lost;
+                }
+            }
+        }
     }
 
     private ShellFailure gone() {
-        return ShellFailure.noConnection("The session was lost while waiting at " + queue);
+        return ShellFailure.noConnection("The znode of this shell was deleted while waiting at " + queue);
+    }
+
+    private interface Request<T> {
+        T send(ZooKeeper zooKeeper) throws KeeperException, InterruptedException;
     }
 }

@@ -3,6 +3,9 @@ package io.paddock.shell.command;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.program.ChildProcess;
+import io.paddock.shell.session.Lease;
+import io.paddock.shell.session.LeaseTimes;
 import io.paddock.shell.session.OtherSession;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,17 +16,16 @@ import org.apache.zookeeper.KeeperException;
 /**
  * Runs a program while holding a lock ({@code lock}) or while being the leader ({@code elect}).
  *
- * <p>When the session is lost, the program gets SIGTERM and, after a grace period, SIGKILL, because another client may
- * get the lock then. With {@code elect}, the shell then becomes a candidate again. For a single call, by the thread
- * that runs commands.
+ * <p>The program runs only as long as the {@link Lease} of its znode lasts. With {@code elect}, the shell then becomes a
+ * candidate again. For a single call, by the thread that runs commands.
  */
 final class LockCommand implements ShellCommand {
-    private static final long GRACE_MS = 2_000;
     private static final long RETRY_MS = 1_000;
     private static final String STANDING_AGAIN = "; standing for election again";
 
     private final String name;
     private boolean hasStood;
+    private volatile boolean isShellExiting;
 
     LockCommand(String name) {
         this.name = name;
@@ -38,7 +40,8 @@ final class LockCommand implements ShellCommand {
                                 ? "Runs a program while holding a lock. Exits with its status."
                                 : "Runs a program while this machine is the leader. Exits with its status.")
                 .value("ms", "give up after this time, and exit with status 1", "--timeout")
-                .value("ms", "how long the program may take to stop when the session is lost", "--grace")
+                .value("ms", "the time between SIGTERM and SIGKILL (default: up to 2000)", "--grace")
+                .flag("when the program exits, let its children run on without the lock", "--leave-children")
                 .argument(Syntax.PATH, "the znode under which the contenders queue")
                 .rest("command", "after --, the program and its arguments")
                 .example(
@@ -54,9 +57,17 @@ final class LockCommand implements ShellCommand {
         if (program.isEmpty()) {
             throw call.usage("No program to run: add -- and the program");
         }
-        boolean isOver = false;
-        while (!isOver) {
-            isOver = isLock() ? holdAndRun(call, queue, program) : standAndRun(call, queue, program);
+        while (true) {
+            try {
+                contend(call, queue, program);
+                return;
+            } catch (ShellFailure failure) {
+                standAgainOrFail(call, failure);
+            } catch (KeeperException.ConnectionLossException
+                    | KeeperException.SessionExpiredException
+                    | KeeperException.SessionMovedException e) {
+                standAgainOrFail(call, KeeperFailures.of(e));
+            }
         }
     }
 
@@ -65,65 +76,114 @@ final class LockCommand implements ShellCommand {
     }
 
     /** A candidate tries again until it is stopped, no matter how long the servers do not answer. */
-    private boolean standAndRun(Invocation call, String queue, List<String> program)
-            throws KeeperException, InterruptedException {
-        try {
-            return holdAndRun(call, queue, program);
-        } catch (ShellFailure failure) {
-            if (!hasStood || !failure.status().equals(ExitStatus.NO_CONNECTION)) {
-                throw failure;
-            }
-            call.output().remark(failure.getMessage() + STANDING_AGAIN);
-        } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException e) {
-            if (!hasStood) {
-                throw e;
-            }
-            call.output().remark(KeeperFailures.of(e).getMessage() + STANDING_AGAIN);
+    private void standAgainOrFail(Invocation call, ShellFailure failure) throws InterruptedException {
+        if (isShellExiting) {
+            throw ShellFailure.silent(ExitStatus.INTERRUPTED);
         }
+        if (isLock() || !hasStood || !failure.status().equals(ExitStatus.NO_CONNECTION)) {
+            throw failure;
+        }
+        call.output().remark(failure.getMessage() + STANDING_AGAIN);
         TimeUnit.MILLISECONDS.sleep(RETRY_MS);
-        return false;
     }
 
-    /** Returns false if it has lost the leadership. */
-    private boolean holdAndRun(Invocation call, String queue, List<String> program)
+    private void contend(Invocation call, String queue, List<String> program)
             throws KeeperException, InterruptedException {
         try (OtherSession session = call.session().open(call.session().servers())) {
-            String holder = "pid " + ProcessHandle.current().pid() + " on "
-                    + call.host().environment().getOrDefault("HOSTNAME", "?");
-            Contender contender = new Contender(session, queue, holder.getBytes(StandardCharsets.UTF_8));
-            contender.enter();
-            hasStood = true;
-            long timeoutMs = call.number("--timeout", Long.MAX_VALUE / 1_000_000);
-            boolean isFirst = contender.awaitFirst(
-                    timeoutMs,
-                    before -> call.output().progress("Waiting for " + queue + " (" + before + " ahead in the queue)"));
-            call.output().endProgress();
-            if (!isFirst) {
-                throw ShellFailure.refused("Another client holds " + queue);
+            LeaseTimes times = times(call, session.zooKeeper().getSessionTimeout());
+            String label = "pid " + ProcessHandle.current().pid() + " on "
+                    + LocalNames.host(call.host().environment());
+            Contender contender = new Contender(session, queue, label.getBytes(StandardCharsets.UTF_8));
+            ChildProcess child = new ChildProcess(times.graceMs());
+            Thread hook = releaseOnExit(child, session);
+            try (child) {
+                String path = contender.enter();
+                hasStood = true;
+                try (Lease lease = Lease.start(session, path, times)) {
+                    Map<String, String> variables = Map.of(
+                            "PADDOCK_SERVERS", call.session().servers(),
+                            "PADDOCK_LOCK", path,
+                            "PADDOCK_FENCE", Long.toString(contender.fence(path)));
+                    awaitTurn(call, queue, contender);
+                    child.startWatchdog(call.host().watchdogMain());
+                    if (!lease.awaitFresh()) {
+                        throw lost(lease, queue, "not started");
+                    }
+                    ChildProcess.Orphans orphans =
+                            call.has("--leave-children") ? ChildProcess.Orphans.LEAVE : ChildProcess.Orphans.STOP;
+                    finish(call, queue, lease, child.run(program, variables, lease::stopAtNanos, orphans));
+                }
+            } finally {
+                forget(hook);
             }
-            Map<String, String> variables = Map.of(
-                    "PADDOCK_SERVERS", call.session().servers(),
-                    "PADDOCK_LOCK", contender.path(),
-                    "PADDOCK_FENCE", Long.toString(contender.stat().getCzxid()));
-            ChildProcess child =
-                    ChildProcess.start(program, variables, call.number("--grace", GRACE_MS), session::close);
-            ChildProcess.End end = child.runWhile(() -> !session.isLost());
-            return finish(call, queue, end);
         }
     }
 
-    private boolean finish(Invocation call, String queue, ChildProcess.End end) {
-        if (end.isStopped()) {
-            String message = "The session was lost, so another client may hold " + queue + "; the program was stopped";
-            if (isLock()) {
-                throw ShellFailure.noConnection(message);
-            }
-            call.output().remark(message + STANDING_AGAIN);
-            return false;
+    private LeaseTimes times(Invocation call, int sessionTimeoutMs) {
+        LeaseTimes usual = LeaseTimes.of(sessionTimeoutMs);
+        long graceMs = Math.max(0, call.number("--grace", usual.graceMs()));
+        if (graceMs > usual.graceMsMax()) {
+            throw ShellFailure.usage("With --grace " + graceMs + ", the program could outlive its session of "
+                    + sessionTimeoutMs + " ms. Use at most " + usual.graceMsMax()
+                    + ", or put a longer --timeout before '"
+                    + name + "'; the servers' maxSessionTimeout limits it");
+        }
+        return new LeaseTimes(sessionTimeoutMs, graceMs);
+    }
+
+    /** A shell that gets a signal stops its program, and then leaves the queue without waiting for the expiry. */
+    private Thread releaseOnExit(ChildProcess child, OtherSession session) {
+        Runnable release = () -> {
+            isShellExiting = true;
+            child.close();
+            session.close();
+        };
+        Thread hook = new Thread(release, "release-lock");
+        try {
+            Runtime.getRuntime().addShutdownHook(hook);
+        } catch (IllegalStateException exiting) {
+            throw ShellFailure.silent(ExitStatus.INTERRUPTED);
+        }
+        return hook;
+    }
+
+    private static void forget(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException exiting) {
+            // The hook is running already, and finds that the program has ended.
+        }
+    }
+
+    private static void awaitTurn(Invocation call, String queue, Contender contender)
+            throws KeeperException, InterruptedException {
+        boolean isFirst = contender.awaitFirst(
+                call.number("--timeout", Long.MAX_VALUE / 1_000_000),
+                before -> call.output().progress("Waiting for " + queue + " (" + before + " ahead in the queue)"));
+        call.output().endProgress();
+        if (!isFirst) {
+            throw ShellFailure.refused("Another client holds " + queue);
+        }
+    }
+
+    private static void finish(Invocation call, String queue, Lease lease, ChildProcess.End end) {
+        if (end.cause() == ChildProcess.Cause.DEADLINE) {
+            throw lost(lease, queue, "stopped");
+        }
+        if (end.cause() == ChildProcess.Cause.WATCHDOG_LOST) {
+            throw ShellFailure.refused("The watchdog was killed; the program was stopped");
+        }
+        if (end.hadOrphans()) {
+            call.output().remark("Stopped the processes that the program left behind; --leave-children keeps them");
         }
         if (end.status() != 0) {
             throw ShellFailure.silent(ExitStatus.ofChild(end.status()));
         }
-        return true;
+    }
+
+    private static ShellFailure lost(Lease lease, String queue, String outcome) {
+        String cause = lease.isDeleted() ? "The znode of this shell was deleted" : "The session was lost";
+        return ShellFailure.noConnection(
+                cause + ", so another client may hold " + queue + "; the program was " + outcome);
     }
 }

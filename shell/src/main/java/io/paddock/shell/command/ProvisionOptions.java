@@ -178,8 +178,8 @@ final class ProvisionOptions {
     }
 
     static Marker marker(Invocation call, Scope scope, Plan plan, String revision) {
-        String user = call.host().environment().getOrDefault("USER", "?");
-        String host = call.host().environment().getOrDefault("HOSTNAME", "?");
+        String user = LocalNames.user(call.host().environment());
+        String host = LocalNames.host(call.host().environment());
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         return new Marker(scope.source(), revision, now, user + "@" + host, plan.secrets());
     }

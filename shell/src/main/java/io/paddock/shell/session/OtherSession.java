@@ -1,7 +1,6 @@
 package io.paddock.shell.session;
 
 import io.paddock.shell.outcome.ShellFailure;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -11,9 +10,9 @@ import org.apache.zookeeper.ZooKeeper;
  * <p>Used by the thread that runs commands; the client's event thread calls back. A lost session is not replaced.
  */
 public final class OtherSession implements AutoCloseable {
+    private final long openedNanos = System.nanoTime();
     private volatile ConnectSettings settings;
     private volatile Connection connection;
-    private volatile long lostAtNanos;
 
     OtherSession(ConnectSettings settings) {
         this.settings = settings;
@@ -42,20 +41,9 @@ public final class OtherSession implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns whether the session can no longer be relied on: it has ended, or a server has not answered for so long
-     * that it may have expired. The client reports a lost connection after two thirds of the timeout, so one third
-     * remains.
-     */
-    public boolean isLost() {
-        return switch (connection.phase()) {
-            case CONNECTING, CONNECTED -> false;
-            case LOST -> {
-                long silentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lostAtNanos);
-                yield silentMs >= connection.zooKeeper().getSessionTimeout() / 3;
-            }
-            case EXPIRED, AUTHENTICATION_FAILED, CLOSED -> true;
-        };
+    /** Returns a time before the servers created the session. */
+    long openedNanos() {
+        return openedNanos;
     }
 
     /** Closes the session, which deletes its ephemerals. */
@@ -69,12 +57,10 @@ public final class OtherSession implements AutoCloseable {
         }
     }
 
-    private final class Events implements Connection.Listener {
+    private static final class Events implements Connection.Listener {
         @Override
         public void moved(Connection moved, Connection.Phase before, Connection.Phase now) {
-            if (now == Connection.Phase.LOST) {
-                lostAtNanos = System.nanoTime();
-            }
+            // Commands learn of it from their requests.
         }
 
         @Override
