@@ -1,16 +1,45 @@
 package io.paddock.shell;
 
-import io.paddock.shell.command.CommandTable;
 import io.paddock.shell.line.ProgramNames;
 import io.paddock.shell.outcome.ShellFailure;
-import picocli.AutoComplete;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
-/** Completion scripts for bash and zsh, with the shell's options, its commands, and their options. */
+/** Completion scripts for bash and zsh, which get their candidates from {@link WordCompletion}. */
 final class CompletionScript {
     private static final String NAME = ProgramNames.shellWithoutFolder();
     private static final String SUBCOMMAND = " shell";
+    private static final String BASH = """
+            _complete_shell() {
+              local words found word kind=0 line=${COMP_LINE:0:COMP_POINT}
+              IFS=$' \\t' read -a words <<<"${line}x"
+              local last=$((${#words[@]} - 1))
+              words[last]=${words[last]%x}
+              found=$("${words[0]/#\\~/$HOME}" --complete "${words[@]:1}" 2>/dev/null) || kind=$?
+              COMPREPLY=()
+              while IFS= read -r word; do
+                [ -n "$word" ] || continue
+                # Bash replaces only the part after the last : or =.
+                if ((kind == 11)); then printf -v word %q "${word#"${words[last]%"${words[last]##*[:=]}"}"}"; fi
+                COMPREPLY+=("$word")
+              done <<<"$found"
+              if ((kind >= 10)); then compopt +o default 2>/dev/null || :; fi
+              if ((kind == 11)); then compopt -o nospace 2>/dev/null || :; fi
+            }
+            complete -o default -F _complete_shell NAME
+            """;
+    private static final String ZSH = """
+            #compdef NAME
+            _complete_shell() {
+              local -a found
+              found=(${(f)"$(${~words[1]} --complete "${(@Q)words[2,CURRENT]}" 2>/dev/null)"})
+              case $?:$#found in
+                11:*) compadd -S '' -a found ;;
+                0:0) _files ;;
+                *) compadd -a found ;;
+              esac
+            }
+            (( $+functions[compdef] )) || { autoload -U compinit && compinit }
+            compdef _complete_shell NAME
+            """;
 
     private CompletionScript() {}
 
@@ -22,16 +51,7 @@ final class CompletionScript {
             return "source <(" + command.substring(0, command.length() - SUBCOMMAND.length()) + " completion "
                     + checked(shell) + ")";
         }
-        return switch (checked(shell)) {
-            case "zsh" ->
-                String.join(
-                        "\n",
-                        "#compdef " + NAME,
-                        "autoload -U +X compinit && compinit",
-                        "autoload -U +X bashcompinit && bashcompinit",
-                        picocliScript());
-            default -> picocliScript();
-        };
+        return (checked(shell).equals("zsh") ? ZSH : BASH).replace("NAME", NAME);
     }
 
     private static String checked(String shell) {
@@ -39,14 +59,5 @@ final class CompletionScript {
             throw ShellFailure.usage("Expected bash or zsh, not " + shell);
         }
         return shell;
-    }
-
-    private static String picocliScript() {
-        CommandSpec spec = ShellOptions.spec();
-        for (String name : CommandTable.names()) {
-            spec.addSubcommand(
-                    name, CommandTable.find(name).orElseThrow().syntax().spec());
-        }
-        return AutoComplete.bash(NAME, new CommandLine(spec));
     }
 }

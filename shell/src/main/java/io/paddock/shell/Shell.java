@@ -77,6 +77,9 @@ public final class Shell {
 
     ExitStatus run(String... words) {
         Output plain = output(OutputFormat.TEXT);
+        if (words.length > 1 && words[0].equals(WordCompletion.OPTION)) {
+            return new WordCompletion(List.of(words).subList(1, words.length)).print(plain, environment);
+        }
         try {
             ShellOptions options = ShellOptions.parse(words, environment);
             if (options.isHelp()) {

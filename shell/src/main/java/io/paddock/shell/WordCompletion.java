@@ -1,49 +1,101 @@
 package io.paddock.shell;
 
-import io.paddock.shell.command.CommandTable;
+import io.paddock.shell.command.ExpectedWord;
+import io.paddock.shell.outcome.ExitStatus;
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.output.Output;
+import io.paddock.shell.output.TerminalText;
+import io.paddock.shell.session.ShellSession;
+import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
+import java.util.Map;
+import org.apache.zookeeper.KeeperException;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * A program for the completion of {@code paddock shell} in bash and zsh. Its arguments are the words after {@code shell}
- * up to the cursor. It prints the commands or options that complete the last one, or nothing if that may be a file.
+ * Answers {@code --complete WORD...} for the completion scripts of bash and zsh. It prints the candidates for the last
+ * word, and its exit status is their kind: 0 for local files, which the script finds itself.
  */
-public final class WordCompletion {
-    private WordCompletion() {}
+final class WordCompletion {
+    static final String OPTION = "--complete";
 
-    /** Runs the program. */
-    public static void main(String[] words) {
-        candidates(List.of(words)).forEach(System.out::println);
+    private static final ExitStatus CHOICES = new ExitStatus("CHOICES", 10);
+    private static final ExitStatus ZNODES = new ExitStatus("ZNODES", 11);
+    private static final String CONNECT_TIMEOUT = "--connect-timeout";
+    private static final int CONNECT_TIMEOUT_MS = 2_000;
+
+    private final Map<String, OptionSpec> options = ShellOptions.spec().optionsMap();
+    private final List<String> before;
+    private final String typed;
+
+    /** @param words the shell's arguments up to the cursor, at least one */
+    WordCompletion(List<String> words) {
+        this.before = words.subList(0, words.size() - 1);
+        this.typed = words.get(words.size() - 1);
     }
 
-    static List<String> candidates(List<String> words) {
-        String typed = words.get(words.size() - 1);
-        return allowedAfter(words.subList(0, words.size() - 1), typed.startsWith("-")).stream()
-                .filter(candidate -> candidate.startsWith(typed))
-                .sorted()
-                .toList();
+    ExitStatus print(Output output, Map<String, String> environment) {
+        ExpectedWord expected = expected();
+        List<String> candidates =
+                expected.equals(ExpectedWord.ZNODE) ? znodes(output, environment) : expected.choices();
+        candidates.stream().filter(word -> word.startsWith(typed)).sorted().forEach(output::line);
+        return switch (expected.kind()) {
+            case FILE -> ExitStatus.DONE;
+            case CHOICE -> CHOICES;
+            case ZNODE -> ZNODES;
+        };
     }
 
-    private static List<String> allowedAfter(List<String> words, boolean isOption) {
-        CommandSpec shell = ShellOptions.spec();
+    private ExpectedWord expected() {
+        int at = commandIndex();
+        if (at > before.size()) {
+            return switch (options.get(before.get(before.size() - 1)).paramLabel()) {
+                case "FILE" -> ExpectedWord.FILE;
+                case "FORMAT" -> ExpectedWord.oneOf(List.of("json", "text"));
+                default -> typed.startsWith("@") ? ExpectedWord.FILE : ExpectedWord.TEXT;
+            };
+        }
+        return at == before.size() && typed.startsWith("-")
+                ? ExpectedWord.oneOf(options.keySet())
+                : ExpectedWord.after(before.subList(at, before.size()), typed);
+    }
+
+    private int commandIndex() {
         int at = 0;
-        while (at < words.size() && words.get(at).startsWith("-")) {
-            OptionSpec option = shell.optionsMap().get(words.get(at));
+        while (at < before.size() && before.get(at).startsWith("-")) {
+            OptionSpec option = options.get(before.get(at));
             at += option != null && option.arity().min() > 0 ? 2 : 1;
         }
-        if (at > words.size()) {
+        return at;
+    }
+
+    private List<String> znodes(Output output, Map<String, String> environment) {
+        List<String> words = new ArrayList<>(before.subList(0, commandIndex()));
+        if (words.stream().noneMatch(word -> word.startsWith(CONNECT_TIMEOUT))) {
+            words.add(CONNECT_TIMEOUT + "=" + CONNECT_TIMEOUT_MS);
+        }
+        try {
+            ShellOptions parsed = ShellOptions.parse(words.toArray(String[]::new), environment);
+            return siblings(new ShellSession(parsed.session(), output));
+        } catch (ShellFailure | KeeperException | IllegalArgumentException unavailable) {
+            // TAB has no place for a message. The command itself will report the cause.
+            return List.of();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             return List.of();
         }
-        if (at == words.size()) {
-            return isOption ? List.copyOf(shell.optionsMap().keySet()) : CommandTable.names();
+    }
+
+    private List<String> siblings(ShellSession session) throws KeeperException, InterruptedException {
+        String typedParent = typed.isEmpty() ? "/" : typed.substring(0, typed.lastIndexOf('/') + 1);
+        try {
+            String parent = session.workingPath().resolve(typedParent.isEmpty() ? "." : typedParent);
+            return session.zooKeeper().getChildren(parent, false).stream()
+                    .filter(name -> TerminalText.of(name).equals(name))
+                    .map(name -> typedParent + name)
+                    .toList();
+        } finally {
+            session.close();
         }
-        String name = words.get(at);
-        if (!isOption) {
-            return name.equals("help") ? CommandTable.names() : List.of();
-        }
-        return CommandTable.find(name)
-                .map(command -> command.syntax().optionNames())
-                .orElse(List.of());
     }
 }

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,11 @@ class CompletionScriptTest {
 
     @TempDir
     private Path folder;
+
+    @BeforeEach
+    void installTheShell() throws IOException {
+        JavaCommand.installShell(folder);
+    }
 
     @Test
     void bashCompletesTheCommands() throws Exception {
@@ -44,7 +50,7 @@ class CompletionScriptTest {
         try (TerminalSession session = TerminalSession.run(Map.of(), bash)) {
             session.type("PS1='rea''dy> '\r");
             session.awaitOutput("ready> ");
-            session.type("source " + script("bash") + "; echo sour''ced\r");
+            session.type("cd " + folder + "; source " + script("bash") + "; echo sour''ced\r");
             session.awaitOutput("sourced");
             session.type("bin/shell.sh getAl\t");
             session.awaitOutput("bin/shell.sh getAllChildrenNumber ");
@@ -63,7 +69,7 @@ class CompletionScriptTest {
         assertThat(script)
                 .content(StandardCharsets.UTF_8)
                 .startsWith("#compdef shell.sh\n")
-                .contains("bashcompinit");
+                .contains("compadd");
         if (isThere("zsh")) {
             assertThat(run("zsh", "-n", script.toString())).isEmpty();
             String ask =
@@ -76,6 +82,7 @@ class CompletionScriptTest {
     private List<String> completedByBash(String... words) throws Exception {
         String asked = String.join(
                 "\n",
+                "cd " + folder + "; PATH=$PWD/bin:$PATH",
                 "source " + script("bash"),
                 // Only while bash itself completes is there anything for it to set.
                 "compopt() { :; }",

@@ -1,7 +1,10 @@
 package io.paddock.shell;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -33,6 +36,13 @@ final class JavaCommand {
                     return withClassPath(shell.classPath(), options, "io.paddock.shell.Shell", words);
                 })
                 .orElseGet(() -> of(QUICK, "io.paddock.shell.Shell", words));
+    }
+
+    /** Writes a {@code bin/shell.sh} below this directory that runs {@link #ofShell}. */
+    static void installShell(Path directory) throws IOException {
+        Path script = Files.createDirectory(directory.resolve("bin")).resolve("shell.sh");
+        Files.writeString(script, "#!/bin/sh\nexec '" + String.join("' '", ofShell()) + "' \"$@\"\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     }
 
     /** Runs the shell with the logging of an installation, which does not have the Log4j of these tests. */

@@ -3,6 +3,7 @@ package io.paddock.shell.command;
 import io.paddock.shell.session.Credential;
 import io.paddock.shell.session.SecretSource;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.apache.zookeeper.KeeperException;
 
 /** Authenticates the session. */
@@ -12,6 +13,7 @@ final class AddAuthCommand implements ShellCommand {
         return Syntax.named("addauth", "Authenticates this session. The history does not keep the line.")
                 .argument("scheme", "digest, or another scheme that the server knows")
                 .optional("auth", "the secret, such as user:password; safer: @FILE or env:NAME")
+                .choices("scheme", List.of("digest"))
                 .example("addauth digest ann:secret", "adds the identity ann")
                 .example("addauth digest @ann.secret", "the secret from a file");
     }

@@ -17,6 +17,9 @@ final class AddWatchCommand implements ShellCommand {
                                 + AddWatchMode.PERSISTENT_RECURSIVE,
                         "-m")
                 .argument(Syntax.PATH, "the znode")
+                .choices(
+                        "mode",
+                        Arrays.stream(AddWatchMode.values()).map(Enum::name).toList())
                 .example("addWatch /app", "report every change in the subtree")
                 .example("addWatch -m PERSISTENT /app", "only this znode and its list of children");
     }

@@ -1,6 +1,7 @@
 package io.paddock.shell.command;
 
 import io.paddock.shell.line.ProgramNames;
+import java.util.List;
 
 /** Prints a completion script for bash or zsh. */
 final class CompletionCommand implements ShellCommand {
@@ -8,6 +9,7 @@ final class CompletionCommand implements ShellCommand {
     public Syntax syntax() {
         return Syntax.named("completion", "Prints a completion script for bash or zsh.")
                 .argument("shell", "bash or zsh")
+                .choices("shell", List.of("bash", "zsh"))
                 .example("completion bash", "source <(" + ProgramNames.shell() + " completion bash)");
     }
 

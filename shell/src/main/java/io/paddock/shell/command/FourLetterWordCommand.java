@@ -16,6 +16,11 @@ final class FourLetterWordCommand implements ShellCommand {
         return Syntax.named("4lw", "Sends a four-letter command (ruok, srvr, mntr, cons ...) to the servers.")
                 .argument("word", "the four-letter command")
                 .optional("host:port", "one server (default: all that this shell knows)")
+                .choices(
+                        "word",
+                        List.of(
+                                "conf", "cons", "crst", "dirs", "dump", "envi", "hash", "isro", "mntr", "ruok", "srst",
+                                "srvr", "stat", "wchc", "wchp", "wchs"))
                 .example("4lw ruok", "imok")
                 .example("4lw mntr zk1:2181", "the metrics of one server");
     }

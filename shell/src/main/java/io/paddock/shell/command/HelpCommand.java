@@ -11,6 +11,7 @@ final class HelpCommand implements ShellCommand {
     public Syntax syntax() {
         return Syntax.named("help", "Lists the commands, or explains one.")
                 .optional("command", "the command to explain")
+                .choices("command", CommandTable.names())
                 .example("help create", "options, arguments and examples of create");
     }
 

@@ -1,6 +1,7 @@
 package io.paddock.shell.command;
 
 import io.paddock.shell.output.Json;
+import java.util.List;
 
 /** Turns the printing of watch events on or off, or prints the setting. */
 final class PrintWatchesCommand implements ShellCommand {
@@ -8,6 +9,7 @@ final class PrintWatchesCommand implements ShellCommand {
     public Syntax syntax() {
         return Syntax.named("printwatches", "Turns the printing of watch events on or off, or prints the setting.")
                 .optional("on|off", "the new setting; without it, print the current one")
+                .choices("on|off", List.of("on", "off"))
                 .example("printwatches off", "")
                 .example("printwatches", "printwatches is off");
     }

@@ -22,7 +22,7 @@ final class ReconfigCommand implements ShellCommand {
         return Syntax.named("reconfig", "Changes the members of the ensemble.")
                 .flag("also print the stat", "-s")
                 .value("version", "only if the configuration has this version (hexadecimal)", "-v")
-                .value("path", "the new membership, from a file with lines server.N=...", "-file")
+                .value("file", "the new membership, from a file with lines server.N=...", "-file")
                 .value("servers", "the new membership: server.N=host:port1:port2;port3,...", "-members")
                 .value("servers", "servers to add: server.N=host:port1:port2;port3,...", "-add")
                 .value("ids", "servers to remove, by number: 3,4", "-remove")

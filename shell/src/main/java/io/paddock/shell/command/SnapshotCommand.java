@@ -39,6 +39,7 @@ final class SnapshotCommand implements ShellCommand {
                 .optional("folder", "for to-zookeeper: the dataDir of the ZooKeeper server")
                 .flag("for restore: do not ask for confirmation", "--yes", "-y")
                 .value("BYTES", "for verify: jute.maxbuffer of the servers, if it is raised", "--max-buffer")
+                .choices("action", List.of("save", "inspect", "verify", "restore", "to-zookeeper"))
                 .example("snapshot save a.snapshot", "for operators only")
                 .example("snapshot inspect a.snapshot", "its time, size and largest subtrees")
                 .example("snapshot verify a.snapshot", "checks it without a server")

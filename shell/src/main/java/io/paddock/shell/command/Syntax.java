@@ -2,8 +2,10 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ShellFailure;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -24,6 +26,9 @@ public final class Syntax {
     /** The label of an argument that is a path of a znode; such arguments are completed. */
     static final String PATH = "path";
 
+    /** The labels of words that are completed as local files. */
+    private static final Set<String> FILES = Set.of("backup", "command", "file", "folder", "source", "target");
+
     private static final Pattern NEGATIVE_NUMBER = Pattern.compile("-\\.?\\d.*");
     private static final String REST = "..*";
     private static final int UNMATCHED_SHOWN_MAX = 10;
@@ -31,11 +36,12 @@ public final class Syntax {
     private final CommandSpec spec;
     private final List<String> labels = new ArrayList<>();
     private final List<String> examples = new ArrayList<>();
+    private final Map<String, List<String>> choices = new HashMap<>();
     private boolean hasRest;
     private boolean isTwoForDifferences;
 
     private Syntax(String name, String summary) {
-        spec = CommandSpec.create().name(name);
+        spec = CommandSpec.create().name(name).interpolateVariables(false);
         spec.usageMessage().description(escape(summary)).synopsisHeading("Usage: ");
         spec.addOption(OptionSpec.builder("-?", "--help")
                 .usageHelp(true)
@@ -104,6 +110,12 @@ public final class Syntax {
         return this;
     }
 
+    /** Names the words that complete the argument or value with this label. */
+    Syntax choices(String label, List<String> words) {
+        choices.put(label, List.copyOf(words));
+        return this;
+    }
+
     /** Reserves status 2 for differences; an invalid command line then exits with status 1. */
     Syntax twoIsForDifferences() {
         isTwoForDifferences = true;
@@ -131,30 +143,42 @@ public final class Syntax {
         return String.join(" ", spec.usageMessage().description()).replace("%%", "%");
     }
 
-    /** All option names, for completion. */
-    public List<String> optionNames() {
-        return spec.options().stream()
-                .flatMap(option -> List.of(option.names()).stream())
-                .toList();
-    }
-
-    /** Whether this option takes a value. */
-    public boolean takesValue(String optionName) {
-        OptionSpec option = spec.findOption(optionName);
-        return option != null && option.arity().max() > 0;
-    }
-
-    /** Whether the argument at this position (from 0) is a path. */
-    public boolean isPath(int position) {
-        if (labels.isEmpty() || (position >= labels.size() && !hasRest)) {
-            return false;
+    /** Returns the kind of the word that begins with {@code typed} and follows these options and arguments. */
+    ExpectedWord expectedAfter(List<String> words, String typed) {
+        if (typed.startsWith("@")) {
+            return ExpectedWord.FILE;
         }
-        return labels.get(Math.min(position, labels.size() - 1)).startsWith(PATH);
+        int position = 0;
+        boolean hasOptions = true;
+        for (int i = 0; i < words.size(); i++) {
+            String word = words.get(i);
+            OptionSpec option = spec.optionsMap().get(word);
+            if (!hasOptions || !word.startsWith("-") || word.equals("-")) {
+                position++;
+            } else if (word.equals("--")) {
+                hasOptions = false;
+            } else if (option != null && option.arity().max() > 0) {
+                i++;
+                if (i == words.size()) {
+                    return expected(option.paramLabel());
+                }
+            }
+        }
+        if (hasOptions && typed.startsWith("-")) {
+            return ExpectedWord.oneOf(spec.optionsMap().keySet());
+        }
+        boolean isArgument = position < labels.size() || hasRest;
+        return isArgument ? expected(labels.get(Math.min(position, labels.size() - 1))) : ExpectedWord.TEXT;
     }
 
-    /** Picocli's model of this command, for completion scripts. */
-    public CommandSpec spec() {
-        return spec;
+    private ExpectedWord expected(String label) {
+        if (choices.containsKey(label)) {
+            return ExpectedWord.oneOf(choices.get(label));
+        }
+        if (label.startsWith(PATH)) {
+            return ExpectedWord.ZNODE;
+        }
+        return FILES.contains(label) ? ExpectedWord.FILE : ExpectedWord.TEXT;
     }
 
     /** The first line of the help, which a usage error shows. */

@@ -58,6 +58,7 @@ final class TopCommand implements ShellCommand {
         return Syntax.named("top", "Prints the clients and subtrees that cause the most load.")
                 .value("measure", "the order: requests (default), bytes or watches", "--by")
                 .value("rows", "the length of each table, up to 20 (default: 10)", "-n")
+                .choices("measure", MEASURES)
                 .example("top", "the last half minute, on all servers")
                 .example("top --by watches -n 3", "the three with the most watches");
     }

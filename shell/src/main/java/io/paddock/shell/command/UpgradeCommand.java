@@ -34,6 +34,7 @@ final class UpgradeCommand implements ShellCommand {
                 .optional(
                         FINALIZE,
                         "switch to the newest format; servers of the previous release can then no longer join")
+                .choices(FINALIZE, List.of(FINALIZE))
                 .example("upgrade", "")
                 .example("upgrade finalize", "for operators only");
     }

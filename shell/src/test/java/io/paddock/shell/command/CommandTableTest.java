@@ -61,6 +61,16 @@ class CommandTableTest {
     }
 
     @Test
+    void theHelpPrintsPlaceholdersAsTheyAreWritten() {
+        Syntax syntax = Syntax.named("x", "${A} 1%.")
+                .flag("${B}", "-b")
+                .argument("c", "$${C}")
+                .example("x ${D:-d}", "");
+
+        assertThat(syntax.help()).contains("${A} 1%.", "${B}", "$${C}", "${D:-d}");
+    }
+
+    @Test
     void theNamesAreSorted() {
         List<String> sorted = new ArrayList<>(CommandTable.names());
         sorted.sort(String.CASE_INSENSITIVE_ORDER);
