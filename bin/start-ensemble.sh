@@ -6,6 +6,7 @@
 # Each serves the web console, on the ports 8080, 8081, ...
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
+case ${1:-} in --help | -h) print_usage start-ensemble.sh; exit 0 ;; esac
 . "$PADDOCK_ROOT/bin/paddock-build.sh"
 . "$PADDOCK_ROOT/bin/paddock-jvm.sh"
 

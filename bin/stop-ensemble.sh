@@ -3,6 +3,7 @@
 #   stop-ensemble.sh
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
+case ${1:-} in --help | -h) print_usage stop-ensemble.sh; exit 0 ;; esac
 
 home=$PWD/data/ensemble
 pids=()

@@ -100,6 +100,21 @@ final class AutomationTest {
     }
 
     @Test
+    void eachScriptPrintsItsHelpAndDoesNothingElse() throws Exception {
+        for (String name : List.of(
+                "start-server",
+                "stop-server",
+                "start-ensemble",
+                "stop-ensemble",
+                "import-zookeeper",
+                "migrate",
+                "recover")) {
+            assertThat(bash(home + "/bin/" + name + ".sh --help")).contains("  " + name + ".sh");
+        }
+        assertThat(folder.resolve("data")).doesNotExist();
+    }
+
+    @Test
     void theManualPageListsEachSubcommand() throws Exception {
         String page = Files.readString(Path.of("..", "..", "dist", "src", "deb", "paddock.8"))
                 .replace("\\-", "-");
