@@ -143,7 +143,7 @@ class LockFaultsTest {
     }
 
     @Test
-    void aLostConnectionCostsNeitherTheLockNorThePlaceInTheQueue(ServerUnderTest.Server server) throws Exception {
+    void aServerThatHangsCostsNeitherTheLockNorThePlaceInTheQueue(ServerUnderTest.Server server) throws Exception {
         try (Relay relay = new Relay(server.address());
                 ShellUnderTest.Running holder =
                         shell.start("-s", through(relay), "lock", "/job", "--", "sh", program)) {
@@ -151,9 +151,9 @@ class LockFaultsTest {
             try (ShellUnderTest.Running waiter = shell.start("-s", through(relay), "lock", "/job", "--", "true")) {
                 ShellUnderTest.await(this::hasTwoContenders, "the second shell waits: ", shell.transcript());
 
-                relay.cut();
-                relay.reconnect();
-                ShellUnderTest.await(() -> relay.connections() >= 2, "both reconnect: ", shell.transcript());
+                long before = relay.connections();
+                relay.loseQuorumUntilReconnect();
+                ShellUnderTest.await(() -> relay.connections() >= before + 2, "both reconnect: ", shell.transcript());
                 Files.delete(Path.of(program));
 
                 assertThat(List.of(holder.join(), waiter.join())).containsOnly(ExitStatus.DONE);

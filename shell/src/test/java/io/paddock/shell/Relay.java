@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.apache.zookeeper.ZooDefs.OpCode;
 
 /** A port that forwards to a server unless it is cut. To a client, the cut looks like a lost network. */
@@ -20,7 +21,7 @@ final class Relay implements AutoCloseable {
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private volatile ServerSocket listening;
     private volatile Thread accepting;
-    private volatile boolean isWithoutQuorum;
+    private volatile Predicate<Socket> isWithoutQuorum = socket -> false;
 
     Relay(String address) throws IOException {
         int colon = address.indexOf(':');
@@ -35,9 +36,9 @@ final class Relay implements AutoCloseable {
         return "127.0.0.1:" + ownPort;
     }
 
-    /** Returns the number of open connections. */
+    /** Returns the number of connections so far. */
     long connections() {
-        return open.stream().filter(socket -> !socket.isClosed()).count() / 2;
+        return open.size() / 2;
     }
 
     /** Closes what is open and takes nothing more. */
@@ -50,7 +51,12 @@ final class Relay implements AutoCloseable {
 
     /** From now on, acts as a server that is cut off from its leader: it answers pings and reads, but no transaction. */
     void loseQuorum() {
-        isWithoutQuorum = true;
+        isWithoutQuorum = socket -> true;
+    }
+
+    /** As {@link #loseQuorum}, but a new connection reaches a healthy server. */
+    void loseQuorumUntilReconnect() {
+        isWithoutQuorum = List.copyOf(open)::contains;
     }
 
     /** Passes on again, at the same port. */
@@ -108,7 +114,7 @@ final class Relay implements AutoCloseable {
                 in.readFully(frame.array(), Integer.BYTES, length);
                 int type = isHandshake ? OpCode.createSession : frame.getInt(2 * Integer.BYTES);
                 // Replies keep their order, so later requests wait too.
-                isBlocked |= isWithoutQuorum && type == OpCode.multi;
+                isBlocked |= isWithoutQuorum.test(from) && type == OpCode.multi;
                 if (!isBlocked || type == OpCode.ping) {
                     to.getOutputStream().write(frame.array());
                 }
