@@ -132,8 +132,8 @@ public final class BenchMain {
                 options.sessionsGiven(),
                 options.znodesGiven(),
                 options.keyspace().valueBytes());
-        Facts facts = special.run(
-                new SpecialPlan(sides, options.rounds(), options.warmup(), options.span(), amounts, progress));
+        Facts facts = special.run(new SpecialPlan(
+                sides, options.rounds(), options.warmup(), options.span(), amounts, progress, options.home()));
         out.print(FactsReport.table(facts, options.hasColor()));
         if (options.jsonFile().isPresent()) {
             Files.writeString(

@@ -22,6 +22,8 @@ public enum Special {
     SNAPSHOT("writes to one server that holds many znodes, without snapshots, with them as they come, and with many"),
     /** Reads changes. */
     FEED("writes to three servers with and without 10,000 readers of changes, which must not miss any"),
+    /** Copies subtrees. */
+    COPY("the shell copies 100,000 znodes and a tenth of them in every way: times and their ratio"),
     /** Migrates from ZooKeeper. */
     TAKEOVER("three ZooKeepers with many znodes migrate to Paddock: the time until their sessions write again");
 
@@ -65,6 +67,7 @@ public enum Special {
             case START -> new StartUp(plan).run();
             case SNAPSHOT -> new SnapshotStall(plan).run();
             case FEED -> new ChangeFeedBenchmark(plan).run();
+            case COPY -> new SubtreeCopies(plan).run();
             case TAKEOVER -> new Takeover(plan).run();
         };
     }

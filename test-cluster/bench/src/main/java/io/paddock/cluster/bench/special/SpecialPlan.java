@@ -3,6 +3,7 @@ package io.paddock.cluster.bench.special;
 import io.paddock.cluster.bench.load.Span;
 import io.paddock.cluster.bench.servers.OwnServers;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +17,16 @@ import java.util.Optional;
  * @param span how long to measure
  * @param amounts the amounts that the user has set
  * @param progress the output for progress messages
+ * @param home the installation whose shell is used
  */
 public record SpecialPlan(
-        List<OwnServers> sides, int rounds, Duration warmup, Span span, Amounts amounts, PrintStream progress) {
+        List<OwnServers> sides,
+        int rounds,
+        Duration warmup,
+        Span span,
+        Amounts amounts,
+        PrintStream progress,
+        Path home) {
     /** Copies the sides. */
     public SpecialPlan {
         sides = List.copyOf(sides);
