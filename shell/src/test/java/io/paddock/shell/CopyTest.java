@@ -49,7 +49,7 @@ class CopyTest {
     }
 
     @Test
-    void anExportHasTheKindsOrSaysThatTheServerHidesThem(ServerUnderTest.Server server) throws IOException {
+    void anExportHasTheKindsOrReportsThatTheServerHidesThem(ServerUnderTest.Server server) throws IOException {
         boolean isPaddock = new ShellUnderTest(Map.of())
                         .run("-s", server.address(), "get", "/zookeeper/paddock")
                         .code()

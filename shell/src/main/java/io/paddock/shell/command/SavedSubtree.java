@@ -27,7 +27,7 @@ final class SavedSubtree {
      * Returns the znodes without those below {@code /zookeeper}, parents first. Their stats contain only the session
      * and the sequence number. The markers of the whole snapshot are added to {@code markers}.
      *
-     * @param isMarker tells by the path whether a znode is a marker
+     * @param isMarker decides by the path whether a znode is a marker
      * @throws ShellFailure if the snapshot cannot be read or does not contain the root of the subtree
      */
     static Collection<FetchedZnode> read(Path snapshot, String root, Predicate<String> isMarker, Markers markers) {

@@ -40,7 +40,7 @@ public final class Apply {
     /** The default of {@code jute.maxbuffer}. */
     private static final int REQUEST_BYTES_USUAL = 0xfffff;
 
-    /** What {@link ShellSession#isWriteAllowed} adds for the path and the ACL, which a step counts itself. */
+    /** The bytes that {@link ShellSession#isWriteAllowed} adds for the path and the ACL, which a step counts itself. */
     private static final int REST_BYTES = 4096;
 
     private static final int ACL_ENTRY_BYTES = 12;

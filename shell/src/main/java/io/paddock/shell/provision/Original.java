@@ -7,10 +7,10 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What a copy takes from a subtree that was read, and what it cannot take.
+ * The part of a subtree that a copy takes, with remarks about the rest.
  *
  * @param znodes those without a session, parents first
- * @param remarks tell the user what the copy lacks
+ * @param remarks report what the copy lacks
  */
 public record Original(List<FetchedZnode> znodes, List<String> remarks) {
     static final String KINDS_HIDDEN = "the server does not show which znodes are containers or have a TTL";

@@ -6,7 +6,7 @@ import io.paddock.shell.tree.ZnodePaths;
 final class ZkuiSource {
     static final String HEADER = "#App Config Dashboard";
 
-    /** What zkui exports instead of a password unless an administrator asks. */
+    /** The value that zkui exports instead of a password unless an administrator asks. */
     private static final String MASK = "SOPA/PIPA BLACKLISTED VALUE";
 
     private ZkuiSource() {}

@@ -13,7 +13,7 @@ import org.apache.zookeeper.server.EphemeralType;
  * @param content its data
  * @param acl who may do what; empty where it was not asked for
  * @param stat its stat
- * @param kind unknown where it was not asked for, or the server does not say
+ * @param kind unknown where it was not asked for, or the server hides it
  */
 public record FetchedZnode(String path, Content content, List<ACL> acl, Stat stat, ZnodeKind kind) {
     /** Copies the list. */

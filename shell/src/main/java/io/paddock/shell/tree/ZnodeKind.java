@@ -10,7 +10,7 @@ import org.apache.zookeeper.data.ACL;
  * Whether the server deletes a znode by itself, apart from the end of a session.
  *
  * @param ttlMs zero unless it is a TTL znode
- * @param isKnown false if the server or the source does not say; a copy is then persistent
+ * @param isKnown false if the server or the source does not show it; a copy is then persistent
  */
 public record ZnodeKind(CreateMode mode, long ttlMs, boolean isKnown) {
     public static final ZnodeKind UNKNOWN = new ZnodeKind(CreateMode.PERSISTENT, 0, false);

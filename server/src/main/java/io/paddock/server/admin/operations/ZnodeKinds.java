@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Tells clients which znodes are containers or have a TTL, which a stat does not show. The argument has paths without
+ * Shows clients which znodes are containers or have a TTL, which a stat does not show. The argument has paths without
  * their first slash, separated by two slashes. The answer has a line for each.
  *
  * <p>Thread-safe; may wait for the disk.
