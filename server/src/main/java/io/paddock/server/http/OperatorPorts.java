@@ -126,7 +126,7 @@ public final class OperatorPorts implements AutoCloseable {
         Supplier<List<String>> hosts = () -> Stream.concat(configuredHosts.stream(), keys.hostNames().stream())
                 .toList();
         if (!settings.server().listen().isNone()) {
-            AdminPages commands = new AdminPages(settings.server().commandPath(), words);
+            AdminPages commands = new AdminPages(settings.server(), words);
             pages.add(commands::serve);
             HttpService pages = service(commands::page);
             HttpService all =

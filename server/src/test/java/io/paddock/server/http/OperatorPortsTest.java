@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OperatorPortsTest {
 
@@ -111,6 +113,27 @@ class OperatorPortsTest {
                 OperatorPorts second = new OperatorPorts(config, words, loops, HALT, Runnable::run)) {
             assertThat(first.open(new KeyFiles())).contains("http://127.0.0.1:" + port + "/");
             assertThat(second.open(new KeyFiles())).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, srvr, 403", "true, 'dump,wchc,wchp', 200", "false, srvr, 200"})
+    void pagesWithPathsFollowTheWhitelistOnThePortOfTheApi(boolean hasApi, String whitelist, int status)
+            throws Exception {
+        int port = FreePorts.next();
+        ServerConfig config = new ConfigFixture()
+                .parseMore("paddock.httpApi=" + hasApi + "\n4lw.commands.whitelist=" + whitelist
+                        + "\nadmin.serverAddress=127.0.0.1\nadmin.serverPort=" + port)
+                .config();
+
+        try (EventLoops loops = EventLoops.start(1);
+                OperatorPorts ports = new OperatorPorts(
+                        config, new ProcessFourLetterCommands(config, Map::of), loops, HALT, Runnable::run)) {
+            ports.open(new KeyFiles());
+            for (String name : List.of("dump", "watches", "wchc", "watches_by_path", "wchp")) {
+                assertThat(asBrowser(port, "/commands/" + name, "localhost")).startsWith("HTTP/1.1 " + status);
+            }
+            assertThat(asBrowser(port, "/commands/watch_summary", "localhost")).startsWith("HTTP/1.1 200");
         }
     }
 

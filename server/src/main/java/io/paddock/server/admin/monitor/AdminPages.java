@@ -1,28 +1,38 @@
 package io.paddock.server.admin.monitor;
 
 import io.paddock.server.admin.monitor.AdminCommands.Answer;
+import io.paddock.server.config.AdminServerSettings;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.request.wire.FourLetterCommand;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The pages of the HTTP server for operators: one for each command, as ZooKeeper 3.9.5 has them, and one that lists them. Not for event
  * loops, because some answers read from disk.
  */
 public final class AdminPages {
+    /** The pages that list paths regardless of ACLs, with the four-letter commands that do the same. */
+    private static final Map<AdminCommand, FourLetterCommand> PATH_LISTINGS = Map.of(
+            AdminCommand.DUMP, FourLetterCommand.DUMP,
+            AdminCommand.WATCHES, FourLetterCommand.WCHC,
+            AdminCommand.WATCHES_BY_PATH, FourLetterCommand.WCHP);
+
+    private final Predicate<FourLetterCommand> allowsListing;
     private final String path;
     private final ProcessCommands process;
     private volatile AdminCommands commands;
 
     /**
-     * The pages before the server serves clients.
-     *
-     * @param path what their paths begin with, without a slash at its end
+     * The pages before the server serves clients. ZooKeeper ignores the whitelist over HTTP. The HTTP API hides paths
+     * from its users, so on its port the pages with paths follow the whitelist.
      */
-    public AdminPages(String path, ProcessFourLetterCommands words) {
-        this.path = path;
+    public AdminPages(AdminServerSettings settings, ProcessFourLetterCommands words) {
+        this.path = settings.commandPath();
+        this.allowsListing = word -> !settings.servesApi() || words.isAllowed(word);
         this.process = new ProcessCommands(words);
         this.commands = process;
     }
@@ -43,6 +53,13 @@ public final class AdminPages {
     }
 
     private Page answer(String name, Map<String, String> parameters) {
+        Optional<FourLetterCommand> forbidden =
+                AdminCommand.of(name).map(PATH_LISTINGS::get).filter(allowsListing.negate());
+        if (forbidden.isPresent()) {
+            String reason = "This page lists paths without authentication. To allow that, add "
+                    + forbidden.get().text() + " to 4lw.commands.whitelist.";
+            return Page.json(403, json(name, Answer.error(reason)).orElseThrow());
+        }
         Answer answer = AdminCommand.of(name)
                 .map(command -> commands.answer(command, parameters))
                 .orElseGet(() -> Answer.error("Unknown command: " + name));

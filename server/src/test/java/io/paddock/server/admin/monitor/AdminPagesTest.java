@@ -26,7 +26,8 @@ class AdminPagesTest {
     @BeforeEach
     void createPages() throws ConfigException {
         server = new ObservedServer(ObservedServer.STANDALONE);
-        pages = new AdminPages("/commands", new ProcessFourLetterCommands(server.config(), server::environment));
+        pages = new AdminPages(
+                server.config().admin().server(), new ProcessFourLetterCommands(server.config(), server::environment));
     }
 
     @ParameterizedTest
