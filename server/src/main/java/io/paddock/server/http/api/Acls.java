@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Returns and changes ACLs. */
@@ -61,26 +62,50 @@ final class Acls {
     static HttpReply put(Exchange exchange) throws Failure, IOException {
         String path = exchange.path(false);
         JsonFields body = new JsonFields(JsonReader.object(new String(exchange.body(), StandardCharsets.UTF_8)));
-        List<AclEntry> given = new ArrayList<>();
-        for (Object entry : body.list("acl")) {
-            given.add(entry(exchange, entry));
-        }
+        List<AclEntry> given = entries(exchange, body);
         int version =
                 body.number("version", 0, Integer.MAX_VALUE).map(Long::intValue).orElse(ANY_VERSION);
         body.end();
-        if (given.size() > ENTRIES_MAX) {
-            throw Failure.badRequest("acl must have at most " + ENTRIES_MAX + " entries");
-        }
-        Acl stored = AclFixup.fixUp(given, exchange.identities());
-        if (stored.isEmpty()) {
-            throw Failure.of(ErrorCode.INVALID_ACL);
-        }
+        Acl stored = stored(exchange, given);
         int changed = exchange.flag(Parameter.DRY_RUN)
-                ? versionAfterDryRun(exchange, path, version)
+                ? checkChange(exchange, path, version)
                 : exchange.call(new Call.Write(new Command.SetAcl(path, given, version)))
                         .stat()
                         .aversion();
         return reply(exchange, path, stored.entries(), changed, granted(stored, exchange.identities()));
+    }
+
+    /** Reads the field {@code acl}. */
+    static List<AclEntry> entries(Exchange exchange, JsonFields fields) throws Failure {
+        List<AclEntry> given = new ArrayList<>();
+        for (Object entry : fields.list("acl")) {
+            given.add(entry(exchange, entry));
+        }
+        if (given.size() > ENTRIES_MAX) {
+            throw Failure.badRequest("acl must have at most " + ENTRIES_MAX + " entries");
+        }
+        return given;
+    }
+
+    /** Returns the ACL that the server would store for the caller. Fails if the server would reject it. */
+    static Acl stored(Exchange exchange, List<AclEntry> given) throws Failure {
+        Acl stored = AclFixup.fixUp(given, exchange.identities());
+        Set<String> schemes = exchange.server().gate().rules().aclSchemes();
+        if (stored.isEmpty() || !given.stream().map(AclEntry::scheme).allMatch(schemes::contains)) {
+            throw Failure.of(ErrorCode.INVALID_ACL);
+        }
+        return stored;
+    }
+
+    static boolean hidesHash(AclEntry entry) {
+        return entry.scheme().equals(AclScheme.DIGEST) && entry.id().endsWith(":x");
+    }
+
+    /** Returns an entry as a client without the permission a sees it. */
+    static AclEntry withoutHash(AclEntry entry) {
+        return entry.scheme().equals(AclScheme.DIGEST)
+                ? new AclEntry(entry.permissions(), entry.scheme(), entry.id().replaceFirst("(?s):.*", ":x"))
+                : entry;
     }
 
     private static AclEntry entry(Exchange exchange, Object given) throws Failure {
@@ -123,7 +148,8 @@ final class Acls {
                 .orElseThrow(() -> Failure.of(ErrorCode.INVALID_ACL));
     }
 
-    private static int versionAfterDryRun(Exchange exchange, String path, int expected) throws Failure, IOException {
+    /** Fails as a change of the ACL would. Returns the version that it would have afterwards. */
+    static int checkChange(Exchange exchange, String path, int expected) throws Failure, IOException {
         Reply current = exchange.call(new Call.GetAcl(path));
         if (!AccessCheck.allows(new Acl(current.acl()), Permission.ADMIN, exchange.identities())) {
             throw Failure.of(ErrorCode.NO_AUTH);
@@ -135,7 +161,8 @@ final class Acls {
         return version + 1;
     }
 
-    private static int granted(Acl acl, List<Identity> identities) {
+    /** Returns the permissions that an ACL gives to these identities. */
+    static int granted(Acl acl, List<Identity> identities) {
         return LETTERS.keySet().stream()
                 .filter(bit -> AccessCheck.allows(acl, bit, identities))
                 .reduce(0, (one, other) -> one | other);

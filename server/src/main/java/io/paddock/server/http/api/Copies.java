@@ -1,33 +1,23 @@
 package io.paddock.server.http.api;
 
 import io.paddock.acl.AclEntry;
-import io.paddock.command.Command;
-import io.paddock.command.Command.CreateForm;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.wire.Call;
-import io.paddock.server.request.wire.ClientStat;
-import io.paddock.server.request.wire.Reply;
 import io.paddock.store.NamePage;
 import io.paddock.tree.Bytes;
-import io.paddock.tree.CreateMode;
-import io.paddock.tree.ZnodeOwner;
+import io.paddock.tree.ZnodeStat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/**
- * Copies znodes with their data and ACLs in one transaction. As the shell's {@code cp}, it leaves out ephemerals, and all
- * copies are persistent.
- */
+/** Copies znodes with their data, ACLs, kinds and sequence numbers. As the shell's {@code cp}, it leaves out ephemerals. */
 final class Copies {
 
     private static final int ZNODES_MAX = 1000;
@@ -38,7 +28,8 @@ final class Copies {
     private final String from;
     private final String to;
     private final boolean isRecursive;
-    private final List<Command> steps = new ArrayList<>();
+    private final TreeWrite write;
+    private int copied;
     private long bytes;
     private int ephemerals;
 
@@ -47,6 +38,7 @@ final class Copies {
 
     private Copies(Exchange exchange, String from, String to, boolean isRecursive) {
         this.exchange = exchange;
+        this.write = new TreeWrite(exchange);
         this.from = from;
         this.to = to;
         this.isRecursive = isRecursive;
@@ -69,30 +61,20 @@ final class Copies {
         Deque<String> left = new ArrayDeque<>(List.of(from));
         while (!left.isEmpty()) {
             left.addAll(add(left.remove()));
-            if (steps.size() + left.size() > ZNODES_MAX) {
+            if (copied + left.size() > ZNODES_MAX) {
                 throw tooLong();
             }
         }
-        if (steps.isEmpty()) {
+        if (copied == 0) {
             throw Failure.badRequest("an ephemeral znode cannot be copied");
         }
-        checkResult(exchange.call(new Call.Write(new Command.Multi(steps))));
+        List<String> warnings = write.run();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", to);
-        fields.put("copied", steps.size());
+        fields.put("copied", copied);
         fields.put("ephemerals", ephemerals);
+        fields.put("warnings", warnings);
         return Json.reply(201, fields, Map.of("location", ApiNames.ZNODES + ApiNames.encoded(to)));
-    }
-
-    /** Fails with the error of the step that has failed, if any. */
-    private void checkResult(Reply reply) throws Failure, IOException {
-        Optional<ErrorCode> error = reply.partError();
-        for (int step = 1; error.isPresent() && step <= steps.size(); step++) {
-            if (error.get() != ErrorCode.OK && error.get() != ErrorCode.RUNTIME_INCONSISTENCY) {
-                throw Failure.of(error.get());
-            }
-            error = reply.partError();
-        }
     }
 
     /**
@@ -100,22 +82,23 @@ final class Copies {
      * may use up the limit.
      */
     private List<String> add(String path) throws Failure, IOException {
-        ClientStat stat = exchange.call(new Call.Exists(path, false)).stat();
-        if (ZnodeOwner.kindOf(stat.ephemeralOwner()) == ZnodeOwner.Kind.EPHEMERAL) {
+        exchange.call(new Call.Exists(path, false));
+        ZnodeStat stat = exchange.storedStat(path).orElseThrow(() -> Failure.of(ErrorCode.NO_NODE));
+        if (stat.ephemeralOwner() != 0) {
             ephemerals++;
             return List.of();
         }
         Bytes data = exchange.call(new Call.GetData(path, false)).data();
         List<AclEntry> acl = exchange.call(new Call.GetAcl(path)).acl();
-        if (acl.stream()
-                .anyMatch(entry -> entry.scheme().equals("digest") && entry.id().endsWith(":x"))) {
+        if (acl.stream().anyMatch(Acls::hidesHash)) {
             throw new Failure(
                     403,
                     Failure.nameOf(ErrorCode.NO_AUTH),
                     "only users with the permission a can copy the ACL of " + path);
         }
         String copy = to + path.substring(from.length());
-        steps.add(new Command.Create(CreateForm.CREATE2, copy, data, acl, CreateMode.PERSISTENT.flags(), 0));
+        write.create(copied++, copy, data, Creation.like(stat.owner(), acl));
+        write.advance(copy, stat.childCreates());
         bytes += STEP_BYTES + copy.getBytes(StandardCharsets.UTF_8).length + data.length();
         for (AclEntry entry : acl) {
             bytes += STEP_BYTES + entry.id().length();

@@ -56,6 +56,16 @@ record Creation(CreateForm form, CreateMode mode, long ttlMs, List<AclEntry> acl
         return new Creation(CreateForm.CREATE2, mode, 0, acl);
     }
 
+    /** Returns how to create the copy of a znode with this {@link ZnodeOwner}, which is no session. */
+    static Creation like(long owner, List<AclEntry> acl) {
+        return switch (ZnodeOwner.kindOf(owner)) {
+            case PERSISTENT -> new Creation(CreateForm.CREATE2, CreateMode.PERSISTENT, 0, acl);
+            case CONTAINER -> new Creation(CreateForm.CONTAINER, CreateMode.CONTAINER, 0, acl);
+            case TTL -> new Creation(CreateForm.TTL, CreateMode.TTL, ZnodeOwner.ttlMs(owner), acl);
+            case EPHEMERAL -> throw new IllegalArgumentException("expected no session but " + Json.hex(owner));
+        };
+    }
+
     /** Reads a list of {@code scheme:id:permissions}. An id may contain colons and commas. */
     private static List<AclEntry> acl(Optional<String> text) throws Failure {
         if (text.isEmpty()) {

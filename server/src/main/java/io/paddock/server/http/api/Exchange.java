@@ -1,7 +1,9 @@
 package io.paddock.server.http.api;
 
+import io.netty.buffer.ByteBuf;
 import io.paddock.acl.Identity;
 import io.paddock.budget.MemoryBudget;
+import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.admin.Overview;
@@ -11,8 +13,10 @@ import io.paddock.server.http.transport.HttpRequest;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.Reply;
+import io.paddock.server.request.wire.RequestWriter;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.changes.Cursor;
+import io.paddock.tree.ZnodeStat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -179,6 +183,20 @@ final class Exchange implements AutoCloseable {
         return reply;
     }
 
+    /** Executes a transaction, whose reply has the error of each step. */
+    Reply transact(List<Command> steps) throws Failure {
+        Call call = new Call.Write(new Command.Multi(steps));
+        // The server would close the connection, and the caller could not know that nothing was written.
+        ByteBuf frame = RequestWriter.request(0, call);
+        int bytes = frame.readableBytes();
+        frame.release();
+        if (bytes > frameBytesMax()) {
+            throw new Failure(
+                    Failure.TOO_LONG, "RequestTooLong", "the transaction is larger than jute.maxbuffer allows");
+        }
+        return call(call);
+    }
+
     /** Executes requests in this order. Returns their replies, which may be errors. */
     List<Reply> callAll(List<Call> calls) throws Failure {
         long endNanos = end();
@@ -278,6 +296,11 @@ final class Exchange implements AutoCloseable {
     /** Returns the permissions of the caller on a znode, or nothing if it does not exist. */
     OptionalInt permissions(String path) throws Failure {
         return server.permissions().of(path, identities());
+    }
+
+    /** Returns the stat of a znode with its kind, regardless of its ACL, or nothing if it does not exist. */
+    Optional<ZnodeStat> storedStat(String path) {
+        return server.permissions().stat(path);
     }
 
     /** Returns the recorded changes. */

@@ -5,6 +5,8 @@ import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.http.transport.HttpStream;
 import io.paddock.server.request.wire.ClientStat;
 import io.paddock.tree.Bytes;
+import io.paddock.tree.ZnodeOwner;
+import io.paddock.tree.ZnodeStat;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -116,6 +118,23 @@ final class Json {
         fields.put("dataLength", stat.dataLength());
         fields.put("numChildren", stat.numChildren());
         return fields;
+    }
+
+    /** Adds the properties that ZooKeeper's stat does not show. */
+    static void putKindAndSequence(Map<String, Object> fields, ZnodeStat stat) {
+        ZnodeOwner.Kind kind = ZnodeOwner.kindOf(stat.owner());
+        fields.put(
+                "kind",
+                switch (kind) {
+                    case PERSISTENT -> "persistent";
+                    case CONTAINER -> "container";
+                    case TTL -> "ttl";
+                    case EPHEMERAL -> "ephemeral";
+                });
+        if (kind == ZnodeOwner.Kind.TTL) {
+            fields.put("ttl", ZnodeOwner.ttlMs(stat.owner()));
+        }
+        fields.put("nextSequence", stat.childCreates());
     }
 
     static String hex(long number) {

@@ -26,6 +26,11 @@ final class JsonFields {
         return Optional.ofNullable(type.cast(value));
     }
 
+    /** Returns whether the object has this field, even if it is null. */
+    boolean has(String name) {
+        return fields.containsKey(name);
+    }
+
     Optional<String> text(String name) throws Failure {
         return value(name, String.class, "a string");
     }

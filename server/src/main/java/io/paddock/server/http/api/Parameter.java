@@ -41,6 +41,7 @@ enum Parameter {
             "The time in ms after which a lease expires unless a request renews it, within the limits of the server. The"
                     + " default is 30000."),
     DRY_RUN(Place.QUERY, "dryRun", Type.FLAG, "Changes nothing, and returns what the request would return."),
+    NULL_DATA(Place.QUERY, "nullData", Type.FLAG, "Stores no data (null) instead of the empty body."),
     FROM(Place.QUERY, "from", Type.TEXT, "The path of the znode to copy."),
     RECURSIVE(
             Place.QUERY,

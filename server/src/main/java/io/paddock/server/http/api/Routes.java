@@ -25,6 +25,7 @@ final class Routes {
                         acls(),
                         trees(),
                         transactions(),
+                        imports(),
                         leases(),
                         changes(),
                         EnsembleRoutes.all())
@@ -114,7 +115,8 @@ final class Routes {
                                         Parameter.EPHEMERAL,
                                         Parameter.LEASE,
                                         Parameter.TTL,
-                                        Parameter.ACL),
+                                        Parameter.ACL,
+                                        Parameter.NULL_DATA),
                                 ApiOperation.Body.DATA,
                                 Replies.json(200, "Written", "The stat. Status 201 if the znode was created.")
                                         .or(201)),
@@ -133,7 +135,8 @@ final class Routes {
                                         Parameter.EPHEMERAL,
                                         Parameter.LEASE,
                                         Parameter.TTL,
-                                        Parameter.ACL),
+                                        Parameter.ACL,
+                                        Parameter.NULL_DATA),
                                 ApiOperation.Body.DATA,
                                 Replies.json(201, "Written", "The path with its number, and the stat.")),
                         Znodes::post));
@@ -145,10 +148,13 @@ final class Routes {
                         "POST",
                         "/v1/copies/{path}",
                         "copyZnode",
-                        "Creates a copy of a znode with its ACL, and on request of its descendants. Leaves out ephemerals.",
+                        "Creates a copy of a znode with its ACL, kind and next sequence number, and on request of its descendants. Leaves out ephemerals.",
                         List.of(Parameter.PATH, Parameter.FROM, Parameter.RECURSIVE, Parameter.LEASE),
                         ApiOperation.Body.NONE,
-                        Replies.json(201, "Copied", "The number of copied znodes, and of ephemerals.")),
+                        Replies.json(
+                                201,
+                                "Copied",
+                                "The number of copied znodes and of ephemerals, and the properties that the copy lacks.")),
                 Copies::copy));
     }
 
@@ -226,6 +232,19 @@ final class Routes {
                                         + " container, ephemeral, ttl and acl."),
                         Replies.json(200, "Results", "An object with a list of results, in the order of the steps.")),
                 Transactions::run));
+    }
+
+    private static List<Route> imports() {
+        return List.of(new Route(
+                new ApiOperation(
+                        "POST",
+                        "/v1/imports",
+                        "importZnodes",
+                        "Writes znodes in one transaction, and then their sequence numbers and ACLs.",
+                        List.of(Parameter.DRY_RUN, Parameter.LEASE),
+                        ApiOperation.Body.json("Import", "An object with a list of steps."),
+                        Replies.json(200, "Imported", "The properties that the znodes lack.")),
+                Imports::run));
     }
 
     private static List<Route> leases() {

@@ -3,7 +3,6 @@ package io.paddock.server.http.api;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.http.transport.HttpReply;
-import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.Reply;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
@@ -23,34 +22,39 @@ final class Transactions {
     private Transactions() {}
 
     static HttpReply run(Exchange exchange) throws Failure, IOException {
+        List<Command> commands = new ArrayList<>();
+        for (Object step : steps(exchange)) {
+            try {
+                JsonFields fields = fields(step);
+                Command command = command(exchange, fields);
+                fields.end();
+                commands.add(command);
+            } catch (Failure malformed) {
+                throw malformed.atStep(commands.size());
+            }
+        }
+        return results(commands, exchange.transact(commands));
+    }
+
+    /** Returns the steps in the body of a request. */
+    static List<?> steps(Exchange exchange) throws Failure {
         JsonFields body = new JsonFields(JsonReader.object(new String(exchange.body(), StandardCharsets.UTF_8)));
         List<?> steps = body.list("steps");
         body.end();
         if (steps.isEmpty() || steps.size() > STEPS_MAX) {
             throw Failure.badRequest("steps must have 1 to " + STEPS_MAX + " elements");
         }
-        List<Command> commands = new ArrayList<>();
-        for (Object step : steps) {
-            try {
-                commands.add(command(exchange, step));
-            } catch (Failure malformed) {
-                throw malformed.atStep(commands.size());
-            }
-        }
-        return results(commands, exchange.call(new Call.Write(new Command.Multi(commands))));
+        return steps;
     }
 
-    private static Command command(Exchange exchange, Object step) throws Failure {
+    static JsonFields fields(Object step) throws Failure {
         if (!(step instanceof Map<?, ?> map) || map.isEmpty()) {
             throw Failure.badRequest("a step must be an object");
         }
-        JsonFields fields = new JsonFields(map);
-        Command command = command(exchange, fields);
-        fields.end();
-        return command;
+        return new JsonFields(map);
     }
 
-    private static Command command(Exchange exchange, JsonFields fields) throws Failure {
+    static Command command(Exchange exchange, JsonFields fields) throws Failure {
         Optional<String> create = fields.text("create");
         if (create.isPresent()) {
             boolean isSequential = fields.flag("sequential");
@@ -78,20 +82,22 @@ final class Transactions {
         throw Failure.badRequest("a step must have create, set, delete or check with a path");
     }
 
-    private static int version(JsonFields fields) throws Failure {
+    static int version(JsonFields fields) throws Failure {
         return fields.number("version", 0, Integer.MAX_VALUE)
                 .map(Long::intValue)
                 .orElse(ANY_VERSION);
     }
 
-    private static Bytes data(JsonFields fields) throws Failure {
+    /** A step without the field has empty data. */
+    static Bytes data(JsonFields fields) throws Failure {
         String data = fields.text("data").orElse("");
         String encoding = fields.text("encoding").orElse("text");
-        return switch (encoding) {
+        Bytes bytes = switch (encoding) {
             case "text" -> Bytes.of(data.getBytes(StandardCharsets.UTF_8));
             case "base64" -> decoded(data);
             default -> throw Failure.badRequest("encoding must be text or base64");
         };
+        return fields.has("data") && fields.text("data").isEmpty() ? Bytes.NULL : bytes;
     }
 
     private static Bytes decoded(String data) throws Failure {

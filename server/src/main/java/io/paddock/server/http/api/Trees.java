@@ -1,8 +1,6 @@
 package io.paddock.server.http.api;
 
 import io.paddock.acl.AccessCheck;
-import io.paddock.acl.AclEntry;
-import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.outcome.ErrorCode;
@@ -68,15 +66,10 @@ final class Trees {
         fields.put(
                 "acl",
                 Acls.fields(znode.acl().entries().stream()
-                        .map(entry -> seesHashes ? entry : withoutHash(entry))
+                        .map(entry -> seesHashes ? entry : Acls.withoutHash(entry))
                         .toList()));
+        Json.putKindAndSequence(fields, znode.stat());
         return fields;
-    }
-
-    private static AclEntry withoutHash(AclEntry entry) {
-        return entry.scheme().equals(AclScheme.DIGEST)
-                ? new AclEntry(entry.permissions(), entry.scheme(), entry.id().replaceFirst("(?s):.*", ":x"))
-                : entry;
     }
 
     private static ClientStat forClients(ZnodeStat stat) {

@@ -28,12 +28,17 @@ final class ZnodeSchemas {
     private static final Schema HISTORY =
             HEX.meaning("The identity of the ensemble's history, for the parameter history.");
     private static final Schema ERROR = TEXT.meaning("Why you get only the name, such as NoAuth.");
+    private static final Schema KIND = oneOf("persistent", "container", "ttl", "ephemeral");
+    private static final Schema TTL = LONG.meaning("The time to live in ms, for the kind ttl.");
+    private static final Schema NEXT_SEQUENCE = INT.meaning("The number of the next sequential child.");
+    private static final Schema WARNINGS = listOf(TEXT).meaning("A sentence for each property that is not kept.");
 
     private ZnodeSchemas() {}
 
     static void addTo(Map<String, Schema> all) {
         reads(all);
         writes(all);
+        imports(all);
         acls(all);
         changes(all);
     }
@@ -62,6 +67,9 @@ final class ZnodeSchemas {
                         optional("history", HISTORY),
                         optional("data", DATA),
                         optional("encoding", ENCODING),
+                        optional("kind", KIND),
+                        optional("ttl", TTL),
+                        optional("nextSequence", NEXT_SEQUENCE),
                         optional("children", listOf(named("Child"))),
                         optional("next", NEXT)));
         all.put(
@@ -88,12 +96,21 @@ final class ZnodeSchemas {
                         optional("data", DATA),
                         optional("encoding", ENCODING),
                         optional("acl", ACL),
+                        optional("kind", KIND),
+                        optional("ttl", TTL),
+                        optional("nextSequence", NEXT_SEQUENCE),
                         optional("error", ERROR)));
     }
 
     private static void writes(Map<String, Schema> all) {
         all.put("Written", object(field("path", TEXT), field("stat", STAT)));
-        all.put("Copied", object(field("path", TEXT), field("copied", INT), field("ephemerals", INT)));
+        all.put(
+                "Copied",
+                object(
+                        field("path", TEXT),
+                        field("copied", INT),
+                        field("ephemerals", INT),
+                        field("warnings", WARNINGS)));
         all.put(
                 "Transaction",
                 object(field("steps", listOf(named("Step")).with("minItems", 1).with("maxItems", 1000))));
@@ -104,7 +121,7 @@ final class ZnodeSchemas {
                                 optional("set", TEXT),
                                 optional("delete", TEXT),
                                 optional("check", TEXT),
-                                optional("data", TEXT),
+                                optional("data", DATA),
                                 optional("encoding", ENCODING),
                                 optional("version", INT.meaning("The expected version.")),
                                 optional("sequential", FLAG),
@@ -121,6 +138,39 @@ final class ZnodeSchemas {
                 "Lease",
                 object(field("lease", TEXT.meaning("A secret.")), field("timeout", INT), field("session", HEX)));
         all.put("Renewal", object(field("timeout", INT)));
+    }
+
+    private static void imports(Map<String, Schema> all) {
+        all.put(
+                "Import",
+                object(field(
+                        "steps", listOf(named("ImportStep")).with("minItems", 1).with("maxItems", 1000))));
+        all.put(
+                "ImportStep",
+                object(
+                                optional("create", TEXT),
+                                optional("set", TEXT),
+                                optional("delete", TEXT),
+                                optional("check", TEXT),
+                                optional("setAcl", TEXT),
+                                optional("advance", TEXT),
+                                optional("data", DATA),
+                                optional("encoding", ENCODING),
+                                optional("acl", listOf(named("NewAclEntry"))),
+                                optional("kind", KIND),
+                                optional("ttl", TTL),
+                                optional("nextSequence", NEXT_SEQUENCE),
+                                optional(
+                                        "version",
+                                        INT.meaning("The expected version of the data, or of the ACL for setAcl.")))
+                        .meaning("Has a path in exactly one of create, set, delete, check, setAcl and advance."));
+        all.put(
+                "Imported",
+                object(
+                        field("warnings", WARNINGS),
+                        field(
+                                "unchanged",
+                                listOf(INT).meaning("The steps with setAcl whose znode has that ACL already."))));
     }
 
     private static void acls(Map<String, Schema> all) {

@@ -53,6 +53,9 @@ final class Znodes {
         if (hasData) {
             Json.putData(fields, data, encoding);
         }
+        exchange.storedStat(path)
+                .filter(stored -> stored.czxid() == stat.czxid())
+                .ifPresent(stored -> Json.putKindAndSequence(fields, stored));
         if (details.isPresent()) {
             fields.putAll(Children.page(exchange, path, details.get()));
         }
@@ -125,8 +128,18 @@ final class Znodes {
         return Json.NO_CONTENT;
     }
 
-    private static Call set(Exchange exchange, String path, int version) {
-        return new Call.Write(new Command.SetData(path, Bytes.of(exchange.body()), version));
+    private static Call set(Exchange exchange, String path, int version) throws Failure {
+        return new Call.Write(new Command.SetData(path, data(exchange), version));
+    }
+
+    private static Bytes data(Exchange exchange) throws Failure {
+        if (!exchange.flag(Parameter.NULL_DATA)) {
+            return Bytes.of(exchange.body());
+        }
+        if (exchange.body().length > 0) {
+            throw Failure.badRequest("a request with nullData=true takes no body");
+        }
+        return Bytes.NULL;
     }
 
     private static int version(String etag) throws Failure {
@@ -155,7 +168,7 @@ final class Znodes {
                 calls.add(new Call.Write(creation.parent(parent)));
             }
         }
-        calls.add(new Call.Write(creation.command(path, Bytes.of(exchange.body()))));
+        calls.add(new Call.Write(creation.command(path, data(exchange))));
         List<Reply> replies = exchange.callAll(calls);
         return replies.get(replies.size() - 1);
     }

@@ -8,6 +8,7 @@ import io.paddock.store.ColdKey;
 import io.paddock.store.ReadView;
 import io.paddock.store.StateStore;
 import io.paddock.tree.Znode;
+import io.paddock.tree.ZnodeStat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,6 +35,12 @@ public final class ZnodePermissions {
             granted |= AccessCheck.allows(znode.acl(), bit, identities) ? bit : 0;
         }
         return OptionalInt.of(granted);
+    }
+
+    /** Returns the stat as it is stored, or nothing if the znode does not exist. Checks no ACL. */
+    public Optional<ZnodeStat> stat(String path) {
+        Znode znode = state.read(store -> read(store, path));
+        return znode.exists() ? Optional.of(znode.stat()) : Optional.empty();
     }
 
     private Znode read(StateStore store, String path) {

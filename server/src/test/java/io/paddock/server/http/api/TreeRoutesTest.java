@@ -71,6 +71,84 @@ class TreeRoutesTest {
     }
 
     @Test
+    void aCopyAndAnImportKeepNullKindsNumbersAndClosedAcls() throws Exception {
+        HttpResponse<String> imported = sendJson("POST /imports", """
+                {'steps': [
+                  {'create': '/full', 'data': null, 'nextSequence': 1200,
+                   'acl': [{'scheme': 'world', 'id': 'anyone', 'permissions': 'r'}]},
+                  {'create': '/full/box', 'kind': 'container'},
+                  {'create': '/full/brief', 'kind': 'ttl', 'ttl': 3600000, 'nextSequence': 5}]}""");
+        HttpResponse<String> copied = server.send("POST /copies/full-copy?from=/full&recursive=true", "");
+
+        assertThat(List.of(imported, copied))
+                .allSatisfy(reply -> assertThat(ApiServer.compact(reply)).contains("\"warnings\":[]"));
+        JsonNode tree = get("/trees/full-copy");
+        assertThat(tree.findValuesAsText("data")).containsExactly("null", "", "");
+        assertThat(tree.findValuesAsText("kind")).containsExactly("persistent", "container", "ttl");
+        assertThat(tree.findValuesAsText("ttl")).containsExactly("3600000");
+        assertThat(tree.findValuesAsText("nextSequence")).containsExactly("1200", "0", "5");
+        assertThat(tree.findValuesAsText("permissions")).containsExactly("r", "cdrwa", "cdrwa");
+        assertThat(server.send("POST /znodes/full-copy/brief/job-?sequential=true", "")
+                        .body())
+                .contains("job-0000000005");
+    }
+
+    @Test
+    void aDryRunChangesNothingAndNamesANumberThatIsOutOfReach() throws Exception {
+        HttpResponse<String> reply =
+                sendJson("POST /imports?dryRun=true", "{'steps': [{'create': '/dry', 'nextSequence': 2000000000}]}");
+
+        assertThat(reply.body()).contains("The next sequence number of /dry is not kept");
+        assertThat(server.send("GET /znodes/dry", "").statusCode()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            404 | {'create': '/missing/child'}
+            403 | {'create': '/sealed/child'}
+            403 | {'setAcl': '/sealed', 'acl': [{'scheme': 'auth', 'permissions': 'r'}]}
+            400 | {'create': '/second', 'acl': [{'scheme': 'ip', 'id': 'nowhere', 'permissions': 'r'}]}
+            400 | {'create': '/second', 'acl': []}
+            400 | {'create': '/second', 'kind': 'ttl'}
+            404 | {'advance': '/missing', 'nextSequence': 3}
+            412 | {'delete': '/sealed', 'version': 7}
+            """)
+    void anImportAndItsDryRunFailAlikeBeforeTheFirstWrite(int status, String step) throws Exception {
+        server.send("POST /znodes/sealed", "", "Paddock-Acl", "world:anyone:r");
+
+        for (String request : List.of("POST /imports?dryRun=true", "POST /imports")) {
+            HttpResponse<String> reply = sendJson(request, "{'steps': [{'create': '/first'}, " + step + "]}");
+
+            assertThat(reply.statusCode()).isEqualTo(status);
+            assertThat(ApiServer.compact(reply)).contains("\"step\":1");
+            assertThat(server.send("GET /znodes/first", "").statusCode()).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void aTransactionThatOutgrowsItsJsonIsRejectedAsTooLong() throws Exception {
+        String step = "{'create':'/" + "n".repeat(70) + "'}";
+
+        HttpResponse<String> reply =
+                sendJson("POST /transactions", "{'steps':[" + (step + ",").repeat(999) + step + "]}");
+
+        assertThat(reply.statusCode()).isEqualTo(413);
+    }
+
+    @Test
+    void everyWriteCanStoreNull() throws Exception {
+        server.send("POST /znodes/nulls?nullData=true", "");
+        sendJson("POST /transactions", """
+                {'steps': [{'create': '/nulls/a', 'data': null}, {'create': '/nulls/b'}, {'set': '/nulls/b', 'data': null},
+                  {'create': '/nulls/c'}]}""");
+        server.send("PUT /znodes/nulls/c?nullData=true", "");
+
+        assertThat(get("/trees/nulls").findValues("data")).hasSize(4).allMatch(JsonNode::isNull);
+        assertThat(server.send("PUT /znodes/nulls?nullData=true", "text").statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
     void aTreeHasExactlyTheZnodeAndItsDescendants() throws Exception {
         for (String path : List.of("t/a", "t/a/b/c", "t/a/b-", "t/a-b", "t/a0/x", "t/a.")) {
             server.send("PUT /znodes/" + path + "?parents=true", path);

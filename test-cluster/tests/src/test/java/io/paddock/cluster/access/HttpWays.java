@@ -92,6 +92,15 @@ final class HttpWays {
                                 server,
                                 "POST /v1/transactions",
                                 "{\"steps\":[{\"delete\":\"" + server.plant() + "\"}]}")),
+                new Way(
+                        "route POST /v1/imports",
+                        Gate.HTTP_LOGIN,
+                        Who.OWNERS,
+                        (caller, server) -> send(
+                                caller,
+                                server,
+                                "POST /v1/imports",
+                                "{\"steps\":[{\"delete\":\"" + server.plant() + "\"}]}")),
                 new Way("route GET /v1/changes/{path}", Gate.HTTP_LOGIN, Who.READERS, HttpWays::changes)
                         .showingSecret());
     }

@@ -1,0 +1,121 @@
+package io.paddock.server.http.api;
+
+import io.paddock.acl.Acl;
+import io.paddock.acl.Permission;
+import io.paddock.command.Command;
+import io.paddock.command.Command.CreateForm;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.path.ZnodePath;
+import io.paddock.server.request.wire.Reply;
+import io.paddock.tree.Bytes;
+import io.paddock.tree.CreateMode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Raises the numbers of the next sequential children. No request sets such a number, but each child that is created and
+ * deleted uses one up. Owned by the thread that processes the request.
+ */
+final class SequenceNumbers {
+
+    /** The caller needs these on the parent. */
+    static final int PERMISSIONS = Permission.CREATE | Permission.DELETE;
+
+    /** The limits for one request, which take a few seconds. */
+    private static final int NUMBERS_MAX = 100_000;
+
+    private static final int BYTES_MAX = 64 << 20;
+
+    /** Other clients hardly notice a transaction of this size. */
+    private static final int TRANSACTION_BYTES = 64 << 10;
+
+    /** The size of a creation and a deletion without their paths. */
+    private static final int PAIR_BYTES = 80;
+
+    private final Exchange exchange;
+    private final Map<String, Long> missing = new LinkedHashMap<>();
+    private long numbers;
+    private long bytes;
+
+    SequenceNumbers(Exchange exchange) {
+        this.exchange = exchange;
+    }
+
+    /**
+     * Plans to raise the number of a znode. Returns a warning instead if that is impossible.
+     *
+     * @param permissions those of the caller on the znode
+     */
+    Optional<String> plan(String path, int current, int wanted, int permissions) {
+        // The counter overflows like an int.
+        long count = Integer.toUnsignedLong(wanted) - Integer.toUnsignedLong(current);
+        if (count <= 0) {
+            return Optional.empty();
+        }
+        if ((permissions & PERMISSIONS) != PERMISSIONS) {
+            return Optional.of(warning(path, "you may not create and delete its children"));
+        }
+        if (numbers + count > NUMBERS_MAX || bytes + count * pairBytes(path) > BYTES_MAX) {
+            return Optional.of(warning(path, wanted + " takes too many writes for one request; use the shell"));
+        }
+        numbers += count;
+        bytes += count * pairBytes(path);
+        missing.put(path, count);
+        return Optional.empty();
+    }
+
+    /** Returns whether {@link #useUp} writes below this znode. */
+    boolean advances(String path) {
+        return missing.containsKey(path);
+    }
+
+    /** Raises the planned numbers. Returns a warning for each znode at which that has failed. */
+    List<String> useUp() throws IOException {
+        List<String> warnings = new ArrayList<>();
+        for (Map.Entry<String, Long> parent : missing.entrySet()) {
+            try {
+                useUp(parent.getKey(), parent.getValue());
+            } catch (Failure failed) {
+                warnings.add(warning(parent.getKey(), failed.getMessage()));
+            }
+        }
+        return warnings;
+    }
+
+    private void useUp(String parent, long count) throws Failure, IOException {
+        String child = temporaryChild(parent);
+        List<Command> pair = List.of(
+                new Command.Create(
+                        CreateForm.CREATE, child, Bytes.NULL, Acl.OPEN.entries(), CreateMode.PERSISTENT.flags(), 0),
+                new Command.Delete(child, 0));
+        int pairsMax = Math.max(1, Math.min(TRANSACTION_BYTES, exchange.frameBytesMax()) / pairBytes(parent));
+        for (long left = count; left > 0; left -= pairsMax) {
+            Reply reply = exchange.transact(Collections.nCopies((int) Math.min(left, pairsMax), pair).stream()
+                    .flatMap(List::stream)
+                    .toList());
+            for (Optional<ErrorCode> error = reply.partError(); error.isPresent(); error = reply.partError()) {
+                if (error.get() != ErrorCode.OK) {
+                    throw Failure.of(error.get());
+                }
+            }
+        }
+    }
+
+    private static String temporaryChild(String parent) {
+        return ZnodePath.child(parent, ".skipped-number");
+    }
+
+    private static int pairBytes(String parent) {
+        return PAIR_BYTES + 2 * temporaryChild(parent).getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    private static String warning(String path, String reason) {
+        return "The next sequence number of " + path + " is not kept: " + reason + ".";
+    }
+}

@@ -1,0 +1,173 @@
+package io.paddock.server.http.api;
+
+import io.paddock.acl.Acl;
+import io.paddock.acl.AclEntry;
+import io.paddock.acl.AclFixup;
+import io.paddock.acl.AclScheme;
+import io.paddock.acl.Permission;
+import io.paddock.command.Command;
+import io.paddock.command.Command.CreateForm;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.path.ZnodePath;
+import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.Reply;
+import io.paddock.tree.Bytes;
+import io.paddock.tree.ZnodeOwner;
+import io.paddock.tree.ZnodeStat;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Writes znodes with everything that a copy keeps. Owned by the thread that processes the request.
+ *
+ * <p>One transaction creates, changes and deletes the znodes. Sequence numbers follow, and then ACLs, which no
+ * transaction can change. If the ACL of a new znode would keep the caller from filling it, the caller has further
+ * permissions on it until then; nobody else has.
+ */
+final class TreeWrite {
+
+    private static final int ANY_VERSION = -1;
+    private static final AclEntry WHILE_FILLING =
+            new AclEntry(Permission.CREATE | Permission.DELETE | Permission.ADMIN, AclScheme.AUTH, "");
+
+    /** No client can delete the root. With this last step, the ensemble decides all others and then undoes them. */
+    private static final Command ALWAYS_FAILS = new Command.Delete(ZnodePath.ROOT, ANY_VERSION);
+
+    private final Exchange exchange;
+    private final List<Step> steps = new ArrayList<>();
+    private final List<Command.SetAcl> aclChanges = new ArrayList<>();
+    private final Map<String, Integer> nextSequences = new LinkedHashMap<>();
+    private final Map<String, Integer> newChildren = new HashMap<>();
+    private final Set<String> created = new HashSet<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    /** @param number the position in the request, which a failure names */
+    private record Step(int number, Command command) {}
+
+    TreeWrite(Exchange exchange) {
+        this.exchange = exchange;
+    }
+
+    /** Adds a creation to the transaction. Parents come before their children. */
+    void create(int number, String path, Bytes data, Creation creation) {
+        Creation possible = creation;
+        if (creation.form() == CreateForm.TTL
+                && !exchange.server().gate().rules().hasExtendedTypes()) {
+            warnings.add("The TTL of " + path + " is not kept: the server needs extendedTypesEnabled=true.");
+            possible = Creation.like(ZnodeOwner.PERSISTENT, creation.acl());
+        }
+        add(number, possible.command(path, data));
+        created.add(path);
+        newChildren.merge(ZnodePath.parentOf(path), 1, Integer::sum);
+    }
+
+    /** Adds any other step to the transaction. */
+    void add(int number, Command command) {
+        steps.add(new Step(number, command));
+    }
+
+    /** Replaces the ACL of an existing znode after the transaction. */
+    void changeAcl(Command.SetAcl change) {
+        aclChanges.add(change);
+    }
+
+    /** Raises the number of the next sequential child of a znode. It is never lowered. */
+    void advance(String path, int nextSequence) {
+        nextSequences.put(path, nextSequence);
+    }
+
+    /** Changes nothing, but fails as {@link #run} would. Returns a sentence for each property that it would lose. */
+    List<String> dryRun() throws Failure, IOException {
+        List<Command> commands = transaction(sequenceNumbers());
+        commands.add(ALWAYS_FAILS);
+        execute(commands);
+        return warnings;
+    }
+
+    /** Writes everything. Returns a sentence for each property that it has lost. */
+    List<String> run() throws Failure, IOException {
+        SequenceNumbers numbers = sequenceNumbers();
+        execute(transaction(numbers));
+        warnings.addAll(numbers.useUp());
+        try {
+            changeAcls();
+        } catch (Failure lost) {
+            throw new Failure(
+                    lost.status(),
+                    lost.error(),
+                    "the znodes were written, but not all have their ACLs: " + lost.getMessage());
+        }
+        return warnings;
+    }
+
+    private SequenceNumbers sequenceNumbers() throws Failure {
+        SequenceNumbers numbers = new SequenceNumbers(exchange);
+        for (Map.Entry<String, Integer> wanted : nextSequences.entrySet()) {
+            String path = wanted.getKey();
+            boolean isNew = created.contains(path);
+            int before = isNew
+                    ? 0
+                    : exchange.storedStat(path).map(ZnodeStat::childCreates).orElse(0);
+            int permissions =
+                    isNew ? Permission.ALL : exchange.permissions(path).orElse(0);
+            numbers.plan(path, before + newChildren.getOrDefault(path, 0), wanted.getValue(), permissions)
+                    .ifPresent(warnings::add);
+        }
+        return numbers;
+    }
+
+    private List<Command> transaction(SequenceNumbers numbers) throws Failure {
+        List<Command> commands = new ArrayList<>();
+        for (Step step : steps) {
+            commands.add(step.command() instanceof Command.Create create ? fillable(create, numbers) : step.command());
+        }
+        return commands;
+    }
+
+    private Command fillable(Command.Create create, SequenceNumbers numbers) throws Failure {
+        int needed = (newChildren.containsKey(create.path()) ? Permission.CREATE : 0)
+                | (numbers.advances(create.path()) ? SequenceNumbers.PERMISSIONS : 0);
+        Acl stored = AclFixup.fixUp(create.acl(), exchange.identities());
+        if (stored.isEmpty() || (Acls.granted(stored, exchange.identities()) & needed) == needed) {
+            return create;
+        }
+        aclChanges.add(new Command.SetAcl(create.path(), create.acl(), 0));
+        List<AclEntry> wider = new ArrayList<>(create.acl());
+        wider.add(WHILE_FILLING);
+        return new Command.Create(create.form(), create.path(), create.data(), wider, create.flags(), create.ttlMs());
+    }
+
+    private void execute(List<Command> commands) throws Failure, IOException {
+        if (steps.isEmpty()) {
+            return;
+        }
+        Reply reply = exchange.transact(commands);
+        for (Step step : steps) {
+            Optional<ErrorCode> error = reply.partError();
+            if (error.isEmpty()) {
+                return;
+            }
+            if (error.get() != ErrorCode.OK && error.get() != ErrorCode.RUNTIME_INCONSISTENCY) {
+                throw Failure.of(error.get()).atStep(step.number());
+            }
+        }
+    }
+
+    private void changeAcls() throws Failure {
+        List<Reply> replies =
+                exchange.callAll(aclChanges.stream().<Call>map(Call.Write::new).toList());
+        for (int i = 0; i < replies.size(); i++) {
+            if (replies.get(i).error() != ErrorCode.OK) {
+                warnings.add("The ACL of " + aclChanges.get(i).path() + " was not set: "
+                        + Failure.of(replies.get(i).error()).getMessage() + ".");
+            }
+        }
+    }
+}
