@@ -40,7 +40,7 @@
     <jacoco.version>0.8.14</jacoco.version>
     <jctools.version>4.0.7</jctools.version>
     <jline.version>3.30.13</jline.version>
-    <js-yaml.version>4.1.0</js-yaml.version>
+    <js-yaml.version>4.3.1</js-yaml.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <junit.version>5.14.4</junit.version>
     <log4j.version>2.25.5</log4j.version>

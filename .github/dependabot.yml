@@ -11,6 +11,10 @@ updates:
       # Later versions need JDK 21.
       - dependency-name: com.google.errorprone:*
         versions: ["[2.43,)"]
+  - package-ecosystem: npm
+    directory: /
+    schedule:
+      interval: monthly
   - package-ecosystem: github-actions
     directory: /
     schedule:

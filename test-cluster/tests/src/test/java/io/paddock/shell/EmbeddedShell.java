@@ -8,11 +8,17 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Runs commands of the shell in this process, for tests with too many of them to start a JVM for each. */
 public record EmbeddedShell(String servers, String digestLogin) {
     /** Runs a command, which must succeed, and returns everything that it prints. */
     public String run(String... words) {
+        return run(status -> status == 0, words);
+    }
+
+    /** Runs a command, which must end with an expected status, and returns everything that it prints. */
+    public String run(Predicate<Integer> isExpected, String... words) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         Map<String, String> environment = Map.of("PADDOCK_SERVERS", servers, "PADDOCK_AUTH", "digest:" + digestLogin);
@@ -20,7 +26,7 @@ public record EmbeddedShell(String servers, String digestLogin) {
                 .run(words)
                 .code();
         String text = printed.toString(StandardCharsets.UTF_8);
-        assertThat(status).as("%s: %s", List.of(words), text).isZero();
+        assertThat(status).as("%s: %s", List.of(words), text).matches(isExpected);
         return text;
     }
 }

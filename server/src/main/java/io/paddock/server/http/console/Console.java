@@ -37,7 +37,7 @@ public final class Console implements HttpService {
 
     /** Libraries in jars of their own. The versions are the same as in the pom. */
     private static final Map<String, String> LIBRARIES = Map.of(
-            "js-yaml.js", "/META-INF/resources/webjars/js-yaml/4.1.0/dist/js-yaml.mjs",
+            "js-yaml.js", "/META-INF/resources/webjars/js-yaml/4.3.1/dist/js-yaml.mjs",
             "codemirror.css", CODEMIRROR + "lib/codemirror.css",
             "codemirror.js", CODEMIRROR + "lib/codemirror.js",
             "codemirror-brackets.js", CODEMIRROR + "addon/edit/matchbrackets.js",

@@ -2,6 +2,7 @@ import {PERMISSIONS} from './acl.js';
 import {user, write} from './api.js';
 import {notify, openDialog} from './dialog.js';
 import {button, element, fill} from './dom.js';
+import {Failure} from './failure.js';
 import {encoded} from './paths.js';
 
 const SCHEMES = {
@@ -49,11 +50,11 @@ export function openAclForm({path, acl, version, granted}, saved) {
     style: 'wide',
     async submit(form) {
       if (rows.size === 0) {
-        throw new Error('An ACL needs at least one entry.');
+        throw new Failure('An ACL needs at least one entry.');
       }
       const json = {acl: [...rows.values()].map(read => read()), version};
       const put = query => write('PUT', `acls${encoded(path)}${query}`, {json}).catch(failure => {
-        throw failure.status === 412 ? new Error('Another client has changed this ACL meanwhile. Cancel, and begin again.') : failure;
+        throw failure.status === 412 ? new Failure('Another client has changed this ACL meanwhile. Cancel, and begin again.') : failure;
       });
       const after = await put('?dryRun=true');
       const lost = Object.keys(PERMISSIONS).filter(letter => granted.includes(letter) && !after.granted.includes(letter));

@@ -1,3 +1,7 @@
+import {Failure} from './failure.js';
+
+export const OPEN = 'world:anyone:cdrwa';
+
 export const PERMISSIONS = {
   r: 'read',
   w: 'change the data',
@@ -36,4 +40,31 @@ export function readable(entry) {
 /** Returns an entry as the shell and the API write it. */
 export function entryText({scheme, id, permissions}) {
   return `${scheme}:${id}:${permissions}`;
+}
+
+export function aclText(acl) {
+  return acl.map(entryText).join(',');
+}
+
+/** Reads an ACL as the shell does. A comma before `OU=` belongs to the name in a certificate. */
+export function parseAcl(text) {
+  return text.split(/(?<!\\),(?![^:,=]*=)/).map(entry => {
+    const parts = /^([^:]*):(.*):([^:]*)$/s.exec(entry)?.slice(1) ?? [];
+    const [scheme, id, letters = '?'] = parts.map(part => part.replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, ''));
+    if (/[^cdrwa]/.test(letters)) {
+      throw new Failure(`“${entry}” is not an ACL entry such as ${OPEN}.`);
+    }
+    return {scheme, id, permissions: [...'cdrwa'].filter(letter => letters.includes(letter)).join('')};
+  });
+}
+
+/** Returns whether two ACLs have the same entries, in any order. */
+export function isSameAcl(one, other) {
+  const [left, right] = [one, other].map(acl => [...new Set(acl.map(entryText))].sort().join());
+  return left === right;
+}
+
+/** Returns whether the server has hidden a password hash in an ACL, because the user lacks the permission Admin. */
+export function hidesHashes(acl) {
+  return acl.some(({scheme, id}) => scheme === 'digest' && id.endsWith(':x'));
 }

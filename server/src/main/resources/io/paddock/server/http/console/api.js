@@ -1,4 +1,5 @@
 import {watchRequest} from './connection.js';
+import {Failure, messageOf} from './failure.js';
 import {encoded} from './paths.js';
 
 /** Until the user logs in, requests come from a user who has no more permissions than anyone. */
@@ -33,7 +34,7 @@ export function rights() {
 }
 
 /** An error that the server has returned, or no reply at all, which has the status 0. */
-export class RequestFailure extends Error {
+export class RequestFailure extends Failure {
   constructor(status, name, message) {
     super(message);
     this.status = status;
@@ -50,8 +51,13 @@ function authorization(text) {
   return `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(text)))}`;
 }
 
-async function send(method, path, {body, json, headers = {}, signal, as = credentials, isFile = false} = {}) {
-  const signals = [signal, !isFile && AbortSignal.timeout(TIMEOUT_MS)].filter(each => each);
+/**
+ * @param {string} method
+ * @param {string} path
+ * @param {{body?: BodyInit, json?: object, headers?: object, signal?: AbortSignal, as?: string, isFile?: boolean, isSlow?: boolean}} options
+ */
+async function send(method, path, {body, json, headers = {}, signal, as = credentials, isFile = false, isSlow = isFile} = {}) {
+  const signals = [signal, !isSlow && AbortSignal.timeout(TIMEOUT_MS)].filter(each => each);
   const type = json === undefined ? 'application/octet-stream' : 'application/json';
   try {
     const response = await fetch(new URL(`v1/${path}`, document.baseURI), {
@@ -93,7 +99,7 @@ async function failureIn(response) {
 }
 
 /** Reads from the server, and fails at once if it cannot be reached. */
-export function readOnce(path, {signal} = {}) {
+export function readOnce(path, {signal = undefined} = {}) {
   return send('GET', path, {signal});
 }
 
@@ -107,7 +113,7 @@ export function download(path) {
  *
  * @param path what follows /v1/
  */
-export async function read(path, {signal} = {}) {
+export async function read(path, {signal = undefined} = {}) {
   const report = watchRequest();
   try {
     for (let pause = PAUSE_MS_MIN; ; pause = Math.min(2 * pause, PAUSE_MS_MAX)) {
@@ -117,7 +123,7 @@ export async function read(path, {signal} = {}) {
         if (!(failure instanceof RequestFailure) || (failure.status !== 0 && !UNAVAILABLE.includes(failure.status))) {
           throw failure;
         }
-        report.failed(failure.message);
+        report.failed(messageOf(failure));
       }
       await sleep(pause, signal);
     }

@@ -2,6 +2,7 @@ import {download, login, read, rights, user, write} from './api.js';
 import {size} from './bytes.js';
 import {notify} from './dialog.js';
 import {button, element, fill, saveFile, titles} from './dom.js';
+import {messageOf} from './failure.js';
 import {openLogin, operatorsOnly} from './login.js';
 import {poll} from './polling.js';
 import {dateTime} from './units.js';
@@ -20,7 +21,7 @@ export function backupsSection(signal) {
         show(await write('POST', 'backups'));
         notify('Saving a backup');
       } catch (failure) {
-        failed = failure.message;
+        failed = messageOf(failure);
         show(found);
       }
     };
@@ -32,7 +33,7 @@ export function backupsSection(signal) {
         saveFile(name, data);
         notify(`Downloaded ${name}, ${size(data.size)}`);
       } catch (failure) {
-        failed = `The download has failed. ${failure.message}`;
+        failed = `The download has failed. ${messageOf(failure)}`;
       }
       isDownloading = false;
       show(found);
@@ -48,7 +49,7 @@ export function backupsSection(signal) {
       ...all.map(files));
   };
   const load = async () => show(await read('backups', {signal}));
-  const showFailure = failure => fill(place, element('p.error', {role: 'alert'}, failure.message));
+  const showFailure = failure => fill(place, element('p.error', {role: 'alert'}, messageOf(failure)));
   poll(load, POLL_MS, signal, showFailure);
   login.addEventListener('change', () => load().catch(showFailure), {signal});
   return place;

@@ -1,3 +1,5 @@
+import {Failure} from './failure.js';
+
 const KIB = 1024;
 const UNITS = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'];
 const ROW = 16;
@@ -10,6 +12,17 @@ export function bytesOf({data, encoding}) {
   return encoding === 'base64'
     ? Uint8Array.from(atob(data), letter => letter.charCodeAt(0))
     : new TextEncoder().encode(data);
+}
+
+/** Returns the words for data without a byte. ZooKeeper's clients distinguish null from empty data. */
+export function blankText({data}) {
+  return data === null ? 'No data (null)' : 'Empty data';
+}
+
+/** Returns whether two znodes have the same data, in whatever encoding. */
+export function hasSameData(one, other) {
+  const [left, right] = [one, other].map(bytesOf);
+  return (one.data === null) === (other.data === null) && left.length === right.length && left.every((byte, at) => byte === right[at]);
 }
 
 /** Returns a size for people, such as "1.5 KiB". */
@@ -56,7 +69,7 @@ export function hexDigits(bytes) {
 export function fromHexDigits(text) {
   const digits = text.replace(/\s/g, '');
   if (digits.length % 2 !== 0 || /[^0-9a-f]/i.test(digits)) {
-    throw new Error('Enter two hexadecimal digits for each byte.');
+    throw new Failure('Enter two hexadecimal digits for each byte.');
   }
   return Uint8Array.from(digits.match(/../g) ?? [], pair => parseInt(pair, 16));
 }

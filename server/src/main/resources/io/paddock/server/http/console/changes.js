@@ -1,7 +1,8 @@
 import {read, write, znode} from './api.js';
 import {CodeField} from './code.js';
-import {field, notify, openDialog} from './dialog.js';
+import {field, notify, openDialog, report} from './dialog.js';
 import {element, fill} from './dom.js';
+import {Failure, messageOf} from './failure.js';
 import {childOf, encoded, nameOf, parentOf} from './paths.js';
 
 /** The API deletes and copies up to so many znodes at once. */
@@ -48,7 +49,7 @@ export async function openCreation(parent, done) {
       const {ttl: life, acl} = form.elements;
       const name = path.value.replace(/^\/+/, '');
       if (name === '' && kind.value !== 'sequential') {
-        throw new Error('Enter a name.');
+        throw new Failure('Enter a name.');
       }
       const parameters = {parents: true, ...KINDS[kind.value].parameters};
       const created = await write('POST', znode(childOf(parent, name), kind.value === 'ttl' ? {...parameters, ttl: life.value} : parameters), {
@@ -70,17 +71,17 @@ export function openCopy({path, stat}, done) {
       field('Path of the copy', element('input', {name: 'to', value: `${childOf(parentOf(path), nameOf(path))}-copy`, autofocus: true, autocomplete: 'off', spellcheck: 'false'})),
       stat.numChildren >= COPIED_MAX && element('p.warning', {}, 'It has too many children for one transaction, so the copy has none. The shell’s cp -r copies them.'),
       stat.numChildren > 0 && stat.numChildren < COPIED_MAX && element('label.check', {}, element('input', {type: 'checkbox', name: 'recursive', checked: true}), 'With everything below it'),
-      element('p.hint', {}, 'The copy has the same data and ACLs. Ephemeral znodes are left out.'),
+      element('p.hint', {}, 'The copy has the same data, ACLs, kinds and sequence numbers. Ephemeral znodes are left out.'),
     ],
     action: 'Copy',
     async submit(form) {
       const to = form.elements.to.value;
       if (!to.startsWith('/')) {
-        throw new Error('Enter a path that begins with a slash.');
+        throw new Failure('Enter a path that begins with a slash.');
       }
       const query = new URLSearchParams({from: path, recursive: form.elements.recursive?.checked ?? false});
-      const {copied, ephemerals} = await write('POST', `copies${encoded(to)}?${query}`);
-      notify(`Copied ${copied} ${copied === 1 ? 'znode' : 'znodes'}${ephemerals > 0 ? `, without ${ephemerals} ephemeral` : ''}`);
+      const {copied, ephemerals, warnings} = await write('POST', `copies${encoded(to)}?${query}`, {isSlow: true});
+      report(`Copied ${copied} ${copied === 1 ? 'znode' : 'znodes'}${ephemerals > 0 ? `, without ${ephemerals} ephemeral` : ''}`, warnings);
       done(to);
     },
   });
@@ -102,7 +103,7 @@ export function openDeletion({path, stat}, done) {
     style: 'danger',
     async submit(form) {
       if (hasChildren && form.elements.confirmation.value !== nameOf(path)) {
-        throw new Error('The name does not match the znode.');
+        throw new Failure('The name does not match the znode.');
       }
       await (hasChildren
         ? write('DELETE', znode(path, {recursive: true}))
@@ -119,6 +120,6 @@ export function openDeletion({path, stat}, done) {
         send.disabled = true;
         fill(message, 'That is too many for one transaction. Delete them with the shell’s deleteall.');
       }
-    }, failure => fill(message, failure.message));
+    }, failure => fill(message, messageOf(failure)));
   }
 }

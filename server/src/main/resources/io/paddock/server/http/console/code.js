@@ -1,4 +1,5 @@
 import {button, element, fill} from './dom.js';
+import {failToLoad} from './failure.js';
 import {parseJson, printJson} from './json.js';
 import {LANGUAGES, languageOf} from './languages.js';
 
@@ -10,7 +11,7 @@ const COLOURED_MAX = 100_000;
 
 /** Loads CodeMirror on first use. Its parts find it in a global variable. */
 async function library() {
-  await import('./codemirror.js');
+  await import('./codemirror.js').catch(failToLoad);
   await Promise.all([
     import('./codemirror-brackets.js'),
     import('./codemirror-json.js'),
@@ -18,7 +19,7 @@ async function library() {
     import('./codemirror-run.js'),
     import('./codemirror-xml.js'),
     import('./codemirror-yaml.js'),
-  ]);
+  ]).catch(failToLoad);
   return window.CodeMirror;
 }
 

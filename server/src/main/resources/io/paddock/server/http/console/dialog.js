@@ -1,4 +1,5 @@
 import {button, element, fill} from './dom.js';
+import {messageOf} from './failure.js';
 
 /**
  * Opens a dialog with a form, which Esc closes.
@@ -10,7 +11,7 @@ import {button, element, fill} from './dom.js';
  *     returns false.
  * @param style "wide" for much text, "danger" for what cannot be undone
  */
-export function openDialog({title, content, action, submit, style = ''}) {
+export function openDialog({title, content, action = '', submit = undefined, style = ''}) {
   const message = element('p.error', {role: 'alert'});
   const send = element('button.primary', {type: 'submit'}, action);
   const form = element('form', {onsubmit},
@@ -33,7 +34,7 @@ export function openDialog({title, content, action, submit, style = ''}) {
         dialog.close();
       }
     } catch (failure) {
-      fill(message, failure.message);
+      fill(message, messageOf(failure));
     } finally {
       send.disabled = false;
     }
@@ -58,4 +59,17 @@ export function notify(text) {
   const notice = element('div', {id: 'notice', role: 'status'}, text);
   document.body.append(notice);
   hiding = setTimeout(() => notice.remove(), 5000);
+}
+
+/** Like `notify`, but warnings stay until the user has read them. */
+export function report(text, warnings) {
+  if (warnings.length === 0) {
+    notify(text);
+  } else {
+    openDialog({title: text, content: warningList(warnings), action: 'Close'});
+  }
+}
+
+export function warningList(warnings) {
+  return warnings.length > 0 && element('div.warning.lines', {}, warnings.map(warning => element('p', {}, warning)));
 }

@@ -1,3 +1,4 @@
+import {blankText, hasSameData, textOf} from './bytes.js';
 import {element} from './dom.js';
 import {parseJson, printJson} from './json.js';
 
@@ -91,4 +92,17 @@ export function textChanges(before, after) {
   const [old, now] = [before, after].map(text => (text.includes('\n') ? undefined : parseJson(text)));
   const formatted = old && now && [printJson(old), printJson(now)];
   return formatted && formatted[0] !== formatted[1] ? showChanges(...formatted) : showChanges(before, after);
+}
+
+/** Returns the elements that compare the data of two znodes, of which one may be undefined. */
+export function dataChanges(before, after) {
+  if (before && after && hasSameData(before, after)) {
+    return [element('p.hint', {}, 'The same data')];
+  }
+  const [old, now] = [before, after].map(znode => (znode ? textOf(znode) : ''));
+  return [
+    before && old === '' && element('p.hint', {}, after && 'Before: ', blankText(before)),
+    old !== now && textChanges(old, now),
+    after && now === '' && element('p.hint', {}, before && 'After: ', blankText(after)),
+  ];
 }

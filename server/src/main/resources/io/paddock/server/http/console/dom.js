@@ -4,6 +4,7 @@
  * @param tag the name, and classes after dots
  * @param attributes attributes and properties by name; functions under names like "onclick" listen to events
  * @param children elements and texts. A text always stays a text, whatever markup it contains.
+ * @returns {any} an element of the type that the tag names
  */
 export function element(tag, attributes = {}, ...children) {
   const [name, ...classes] = tag.split('.');

@@ -2,8 +2,9 @@ import {read, write, znode} from './api.js';
 import {bytesOf, fromHexDigits, hexDigits} from './bytes.js';
 import {CodeField} from './code.js';
 import {notify, openDialog} from './dialog.js';
-import {textChanges} from './diff.js';
+import {dataChanges} from './diff.js';
 import {element, fill} from './dom.js';
+import {Failure} from './failure.js';
 
 /** A text field knows only one kind of line end, so texts with several kinds are edited in hexadecimal. */
 function lineEnd(text) {
@@ -38,11 +39,17 @@ export async function openEditor(loaded, saved, draft = loaded) {
   let base = loaded;
   let isReviewing = false;
   const text = await CodeField.create(codec.decode(draft), () => loaded.path, codec.isText);
+  const nullBox = element('input', {type: 'checkbox', name: 'isNull', checked: draft.data === null});
+  const nullChoice = element('label.check', {hidden: text.value !== ''}, nullBox, 'No data (null) instead of empty data');
+  const isNull = () => text.value === '' && nullBox.checked;
+  const isUnchanged = () => text.value === codec.decode(base) && isNull() === (base.data === null);
+  const fields = element('div.content', {}, text.place, nullChoice);
+  text.editor.on('changes', () => { nullChoice.hidden = text.value !== ''; });
   const review = element('div.review', {hidden: true});
   const back = element('button', {type: 'button', hidden: true, onclick: () => edit()}, 'Back to the text');
   const {dialog, send, message} = openDialog({
     title: `Edit ${loaded.path}`,
-    content: [text.place, review],
+    content: [fields, review],
     action: 'Review changes',
     submit: () => (isReviewing ? save() : show()),
     style: 'wide',
@@ -50,14 +57,14 @@ export async function openEditor(loaded, saved, draft = loaded) {
   send.before(back);
   text.shown({hasFocus: true});
   dialog.addEventListener('cancel', event => {
-    if (text.value !== codec.decode(base) && !confirm('Discard your changes?')) {
+    if (!isUnchanged() && !confirm('Discard your changes?')) {
       event.preventDefault();
     }
   });
 
   function turn(toReview) {
     isReviewing = toReview;
-    text.place.hidden = toReview;
+    fields.hidden = toReview;
     review.hidden = !toReview;
     back.hidden = !toReview;
     send.textContent = toReview ? 'Save' : 'Review changes';
@@ -70,18 +77,17 @@ export async function openEditor(loaded, saved, draft = loaded) {
   }
 
   async function show(remark) {
-    const before = codec.decode(base);
     codec.encode(text.value);
-    if (text.value === before) {
-      throw new Error('You have not changed anything.');
+    if (isUnchanged()) {
+      throw new Failure('You have not changed anything.');
     }
     const mistake = await text.check();
     fill(review,
       remark && element('p.warning', {}, remark),
       mistake && element('p.warning', {}, mistake),
-      textChanges(before, text.value));
+      dataChanges({data: base.data && codec.decode(base)}, {data: isNull() ? null : text.value}));
     turn(true);
-    review.querySelector('.diff').focus();
+    review.querySelector('.diff')?.focus();
     return false;
   }
 
@@ -91,7 +97,7 @@ export async function openEditor(loaded, saved, draft = loaded) {
       return refuse();
     }
     try {
-      await write('PUT', znode(loaded.path), {
+      await write('PUT', znode(loaded.path, isNull() ? {nullData: true} : {}), {
         body: codec.encode(text.value),
         headers: {'If-Match': `"${base.stat.version}"`},
       });
@@ -109,8 +115,8 @@ export async function openEditor(loaded, saved, draft = loaded) {
   /** Another client has changed the znode. The user decides again, now with the difference to the new data. */
   async function refuse() {
     base = await read(znode(loaded.path));
-    if (text.value === codec.decode(base)) {
-      throw new Error('The znode has this data already.');
+    if (isUnchanged()) {
+      throw new Failure('The znode has this data already.');
     }
     return show('Nothing was saved, because another client has changed this znode meanwhile.'
       + ' These are your changes to its current data. Save replaces it.');

@@ -1,4 +1,5 @@
 import {bytesOf, hexDump, size} from './bytes.js';
+import {Failure} from './failure.js';
 import {parseJson, printJson, printYaml} from './json.js';
 import {parseYaml} from './yaml.js';
 
@@ -28,22 +29,16 @@ export const FORMATS = {
 
 function textOf(znode) {
   if (znode.encoding !== 'text') {
-    throw new Error('This data is not text.');
+    throw new Failure('This data is not text.');
   }
-  return znode.data;
+  return znode.data ?? '';
 }
 
 /** A text without any structure would also be valid YAML. */
 async function structure(text) {
-  let value;
-  try {
-    value = await parseYaml(text);
-  } catch (mistake) {
-    throw new Error(`This data is neither JSON nor YAML: ${mistake.reason ?? mistake.message}${
-      mistake.mark ? ` in line ${mistake.mark.line + 1}` : ''}.`);
-  }
+  const value = await parseYaml(text);
   if (!isBlock(value)) {
-    throw new Error('This data is neither JSON nor YAML.');
+    throw new Failure('This data is neither JSON nor YAML.');
   }
   return value;
 }
@@ -53,5 +48,5 @@ export function bestFormat(znode) {
   if (znode.encoding !== 'text') {
     return 'Hex';
   }
-  return isBlock(parseJson(znode.data)) ? 'JSON' : 'Text';
+  return isBlock(parseJson(textOf(znode))) ? 'JSON' : 'Text';
 }

@@ -1,5 +1,6 @@
 import {readOnce} from './api.js';
 import {element, fill} from './dom.js';
+import {messageOf} from './failure.js';
 import {poll} from './polling.js';
 import {counted, moment} from './units.js';
 
@@ -22,10 +23,10 @@ export function followHealth(link) {
     }
   };
   poll(async () => show(await readOnce('health')), POLL_MS, new AbortController().signal, failure =>
-    show({status: 'unknown', summary: `The health of the ensemble is unknown. ${failure.message}`, problems: []}));
+    show({status: 'unknown', summary: `The health of the ensemble is unknown. ${messageOf(failure)}`, problems: []}));
 }
 
-function label({status, serving, problems}) {
+function label({status, serving = false, problems}) {
   if (status === 'unknown') {
     return 'Unknown';
   }

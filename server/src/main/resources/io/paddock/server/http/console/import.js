@@ -1,19 +1,25 @@
-import {read, write} from './api.js';
-import {textOf} from './bytes.js';
+import {aclText, OPEN} from './acl.js';
+import {write} from './api.js';
+import {bytesOf, size} from './bytes.js';
 import {CodeField} from './code.js';
-import {field, notify, openDialog} from './dialog.js';
-import {textChanges} from './diff.js';
+import {field, openDialog, report, warningList} from './dialog.js';
+import {dataChanges} from './diff.js';
 import {button, element, fill} from './dom.js';
-import {encoded} from './paths.js';
-import {planOf} from './plan.js';
-import {OPEN, znodesIn} from './source.js';
+import {openExport} from './export.js';
+import {Failure, messageOf} from './failure.js';
+import {isName} from './paths.js';
+import {checkOwners, kindText, lateAclWarnings, planOf, stepOf} from './plan.js';
+import {znodesIn} from './source.js';
+import {readSubtree} from './subtree.js';
 import {counted} from './units.js';
 
 const STEPS_MAX = 1000;
 const FILE_BYTES_MAX = 8 << 20;
+const PREVIEW_LENGTH_MAX = 40;
+const USE_THE_SHELL = 'The shell’s plan and apply handle more than the console.';
 const KINDS = {create: 'Create', change: 'Change', delete: 'Delete'};
 
-/** Makes a subtree equal to a file. Shows the plan first, and applies it as one transaction. `done` gets the root. */
+/** Makes a subtree equal to a file. Shows the plan first. `done` gets the root. */
 export async function openImport(path, done) {
   const root = element('input', {name: 'root', value: path, required: true, pattern: '/|(/[^\\/]+)+', autocomplete: 'off', spellcheck: 'false'});
   const file = element('input', {type: 'file', accept: '.json,.yaml,.yml', onchange: () => load(file.files[0])});
@@ -26,15 +32,22 @@ export async function openImport(path, done) {
   const review = element('div.review');
   const back = button('Back', () => show(undefined));
   let plan;
+  let loaded;
 
   const {send, message} = openDialog({title: 'Import', content: [source, review], submit: () => (plan ? apply() : prepare()), style: 'wide'});
   send.before(back);
   show(undefined);
 
   async function load(chosen) {
-    fill(message, chosen?.size > FILE_BYTES_MAX && 'This file is too large for the console. Use the shell’s apply.');
-    if (chosen?.size <= FILE_BYTES_MAX) {
-      text.editor.setValue(await chosen.text());
+    fill(message);
+    try {
+      loaded = chosen && {name: chosen.name, text: await textIn(chosen)};
+    } catch (failure) {
+      loaded = undefined;
+      fill(message, `${messageOf(failure)} ${USE_THE_SHELL}`);
+    }
+    if (chosen) {
+      text.editor.setValue(loaded?.text ?? '');
     }
   }
 
@@ -48,55 +61,112 @@ export async function openImport(path, done) {
   }
 
   async function prepare() {
-    const wanted = await znodesIn(text.value, root.value);
-    const current = await read(`trees${encoded(root.value)}`).catch(failure => {
-      if (failure.status !== 404) {
-        throw failure;
-      }
-      return {znodes: []};
-    });
-    const next = planOf(wanted, current.znodes, prunes.checked);
-    if (next.changes.length === 0) {
-      throw new Error(`Nothing to do: ${root.value} has this data already.${next.otherAcls.length > 0 ? ` ${aclRemark(next)}` : ''}`);
+    if (root.value !== '/' && !root.value.split('/').slice(1).every(isName)) {
+      throw new Failure(`${root.value} is not the path of a znode.`);
     }
-    if (next.changes.length > STEPS_MAX) {
-      throw new Error(`${counted(next.changes.length, 'change')} are too many for one transaction. Use the shell’s apply.`);
+    const next = await znodesIn(text.value, root.value, loaded?.text === text.value ? loaded.name : '')
+      .then(wanted => checkedPlan(wanted, prunes.checked))
+      .catch(failure => Promise.reject(new Failure(`${messageOf(failure)} ${USE_THE_SHELL}`)));
+    if (next.changes.length === 0) {
+      throw new Failure([`Nothing to do: ${next.root} matches the file already.`, ...next.warnings].join(' '));
     }
     show(next);
     return false;
   }
 
   async function apply() {
-    await write('POST', 'transactions', {json: {steps: plan.changes.map(({step}) => step)}}).catch(failure => {
-      const cause = [409, 412].includes(failure.status) ? 'The tree has changed since the plan. Go back, and show it again.' : failure.message;
-      throw failure.step === undefined ? failure : new Error(`Nothing was changed, because of ${plan.changes[failure.step].path}. ${cause}`);
-    });
-    notify(`Applied ${counted(plan.changes.length, 'change')} to ${root.value}`);
-    done(root.value);
+    const applied = plan;
+    const {warnings} = await sendChanges([...applied.parents, ...applied.changes], {dryRun: false});
+    report(`Applied ${counted(applied.changes.length, 'change')} to ${applied.root}`, warnings);
+    done(applied.root);
   }
 }
 
-function aclRemark({otherAcls}) {
-  return `Existing znodes keep their ACLs, although the file has other ones for ${otherAcls.slice(0, 3).join(', ')}${otherAcls.length > 3 ? ' and more' : ''}.`;
+/** Returns the text of a file with the line ends of the editor. */
+async function textIn(file) {
+  if (file.size > FILE_BYTES_MAX || !/\.(?:json|ya?ml)$/i.test(file.name)) {
+    throw new Failure(`${file.name} is not a JSON or YAML file of at most ${size(FILE_BYTES_MAX)}.`);
+  }
+  try {
+    return new TextDecoder('utf-8', {fatal: true}).decode(await file.arrayBuffer()).replace(/\r\n?/g, '\n');
+  } catch {
+    throw new Failure(`${file.name} cannot be read as UTF-8.`);
+  }
 }
 
-function describe(plan) {
-  const counts = Object.keys(KINDS).map(kind => `${plan.changes.filter(change => change.kind === kind).length} to ${kind}`);
+/** Returns a plan that the server has accepted in a dry run. */
+async function checkedPlan(wanted, prunes) {
+  const root = wanted[0].path;
+  const subtree = await readSubtree(root);
+  const plan = planOf(wanted, subtree, prunes);
+  const parents = subtree.missingParents.map(path => ({action: 'create', path}));
+  const all = [...parents, ...plan.changes];
+  if (all.length > STEPS_MAX) {
+    throw new Failure(`${counted(all.length, 'change')} are too many for one transaction.`);
+  }
+  const {warnings = [], unchanged = []} = all.length > 0 ? await sendChanges(all, {dryRun: true}) : {};
+  const changes = plan.changes.filter((change, index) => !unchanged.includes(parents.length + index));
+  checkOwners(changes, subtree);
+  return {root, parents, changes, warnings: [...plan.warnings, ...lateAclWarnings(changes), ...warnings]};
+}
+
+function sendChanges(changes, {dryRun}) {
+  return write('POST', `imports?dryRun=${dryRun}`, {json: {steps: changes.map(stepOf)}, isSlow: true}).catch(failure => {
+    const isOvertaken = !dryRun && [404, 409, 412].includes(failure.status);
+    const cause = isOvertaken ? 'The tree has changed since the plan. Go back, and show it again.' : messageOf(failure);
+    const outcome = dryRun ? 'The plan cannot be applied' : 'Nothing was changed';
+    throw new Failure(failure.step === undefined ? cause : `${outcome}, because of ${changes[failure.step].path}. ${cause}`);
+  });
+}
+
+const kindOf = ({action}) => (action in KINDS ? action : 'change');
+
+function describe({root, parents, changes, warnings}) {
+  const counts = Object.keys(KINDS).map(kind => `${changes.filter(change => kindOf(change) === kind).length} to ${kind}`);
   return [
-    element('p', {}, element('strong', {}, `${counts.join(', ')}.`), ' All of it takes effect together, or nothing.'),
-    plan.otherAcls.length > 0 && element('p.warning', {}, aclRemark(plan)),
-    element('div.steps', {}, ...plan.changes.map(change => step(change, plan.changes.length <= 5))),
+    element('p', {}, element('strong', {}, `${counts.join(', ')}.`), ' Znodes and data change in one transaction. Sequence numbers and ACLs follow.'),
+    parents.length > 0 && element('p', {}, `Missing parents are created with an open ACL: ${parents.map(({path}) => path).join(', ')}`),
+    warningList(warnings),
+    element('div.steps', {}, ...changes.map(change => step(change, changes.length <= 5))),
+    changes.some(({before}) => before) && element('p.hint', {},
+      'The console writes no file for the shell’s rollback. To be able to go back, ',
+      button('export the current znodes', () => openExport(root), {class: 'link'}), ' first.'),
   ];
 }
 
 /** The comparison of the data waits until the user opens a step. */
-function step({kind, path, before, after}, isOpen) {
+function step(change, isOpen) {
+  const {action, path, before, after} = change;
+  const summary = [
+    element(`span.kind.${kindOf(change)}`, {}, KINDS[kindOf(change)]),
+    element('span.name', {}, path),
+    element('code', {}, detail(change)),
+  ];
+  if (action === 'setAcl' || action === 'advance') {
+    return element('div.plain', {}, summary);
+  }
   const body = element('div');
-  const [old, now] = [before, after].map(znode => (znode?.data ? textOf(znode) : ''));
-  return element('details', {open: isOpen && kind === 'change', ontoggle: () => fill(body, old === now ? element('p.hint', {}, 'No data') : textChanges(old, now))},
-    element('summary', {},
-      element(`span.kind.${kind}`, {}, KINDS[kind]),
-      element('span.name', {}, path),
-      kind === 'create' && (after.acl ?? OPEN) !== OPEN && element('code', {}, after.acl)),
-    body);
+  return element('details', {open: isOpen && action === 'set', ontoggle: () => fill(body, dataChanges(before, after))},
+    element('summary', {}, summary), body);
+}
+
+/** Describes a change in the words of the shell. */
+function detail({action, before, after}) {
+  switch (action) {
+    case 'create':
+      return [preview(after), after.acl && aclText(after.acl) !== OPEN && `acl ${aclText(after.acl)}`, kindText(after) !== 'persistent' && kindText(after)]
+        .filter(part => part).join(' ');
+    case 'set':
+      return `${preview(before)} -> ${preview(after)}`;
+    case 'setAcl':
+      return `acl ${aclText(before.acl)} -> ${aclText(after.acl)}`;
+    case 'advance':
+      return `sequence ${before.nextSequence} -> ${after.nextSequence}`;
+    default:
+      return preview(before);
+  }
+}
+
+function preview(znode) {
+  return znode.encoding === 'base64' || znode.data?.length > PREVIEW_LENGTH_MAX ? `(${size(bytesOf(znode).length)})` : JSON.stringify(znode.data);
 }

@@ -3,10 +3,14 @@
  * source (`{kind: 'string' | 'other', text}`), a list (`{kind: 'list', items}`) or an object (`{kind: 'object', fields}`).
  */
 
-const TOKEN = /\s*([{}[\],:]|"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)\s*/y;
+const TOKEN = /[ \t\r\n]*([{}[\],:]|"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)[ \t\r\n]*/y;
 const DEPTH_MAX = 200;
 /** YAML reads such texts as something else, so they need quotes. */
-const AMBIGUOUS = /^(?:$|[\s\-?:,[\]{}#&*!|>'"%@`=~.+\d]|(?:true|false|yes|no|on|off|y|n|null)$)|[:\s#]\s|[:\s]$|[\u0000-\u001f\u007f-\u00a0\u2028\u2029\ufeff]| #/i;
+const AMBIGUOUS = /^(?:$|[\s\-?:,[\]{}#&*!|<>'"%@`=~.+\d]|(?:true|false|yes|no|on|off|y|n|null)$)|[:\s#]\s|[:\s]$|(?! )[\p{C}\p{Z}‘‚“”„]| #/iu;
+/** JSON allows these characters in a string, but YAML only as escapes. */
+const UNPRINTABLE = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
+/** YAML limits the length of a key, unless it stands on a line of its own. */
+const KEY_LENGTH_MAX = 1000;
 
 /** Returns the value, or undefined if the text is not JSON. */
 export function parseJson(text) {
@@ -120,7 +124,7 @@ export function printYaml(value, indent = '') {
     return value.items.map(item => `${indent}- ${nested(item, `${indent}  `, true)}`).join('\n');
   }
   if (value.kind === 'object' && value.fields.length > 0) {
-    return value.fields.map(({name, value: inner}) => `${indent}${scalar(name)}: ${nested(inner, indent, false)}`)
+    return value.fields.map(({name, value: inner}) => `${indent}${key(name, indent)}: ${nested(inner, indent, false)}`)
       .map(line => line.replace(/: \n/, ':\n'))
       .join('\n');
   }
@@ -158,8 +162,12 @@ function leaf(value) {
   }
 }
 
-/** Every JSON text in quotes is valid YAML too. */
+function key(json, indent) {
+  const text = scalar(json);
+  return text.length > KEY_LENGTH_MAX ? `? ${text}\n${indent}` : text;
+}
+
 function scalar(json) {
   const text = JSON.parse(json);
-  return AMBIGUOUS.test(text) ? json : text;
+  return AMBIGUOUS.test(text) ? json.replace(UNPRINTABLE, found => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`) : text;
 }

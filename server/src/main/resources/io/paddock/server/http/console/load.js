@@ -1,6 +1,7 @@
 import {login, read} from './api.js';
 import {size} from './bytes.js';
 import {button, element, fill} from './dom.js';
+import {messageOf} from './failure.js';
 import {linkTo} from './paths.js';
 import {poll} from './polling.js';
 import {amount} from './units.js';
@@ -55,7 +56,7 @@ export function showLoad(place) {
     found = await read('top', {signal});
     draw();
   };
-  const showFailure = failure => fill(remark, element('p.error', {role: 'alert'}, failure.message));
+  const showFailure = failure => fill(remark, element('p.error', {role: 'alert'}, messageOf(failure)));
   poll(load, POLL_MS, signal, showFailure);
   login.addEventListener('change', () => load().catch(showFailure), {signal});
   draw();

@@ -1,3 +1,5 @@
+import {notify} from './dialog.js';
+import {messageOf} from './failure.js';
 import {followHealth} from './health.js';
 import {showLoad} from './load.js';
 import {connectLogin} from './login.js';
@@ -31,7 +33,7 @@ function route() {
   current?.end();
   fill(place);
   current = {view: next, ...next.show(place, address)};
-  for (const tab of tabs.children) {
+  for (const tab of tabs.querySelectorAll('a')) {
     tab.ariaCurrent = tab.dataset.view === name ? 'page' : null;
   }
 }
@@ -42,5 +44,11 @@ connectLogin(document.getElementById('login'), document.getElementById('rights')
 connectShortcuts();
 followHealth(document.getElementById('health'));
 followServers();
+addEventListener('unhandledrejection', event => {
+  event.preventDefault();
+  if (event.reason.name !== 'AbortError') {
+    notify(messageOf(event.reason));
+  }
+});
 addEventListener('hashchange', route);
 route();

@@ -1,3 +1,6 @@
+/** The subtree that belongs to the servers. */
+export const SYSTEM = '/zookeeper';
+
 /** Returns the path of a child. */
 export function childOf(parent, name) {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
@@ -28,7 +31,7 @@ export function encoded(path) {
 export function decoded(part) {
   try {
     return decodeURIComponent(part);
-  } catch (typed) {
+  } catch {
     return part;
   }
 }
@@ -41,4 +44,19 @@ export function linkTo(path) {
 /** Compares names as the server does: by their UTF-16 code units. */
 export function compareNames(one, other) {
   return one < other ? -1 : Number(one > other);
+}
+
+/** Orders paths as the shell does: each znode is followed by its descendants. */
+export function comparePaths(one, other) {
+  return compareNames(one.replaceAll('/', '\0'), other.replaceAll('/', '\0'));
+}
+
+/** Returns whether a path is `root` or below it. */
+export function isWithin(root, path) {
+  return path === root || path.startsWith(childOf(root, ''));
+}
+
+/** Returns whether a znode can have this name. */
+export function isName(name) {
+  return !/^\.{0,2}$|[/\0-\x1f\x7f-\x9f\ud800-\uf8ff\ufff0-\uffff]/.test(name);
 }

@@ -1,59 +1,142 @@
-import {bytesOf} from './bytes.js';
-import {parentOf} from './paths.js';
-import {aclText, isForeign} from './source.js';
+/** Compares a source with the current znodes as the shell's `plan` does. `SharedPlansTest` keeps the two equal. */
+
+import {isSameAcl} from './acl.js';
+import {hasSameData} from './bytes.js';
+import {Failure} from './failure.js';
+import {ancestry, comparePaths, isWithin, parentOf, SYSTEM} from './paths.js';
+import {isInRecord, recordOf} from './records.js';
+
+const UPDATES = /** @type {const} */ (['set', 'setAcl', 'advance']);
+/** A number in a name that is further ahead is probably a time. */
+const NUMBERS_MAX = 100_000;
+/** The server could delete an empty container while more numbers are used up. */
+const EMPTY_CONTAINER_NUMBER_MAX = 100;
 
 /**
- * Compares the znodes of a source with the current ones.
- *
- * @param current as GET /v1/trees returns them
- * @param prunes whether to delete the znodes that the source lacks
- * @returns `changes` with a `kind`, a `path`, the znode `before` and `after`, and the `step` of a transaction; and the paths
- *     whose ACLs differ in `otherAcls`, because a transaction cannot change these
+ * @typedef {object} Change
+ * @property {'create' | 'set' | 'setAcl' | 'advance' | 'delete'} action
+ * @property {string} path
+ * @property {object} [before] the current znode
+ * @property {import('./source.js').Wanted} [after]
  */
-export function planOf(wanted, current, prunes) {
-  const existing = new Map(current.map(znode => [znode.path, znode]));
-  const changes = [];
-  const otherAcls = [];
-  for (const after of wanted) {
-    const {path, data, encoding, acl} = after;
-    const before = existing.get(path);
-    if (!before) {
-      changes.push({kind: 'create', path, after, step: {create: path, data, encoding, acl}});
-      continue;
+
+/**
+ * @param {import('./source.js').Wanted[]} wanted
+ * @param subtree as `readSubtree` returns it
+ * @param prunes whether to delete the znodes that the source lacks
+ * @returns {{changes: Change[], warnings: string[]}} A change of an ACL may turn out to be none, because only the server
+ *     knows what `auth` stands for.
+ */
+export function planOf(wanted, subtree, prunes) {
+  const existing = new Map(subtree.znodes.map(znode => [znode.path, znode]));
+  const closed = subtree.znodes.find(({error}) => error);
+  if (closed) {
+    throw new Failure(`You may not read ${closed.path}, so the plan would be incomplete.`);
+  }
+  const newChildren = new Map(wanted.map(({path}) => [path, []]));
+  wanted.slice(1).filter(({path}) => !existing.has(path)).forEach(({path}) => newChildren.get(parentOf(path)).push(path));
+  const warnings = [];
+  const changes = wanted.flatMap(after => {
+    const before = existing.get(after.path);
+    checkWritable(after.path, before);
+    if (before && after.kind && kindText(before) !== kindText(after)) {
+      warnings.push(`${after.path} exists and keeps the kind “${kindText(before)}”. Delete it first to get “${kindText(after)}”.`);
     }
-    checkReadable(before);
-    if (data !== undefined && !isSame(bytesOf(before), bytesOf(after))) {
-      changes.push({kind: 'change', path, before, after, step: {set: path, data, encoding, version: before.stat.version}});
-    }
-    if (acl !== undefined && acl !== aclText(before.acl)) {
-      otherAcls.push(path);
+    return writes(before, {...after, nextSequence: raisedNumber(before, after, newChildren.get(after.path), warnings)});
+  });
+  const others = subtree.records.filter(({root}) => root !== wanted[0].path && existing.has(root));
+  const covering = wanted.filter(({hasSubtreeAcl}) => hasSubtreeAcl);
+  for (const before of extra(wanted, subtree.znodes, others)) {
+    if (prunes) {
+      changes.push({action: 'delete', path: before.path, before});
+    } else if (covering.some(({path}) => isWithin(path, before.path))) {
+      warnings.push(`${before.path} is not in the file, so $subtreeAcl does not apply to it.`);
     }
   }
-  return {changes: [...changes, ...(prunes ? deletions(wanted, current) : [])], otherAcls};
+  if (prunes) {
+    warnings.push(...others.map(({root, owner}) => `${root} stays, because ${owner} owns it.`));
+  }
+  return {changes, warnings};
 }
 
-/** Keeps the ancestors of ephemerals, because their sessions own them. */
-function deletions(wanted, current) {
-  const root = wanted[0].path;
-  const kept = new Set(wanted.map(({path}) => path));
-  const found = [];
-  for (const before of current.toReversed()) {
-    if (kept.has(before.path) || isForeign(before, root)) {
-      kept.add(parentOf(before.path));
-    } else {
-      checkReadable(before);
-      found.push({kind: 'delete', path: before.path, before, step: {delete: before.path, version: before.stat.version}});
+/** Fails if a source owns a changed znode. Its next `apply` would undo the change. A new subtree has no owner. */
+export function checkOwners(changes, {znodes, records}) {
+  for (const {path} of znodes.length > 0 ? changes : []) {
+    const record = recordOf(path, records);
+    if (record) {
+      throw new Failure(`The file changes ${path}, but ${record.owner} owns ${record.root}.`);
     }
   }
-  return found;
 }
 
-function checkReadable({path, error}) {
-  if (error) {
-    throw new Error(`You may not read ${path}, so the plan would be incomplete.`);
+/** Returns a warning for each znode whose new data is written before its new ACL, which no transaction can contain. */
+export function lateAclWarnings(changes) {
+  return changes.filter(({action, before, after}) => action === 'setAcl' && after.data && !hasSameData(before, after))
+    .map(({path}) => `${path} has its new data for a moment under its old ACL. If that is a secret, change the ACL first.`);
+}
+
+/**
+ * Returns a change as a step of `POST /v1/imports`.
+ *
+ * @param {Change} change
+ */
+export function stepOf({action, path, before, after}) {
+  const {data = null, encoding, acl, kind, ttl, nextSequence} = after ?? {};
+  const fields = {
+    create: {data, encoding, acl, kind, ttl, nextSequence},
+    set: {data, encoding, version: before?.stat.version},
+    setAcl: {acl, version: before?.stat.aversion},
+    advance: {nextSequence},
+    delete: {version: before?.stat.version},
+  };
+  return {[action]: path, ...fields[action]};
+}
+
+export function kindText({kind = 'persistent', ttl = undefined}) {
+  return ttl ? `ttl ${ttl}` : kind;
+}
+
+function checkWritable(path, before) {
+  if (isWithin(SYSTEM, path) || isInRecord(path)) {
+    throw new Failure(`${path} is reserved.`);
+  }
+  if (before?.kind === 'ephemeral') {
+    throw new Failure(`${path} is ephemeral: it belongs to a session.`);
   }
 }
 
-function isSame(one, other) {
-  return one.length === other.length && one.every((byte, index) => byte === other[index]);
+/** @returns {Change[]} */
+function writes(before, after) {
+  const {path} = after;
+  if (!before) {
+    return [{action: 'create', path, after: {data: null, ...after}}];
+  }
+  const isNeeded = {
+    set: after.data !== undefined && !hasSameData(before, after),
+    setAcl: after.acl !== undefined && !isSameAcl(before.acl, after.acl),
+    advance: after.nextSequence !== undefined,
+  };
+  return UPDATES.filter(action => isNeeded[action]).map(action => ({action, path, before, after}));
+}
+
+/** Returns the next sequence number of a znode, or undefined if creating its children reaches that anyway. */
+function raisedNumber(before, after, newChildren, warnings) {
+  const reached = (before?.nextSequence ?? 0) + newChildren.length;
+  let next = after.nextSequence ?? newChildren.reduce((max, path) => Math.max(max, Number(/(?<!\d)\d{10}$/.exec(path) ?? -1) + 1), 0);
+  const isEmptyContainer = (before ?? after).kind === 'container' && newChildren.length === 0 && !before?.stat.numChildren;
+  if (isEmptyContainer && next > Math.max(reached, EMPTY_CONTAINER_NUMBER_MAX)) {
+    warnings.push(`The empty container ${after.path} does not keep its sequence number.`);
+    next = EMPTY_CONTAINER_NUMBER_MAX;
+  } else if (after.nextSequence === undefined && next - reached > NUMBERS_MAX) {
+    warnings.push(`Sequential znodes below ${after.path} do not continue after ${next - 1}. Set $sequence if they must.`);
+    next = reached;
+  }
+  return next > reached ? next : undefined;
+}
+
+/** Returns the znodes that the source lacks and may delete, children first. */
+function extra(wanted, current, others) {
+  const foreign = current.filter(({path, kind}) => kind === 'ephemeral' || isInRecord(path) || recordOf(path, others));
+  const kept = new Set([...wanted.map(({path}) => path), ...foreign.flatMap(({path}) => ancestry(path))]);
+  return current.filter(({path}) => !kept.has(path)).sort((one, other) => comparePaths(other.path, one.path));
 }

@@ -1,7 +1,8 @@
 import {read} from './api.js';
-import {size, bytesOf, textOf} from './bytes.js';
-import {textChanges} from './diff.js';
+import {size, bytesOf} from './bytes.js';
+import {dataChanges} from './diff.js';
 import {button, element, fill} from './dom.js';
+import {messageOf} from './failure.js';
 import {encoded} from './paths.js';
 import {dateTime} from './units.js';
 
@@ -33,7 +34,7 @@ export function revisionsSection(path, reuse, signal) {
         ? button('Look for older changes', () => load(page.next), {class: 'link'})
         : changes.at(-1)?.change !== 'created' && `The server has recorded no ${changes.length > 0 ? 'older ' : ''}changes that you may read.`);
     } catch (failure) {
-      fill(more, failure.message);
+      fill(more, messageOf(failure));
     }
   }
 
@@ -58,17 +59,16 @@ function revision(changes, index, reuse) {
   const summary = [
     element(`span.kind.${style}`, {}, title),
     element('span.name', {}, dateTime(change.time)),
-    element('span.hint', {}, hasData(change) && `version ${change.version} · ${size(bytesOf(change).length)}`),
+    element('span.hint', {}, hasData(change) && `version ${change.version} · ${change.data === null ? 'no data' : size(bytesOf(change).length)}`),
   ];
   if (!hasData(change)) {
     return element('div.plain', {}, ...summary);
   }
   const body = element('div');
   const show = () => {
-    const earlier = change.change === 'changed' && changes.slice(index + 1).find(hasData);
-    const [old, now] = [earlier ? textOf(earlier) : '', textOf(change)];
+    const earlier = change.change === 'changed' ? changes.slice(index + 1).find(hasData) : undefined;
     fill(body,
-      old === now ? element('p.hint', {}, earlier ? 'The same data' : 'No data') : textChanges(old, now),
+      dataChanges(earlier, change),
       reuse && index > changes.findIndex(hasData) && button('Go back to this version…', () => reuse(change), {class: 'link'}));
   };
   return element('details', {ontoggle: show}, element('summary', {}, ...summary), body);

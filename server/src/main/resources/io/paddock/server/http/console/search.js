@@ -1,5 +1,6 @@
 import {read} from './api.js';
 import {element, fill} from './dom.js';
+import {messageOf} from './failure.js';
 import {encoded, linkTo} from './paths.js';
 
 /** The search begins when the user has paused typing for so long. */
@@ -62,7 +63,7 @@ export function searchField(tree) {
         page = await read(`search${encoded('/')}?${query}`, {signal});
       } catch (failure) {
         if (!signal.aborted) {
-          fill(progress, failure.message);
+          fill(progress, messageOf(failure));
         }
         return;
       }

@@ -1,5 +1,6 @@
 import {read} from './api.js';
 import {button, element, fill} from './dom.js';
+import {messageOf} from './failure.js';
 import {counted, duration} from './units.js';
 
 const PAGE = 1000;
@@ -74,7 +75,7 @@ export class SessionList {
       fill(this.more, after && button('Load more sessions', () => this.load(after)));
     } catch (failure) {
       if (!signal.aborted) {
-        fill(this.more, failure.message, ' ', button('Try again', () => this.load(after), {class: 'link'}));
+        fill(this.more, messageOf(failure), ' ', button('Try again', () => this.load(after), {class: 'link'}));
       }
     }
   }

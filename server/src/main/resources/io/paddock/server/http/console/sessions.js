@@ -1,6 +1,7 @@
 import {login, read, rights, user, write} from './api.js';
 import {notify, openDialog} from './dialog.js';
 import {button, element, fill} from './dom.js';
+import {messageOf} from './failure.js';
 import {openLogin, operatorsOnly} from './login.js';
 import {linkTo} from './paths.js';
 import {SessionList} from './session-list.js';
@@ -32,7 +33,7 @@ export function showSessions(place, address) {
         list.reload();
       });
     } catch (failure) {
-      content = [element('h1', {}, wanted), element('p.error', {role: 'alert'}, failure.message)];
+      content = [element('h1', {}, wanted), element('p.error', {role: 'alert'}, messageOf(failure))];
     }
     if (shown === wanted && !signal.aborted) {
       fill(details, element('a.back', {href: '#/sessions'}, '‹ Sessions'), ...content);

@@ -18,8 +18,8 @@ const KEYS = {
 /** A key without Ctrl or Alt presses the visible button with this `data-key`, unless the user is typing. */
 export function connectShortcuts() {
   document.addEventListener('keydown', event => {
-    const isTyping = event.target.closest('input, textarea, select');
-    const dialog = document.querySelector('dialog[open]');
+    const isTyping = event.target instanceof Element && event.target.closest('input, textarea, select');
+    const dialog = [...document.querySelectorAll('dialog[open]')].at(-1);
     if (dialog && event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       dialog.querySelector('form').requestSubmit();
       return;
@@ -30,7 +30,7 @@ export function connectShortcuts() {
     const target = document.querySelector(`[data-key="${CSS.escape(event.key)}"]`);
     if (event.key === '?') {
       showKeys();
-    } else if (target?.checkVisibility()) {
+    } else if (target instanceof HTMLElement && target.checkVisibility()) {
       event.preventDefault();
       target.matches('input') ? target.focus() : target.click();
     }

@@ -1,4 +1,5 @@
 import {read, znode} from './api.js';
+import {messageOf} from './failure.js';
 import {ancestry, childOf, compareNames, nameOf} from './paths.js';
 
 const PAGE = 200;
@@ -72,7 +73,7 @@ export class TreeModel extends EventTarget {
         replaceGap(gap, after, page);
       }
     } catch (failure) {
-      gap.failure = failure.message;
+      gap.failure = messageOf(failure);
     } finally {
       gap.loading = undefined;
       this.changed();
@@ -121,7 +122,7 @@ export class TreeModel extends EventTarget {
       const next = parent.children.findIndex(child => child.kind !== 'gap' && compareNames(child.name, name) > 0);
       parent.children.splice(next < 0 ? parent.children.length : next, 0, newNode(path, parent, parent.depth + 1, {stat}));
       return this.find(parent, name);
-    } catch (missing) {
+    } catch {
       return undefined;
     }
   }
@@ -189,7 +190,7 @@ function justBefore(name) {
   return `${name.slice(0, -1)}${String.fromCharCode(last - 1)}\uffff`;
 }
 
-function newNode(path, parent, depth, {stat, error} = {}) {
+function newNode(path, parent, depth, {stat = undefined, error = undefined} = {}) {
   const node = {kind: 'znode', path, name: nameOf(path), parent, depth, stat, error, isOpen: false};
   node.children = [newGap(node, '')];
   return node;

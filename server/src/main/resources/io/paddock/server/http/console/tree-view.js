@@ -142,5 +142,5 @@ export class TreeView {
 
 /** Containers and TTL znodes also have something in this field. */
 export function isEphemeral(stat) {
-  return stat !== undefined && stat.ephemeralOwner !== '0x0' && !/^0x(?:8000000000000000|ff.{14})$/.test(stat.ephemeralOwner);
+  return stat !== undefined && stat.ephemeralOwner !== '0x0';
 }

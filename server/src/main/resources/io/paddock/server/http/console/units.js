@@ -1,3 +1,4 @@
+/** @type {[string, number][]} */
 const UNITS = [['d', 86_400_000], ['h', 3_600_000], ['min', 60_000], ['s', 1000]];
 
 /** Returns a time for people, such as "3 h 12 min". */
@@ -7,9 +8,9 @@ export function duration(ms) {
   }
   const first = UNITS.findIndex(([, unit]) => ms >= unit);
   return UNITS.slice(first, first + 2)
-    .map(([name, unit], index) => [Math.floor((index === 0 ? ms : ms % UNITS[first][1]) / unit), name])
-    .filter(([value], index) => index === 0 || value > 0)
-    .map(([value, name]) => `${value} ${name}`)
+    .map(([name, unit], index) => ({value: Math.floor((index === 0 ? ms : ms % UNITS[first][1]) / unit), name}))
+    .filter(({value}, index) => index === 0 || value > 0)
+    .map(({value, name}) => `${value} ${name}`)
     .join(' ');
 }
 

@@ -1,12 +1,13 @@
 import {readable} from './acl.js';
 import {openAclForm} from './acl-form.js';
 import {login, read, user, znode} from './api.js';
-import {bytesOf, size} from './bytes.js';
+import {blankText, bytesOf, size} from './bytes.js';
 import {DELETED_MAX, openCopy, openCreation, openDeletion} from './changes.js';
 import {coloured} from './code.js';
 import {button, element, fill, saveFile} from './dom.js';
 import {openEditor} from './editor.js';
 import {openExport} from './export.js';
+import {messageOf} from './failure.js';
 import {bestFormat, FORMATS} from './formats.js';
 import {openImport} from './import.js';
 import {languageOf} from './languages.js';
@@ -30,7 +31,10 @@ export class ZnodeView {
    * @param signal ends this view
    */
   constructor({loaded, created, deleted, updated}, signal) {
-    Object.assign(this, {loaded, created, deleted, updated});
+    this.loaded = loaded;
+    this.created = created;
+    this.deleted = deleted;
+    this.updated = updated;
     this.place = element('section.znode', {'aria-label': 'Znode'});
     this.loading = new AbortController();
     login.addEventListener('change', () => this.show(this.path), {signal});
@@ -59,7 +63,7 @@ export class ZnodeView {
     const path = this.path;
     const acl = failure.status === 403 && user() && await read(`acls${encoded(path)}`, {signal}).catch(() => undefined);
     if (!signal.aborted) {
-      fill(this.place, this.head(path), element('p.error', {role: 'alert'}, failure.message),
+      fill(this.place, this.head(path), element('p.error', {role: 'alert'}, messageOf(failure)),
         acl ? access(acl, () => openAclForm(acl, () => this.show(path))) : undefined);
     }
   }
@@ -82,13 +86,13 @@ export class ZnodeView {
   }
 
   async follow(signal) {
-    const {stat} = await read(znode(this.path, {encoding: 'none'}), {signal});
+    const {stat, nextSequence} = await read(znode(this.path, {encoding: 'none'}), {signal});
     const before = this.shown.stat;
     if (['mzxid', 'czxid', 'aversion'].some(field => stat[field] !== before[field])) {
       await this.load(signal);
     } else if (stat.pzxid !== before.pzxid) {
-      this.shown.stat = stat;
-      fill(this.facts, ...facts(stat, this.watches));
+      Object.assign(this.shown, {stat, nextSequence});
+      fill(this.facts, ...facts(this.shown, this.watches));
     }
     if (stat.pzxid !== before.pzxid) {
       await this.updated(this.path);
@@ -101,7 +105,7 @@ export class ZnodeView {
     try {
       fill(place, ...watches(await read(`watches${encoded(this.path)}`, {signal})));
     } catch (failure) {
-      fill(place, signal.aborted ? '…' : failure.message);
+      fill(place, signal.aborted ? '…' : messageOf(failure));
     }
   }
 
@@ -112,9 +116,9 @@ export class ZnodeView {
       data.classList.toggle('hex', name === 'Hex');
       tabs.forEach(tab => tab.setAttribute('aria-pressed', String(tab.dataset.format === name)));
       try {
-        const text = await FORMATS[name](loaded);
+        const text = loaded.data ? await FORMATS[name](loaded) : '';
         data.classList.toggle('none', text === '');
-        fill(data, text === '' ? 'No data' : text);
+        fill(data, text === '' ? blankText(loaded) : text);
         // Without the library, as when the server has just stopped, the text stays as it is.
         const parts = await coloured(text, name === 'Text' ? languageOf(loaded.path, text) : name).catch(() => text);
         if (text !== '' && data.textContent === text) {
@@ -122,13 +126,13 @@ export class ZnodeView {
         }
       } catch (unsuitable) {
         data.classList.add('none');
-        fill(data, unsuitable.message);
+        fill(data, messageOf(unsuitable));
       }
     };
     choose(this.format ?? bestFormat(loaded));
     const again = () => this.show(loaded.path);
     const may = letter => user() && acl.granted?.includes(letter);
-    this.facts = element('dl', {}, ...facts(loaded.stat, this.watches));
+    this.facts = element('dl', {}, ...facts(loaded, this.watches));
     fill(this.place,
       this.head(loaded.path),
       this.actions(loaded, acl),
@@ -157,13 +161,13 @@ export class ZnodeView {
   /** Offers what the ACLs of the znode and its parent grant to the user. */
   actions(loaded, {acl = [], granted = '', grantedOnParent = ''}) {
     const {path} = loaded;
-    const exporting = button('Export', () => openExport(path));
+    const isLasting = !isEphemeral(loaded.stat);
+    const exporting = isLasting && button('Export', () => openExport(path));
     if (!user()) {
       return element('div.actions', {}, exporting,
         element('span.hint', {}, 'Read-only. ', button('Log in', openLogin, {class: 'link'}), ' to make changes.'));
     }
     const again = () => this.show(path);
-    const isLasting = !isEphemeral(loaded.stat);
     // A copy needs the hashes of the ACL. Its parent is not known yet.
     const isCopyable = path !== '/' && isLasting && (granted.includes('a') || acl.every(({scheme}) => scheme !== 'digest'));
     const isTooLarge = loaded.stat.numChildren >= DELETED_MAX;
@@ -172,7 +176,7 @@ export class ZnodeView {
       granted.includes('w') && button('Edit', () => openEditor(loaded, again), {'data-key': 'e', class: 'primary'}),
       granted.includes('c') && isLasting && button('New child', () => openCreation(path, this.created), {'data-key': 'n'}),
       isCopyable && button('Copy', () => openCopy(loaded, this.created), {'data-key': 'c'}),
-      isLasting && exporting,
+      exporting,
       isLasting && /[cw]/.test(granted) && button('Import', () => openImport(path, root => (root === path ? this.imported(path) : this.created(root)))),
       isDeletable && !isTooLarge && button('Delete', () => openDeletion(loaded, () => this.deleted(path)), {'data-key': 'Delete', class: 'danger'}),
     ];
@@ -184,16 +188,15 @@ export class ZnodeView {
 
 const time = ms => (ms === 0 ? 'at the start of the ensemble' : dateTime(ms));
 
-function kind(stat) {
+function kindOf({stat, kind, ttl}) {
   const {ephemeralOwner} = stat;
   if (isEphemeral(stat)) {
     return ['Ephemeral of session ', element('a', {href: `#/sessions/${ephemeralOwner}`}, ephemeralOwner)];
   }
-  if (ephemeralOwner === '0x8000000000000000') {
+  if (kind === 'container') {
     return ['Container'];
   }
-  const ttl = /^0xff....(.{10})$/.exec(ephemeralOwner);
-  return [ttl ? `Persistent, with a time to live of ${parseInt(ttl[1], 16).toLocaleString()} ms` : 'Persistent'];
+  return [ttl ? `Persistent, with a time to live of ${ttl.toLocaleString()} ms` : 'Persistent'];
 }
 
 function watches({sessions, sessionCount, silentServers}) {
@@ -210,13 +213,14 @@ function watches({sessions, sessionCount, silentServers}) {
 }
 
 /** @param watchers the element with the watches */
-function facts(stat, watchers) {
+function facts(loaded, watchers) {
+  const {stat, nextSequence} = loaded;
   const rows = {
-    Kind: kind(stat),
+    Kind: kindOf(loaded),
     Version: [String(stat.version)],
     Changed: [time(stat.mtime), element('code', {title: 'mzxid'}, stat.mzxid)],
     Created: [time(stat.ctime), element('code', {title: 'czxid'}, stat.czxid)],
-    Children: [stat.numChildren.toLocaleString()],
+    Children: [stat.numChildren.toLocaleString(), nextSequence > stat.numChildren && element('span.hint', {}, ` · next sequence number ${nextSequence}`)],
   };
   return [
     ...Object.entries(rows).flatMap(([name, value]) => [element('dt', {}, name), element('dd', {}, ...value)]),
@@ -227,7 +231,7 @@ function facts(stat, watchers) {
 /** @param change opens the form, if the user may change the ACL */
 function access({acl, failure}, change) {
   if (failure) {
-    return element('p.hint', {}, 'The ACL cannot be shown. ', failure.message);
+    return element('p.hint', {}, 'The ACL cannot be shown. ', messageOf(failure));
   }
   return element('table.acl', {},
     element('caption', {}, 'Access ', change ? button('Change', change, {class: 'link', 'data-key': 'a'}) : undefined),

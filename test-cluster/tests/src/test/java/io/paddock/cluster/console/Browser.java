@@ -4,6 +4,8 @@ import io.paddock.cluster.client.Clients;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.time.DeadlinePassedException;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,18 +19,24 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
 
-/** Chromium without a window, as Debian installs it. Names that end in {@code .example} lead to this machine. Owned by one thread. */
+/**
+ * Chromium without a window, as Debian installs it. Names that end in {@code .example} lead to this machine. An uncaught
+ * error or the raw text of one in any page fails the test, at the latest in {@link #close}. Owned by one thread.
+ */
 final class Browser implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
     private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
+    private static final Path ERROR_WATCH = Path.of("src/test/resources/browser/error-watch.js");
 
     private final ChromeDriver driver;
     private final Path downloads;
 
     /** @param profile an empty folder for its files */
-    Browser(Path profile) {
+    Browser(Path profile) throws IOException {
         ChromeOptions options = new ChromeOptions()
                 .setBinary(CHROMIUM.toFile())
                 .addArguments(
@@ -45,6 +53,7 @@ final class Browser implements AutoCloseable {
         if (System.getProperty("user.name").equals("root")) {
             options.addArguments("--no-sandbox");
         }
+        options.setCapability("goog:loggingPrefs", Map.of(LogType.BROWSER, "SEVERE"));
         driver = new ChromeDriver(
                 new ChromeDriverService.Builder()
                         .usingDriverExecutable(DRIVER.toFile())
@@ -54,6 +63,8 @@ final class Browser implements AutoCloseable {
         downloads = profile.resolve("downloads");
         driver.executeCdpCommand(
                 "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+        driver.executeCdpCommand(
+                "Page.addScriptToEvaluateOnNewDocument", Map.of("source", Files.readString(ERROR_WATCH)));
         resize(1280, 900);
     }
 
@@ -119,7 +130,11 @@ final class Browser implements AutoCloseable {
         try {
             Deadline.in(TIMEOUT).await(what, () -> {
                 try {
-                    return condition.holds();
+                    boolean holds = condition.holds();
+                    if (!holds) {
+                        assertNoErrors();
+                    }
+                    return holds;
                 } catch (StaleElementReferenceException | NoSuchElementException replaced) {
                     return false;
                 }
@@ -127,6 +142,27 @@ final class Browser implements AutoCloseable {
         } catch (DeadlinePassedException late) {
             throw new AssertionError("the page shows: " + run("return document.body.innerText"), late);
         }
+    }
+
+    /** Fails if a page has had an error since the last call. */
+    void assertNoErrors() {
+        List<String> errors = driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+                .map(LogEntry::getMessage)
+                .filter(message -> message.contains("Page error"))
+                .toList();
+        if (!errors.isEmpty()) {
+            throw new AssertionError(String.join("\n", errors));
+        }
+    }
+
+    /** Waits until a script returns anything but null, and returns that. */
+    Object awaitResult(String script, Object... arguments) throws InterruptedException {
+        Object[] result = new Object[1];
+        await(script + " has a result for " + List.of(arguments), () -> {
+            result[0] = run(script, arguments);
+            return result[0] != null;
+        });
+        return result[0];
     }
 
     /** Clicks an element as soon as it is there and nothing covers it. */
@@ -177,6 +213,14 @@ final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
+        try {
+            assertNoErrors();
+        } finally {
+            quit();
+        }
+    }
+
+    private void quit() {
         try {
             driver.quit();
         } catch (WebDriverException gone) {

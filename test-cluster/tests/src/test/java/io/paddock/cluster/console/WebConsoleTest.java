@@ -1,6 +1,7 @@
 package io.paddock.cluster.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
@@ -17,9 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -76,14 +76,10 @@ final class WebConsoleTest {
 
     @AfterAll
     static void stop() {
-        Stream.of(browser, ensemble).filter(Objects::nonNull).forEach(WebConsoleTest::close);
-    }
-
-    private static void close(AutoCloseable part) {
         try {
-            part.close();
-        } catch (Exception failed) {
-            throw new IllegalStateException(failed);
+            Optional.ofNullable(browser).ifPresent(Browser::close);
+        } finally {
+            Optional.ofNullable(ensemble).ifPresent(LocalEnsemble::close);
         }
     }
 
@@ -96,8 +92,9 @@ final class WebConsoleTest {
     }
 
     @AfterEach
-    void closeClient() {
+    void closeClientAndCheckPage() {
         other.close();
+        browser.assertNoErrors();
     }
 
     private static void logIn() throws InterruptedException {
@@ -162,6 +159,38 @@ final class WebConsoleTest {
         browser.submit();
         browser.awaitGone(".row", "shop-copy");
         assertThat(zookeeper().exists("/shop-copy", false)).isNull();
+    }
+
+    @Test
+    void aZnodeWithoutDataHasTheUsualPageAndDiffersFromAnEmptyOne() throws Exception {
+        zookeeper().create("/locks", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
+        logIn();
+        browser.go("#/znodes/locks");
+        browser.find(".facts", "Container");
+        for (String format : List.of("Text", "JSON", "YAML", "Hex")) {
+            browser.click(".tabs button", format);
+            browser.find(".data", "No data (null)");
+        }
+
+        for (String next : List.of("Empty data", "No data (null)")) {
+            browser.click(".actions button", "Edit");
+            browser.click("dialog [name=isNull]", "");
+            browser.click("dialog button", "Review changes");
+            browser.find(".review", "After: " + next);
+            browser.click("dialog button", "Save");
+            browser.find(".data", next);
+        }
+
+        assertThat(zookeeper().getData("/locks", false, null)).isNull();
+    }
+
+    @Test
+    void anErrorInThePageFailsATest() {
+        for (String bug : List.of("reportError(new Error('planted'))", "document.body.append('x is not a function')")) {
+            browser.run(bug);
+
+            assertThatThrownBy(() -> browser.find("#nowhere", "")).hasMessageContaining("Page error");
+        }
     }
 
     @Test

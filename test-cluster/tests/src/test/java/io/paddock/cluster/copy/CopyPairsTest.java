@@ -2,10 +2,10 @@ package io.paddock.cluster.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.console.ConsoleUser;
 import io.paddock.cluster.copy.AwkwardTrees.Kept;
-import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
-import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.shell.command.CommandTable;
 import io.paddock.shell.provision.Export;
@@ -52,13 +52,16 @@ final class CopyPairsTest {
     private static LocalEnsemble ensemble;
     private static OfficialClient client;
     private static ShellRows shell;
+    private static HttpRows http;
+    private static ConsoleUser console;
 
     /** A copier, or an exporter followed by an importer. */
     private record Route(String reader, String format, String writer, CopyRows.Transfer<String, String> transfer) {}
 
     @BeforeAll
     static void start() throws Exception {
-        ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
+        int port = FreePorts.next();
+        ensemble = LocalEnsemble.start(ConsoleUser.settings(port)
                 .withConfig("extendedTypesEnabled", "true")
                 .withConfig(
                         "DigestAuthenticationProvider.superDigest",
@@ -66,13 +69,19 @@ final class CopyPairsTest {
         client = OfficialClient.connect(ensemble.connectString(), 30_000);
         client.zookeeper().addAuthInfo("digest", SUPER.getBytes(StandardCharsets.UTF_8));
         shell = new ShellRows(ensemble.connectString(), SUPER, directory);
-        ROWS.add(shell.rows());
+        http = new HttpRows(port);
+        console = new ConsoleUser(port, Files.createDirectory(directory.resolve("browser")));
+        ROWS.addAll(List.of(shell.rows(), http.rows(), console.rows()));
     }
 
     @AfterAll
     static void stop() {
-        Optional.ofNullable(client).ifPresent(OfficialClient::close);
-        Optional.ofNullable(ensemble).ifPresent(LocalEnsemble::close);
+        try {
+            Optional.ofNullable(console).ifPresent(ConsoleUser::close);
+        } finally {
+            Optional.ofNullable(client).ifPresent(OfficialClient::close);
+            Optional.ofNullable(ensemble).ifPresent(LocalEnsemble::close);
+        }
     }
 
     static LongStream seeds() {
@@ -136,6 +145,24 @@ final class CopyPairsTest {
         assertThat(Export.Format.values())
                 .allMatch(format -> written.contains(format.name().toLowerCase(Locale.ROOT)));
         assertThat(SourceFormat.values()).allMatch(format -> read.contains(format.word()));
+    }
+
+    @Test
+    void everyOperationOfTheHttpApiHasItsRow() throws Exception {
+        Set<String> known = new TreeSet<>(HttpRows.OTHER_OPERATIONS);
+        routes().forEach(route -> known.addAll(List.of(route.reader(), route.writer())));
+
+        assertThat(http.operations()).isNotEmpty().isSubsetOf(known);
+    }
+
+    @Test
+    void theConsoleShowsEveryAwkwardZnode() throws Exception {
+        NavigableMap<String, Kept> tree = AwkwardTrees.generate(SEED);
+        AwkwardTrees.plant(client.zookeeper(), "/shown", tree);
+
+        for (String path : tree.keySet()) {
+            assertThat(console.show("/shown" + path)).as("seed " + SEED).contains("Export", "Version", "Access");
+        }
     }
 
     private static void assertCopies(Route route, Map<String, Kept> expected, String from, String to) throws Exception {
