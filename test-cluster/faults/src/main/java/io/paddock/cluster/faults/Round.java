@@ -12,6 +12,7 @@ import io.paddock.cluster.faults.check.Seen;
 import io.paddock.cluster.faults.check.SumChecker;
 import io.paddock.cluster.faults.clients.AbandonedSessions;
 import io.paddock.cluster.faults.clients.FeedClient;
+import io.paddock.cluster.faults.clients.LockingShells;
 import io.paddock.cluster.faults.clients.RegisterClient;
 import io.paddock.cluster.faults.clients.Registers;
 import io.paddock.cluster.faults.clients.SharedClients;
@@ -24,12 +25,14 @@ import io.paddock.cluster.workload.WorkNodes;
 import io.paddock.cluster.workload.Workload;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZKUtil;
 
@@ -47,6 +50,7 @@ final class Round {
     private final Optional<Upgrade> upgrade;
     private final long seed;
     private final SharedClients clients;
+    private final LockingShells shells;
     private final List<Wave> waves = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private final List<Duration> recoveries = new ArrayList<>();
@@ -63,6 +67,7 @@ final class Round {
         this.options = options;
         this.seed = seed;
         this.clients = new SharedClients(seed, options.sessionTimeoutMs(), options.pace());
+        this.shells = new LockingShells(servers.folder().resolve("shells-" + seed));
     }
 
     /** Runs one round with the faults of this seed. */
@@ -79,7 +84,8 @@ final class Round {
                         () -> WatchingClient.start(
                                 servers.network().clientConnectString(), options.sessionTimeoutMs()));
                 FeedClient feed = FeedClient.start(servers.httpAddresses());
-                clients) {
+                clients;
+                shells) {
             run(workload, watches, feed);
             attempts = workload.attempts();
         }
@@ -109,6 +115,8 @@ final class Round {
     private void run(Workload workload, WatchingClient watches, FeedClient feed)
             throws IOException, InterruptedException, KeeperException {
         clients.start(servers.connectString(), servers.network().clientConnectString());
+        shells.start(seed % 2 == 0 ? "lock" : "elect", servers.network().clientConnectString());
+        shells.start(seed % 2 == 0 ? "elect" : "lock", servers.connectString());
         try {
             for (List<Fault> faults : Fault.draw(seed, options.faults(), options.waves())) {
                 disturb(faults.stream()
@@ -121,6 +129,7 @@ final class Round {
             if (violations.isEmpty()) {
                 workload.awaitRounds(1, options.nextStep());
                 clients.stop();
+                shells.stop(options.nextStep());
                 check(workload, watches, feed);
             }
         } catch (DeadlinePassedException late) {
@@ -136,6 +145,7 @@ final class Round {
             AbandonedSessions.abandon(server.address(), "wave-" + waves.size() + "-on-" + server.id());
         }
         long fromNanos = System.nanoTime();
+        Instant began = Instant.now();
         List<FaultThread> threads = FaultThread.start(faults, servers);
         try {
             if (upgrade.isPresent()) {
@@ -143,6 +153,9 @@ final class Round {
             }
         } finally {
             report("servers", FaultThread.join(threads));
+        }
+        if (faults.stream().anyMatch(fault -> fault.kind() == FaultKind.FAST_CLOCK)) {
+            shells.allowOverlapsSince(began);
         }
         waves.add(new Wave(faults, fromNanos, System.nanoTime()));
         // A fault that could not end has left servers down or outside the ensemble.
@@ -165,6 +178,7 @@ final class Round {
         List<RegisterOperation> operations = operations();
         report("sessions", clients.problems());
         report("locks", clients.lockProblems());
+        report("locks", shells.problems());
         report("restrictions", clients.restrictionProblems());
         RegisterChecker.Result registers = RegisterChecker.check(first, operations);
         report("registers", registers.violations());
@@ -205,7 +219,9 @@ final class Round {
 
     private List<String> remainingEphemerals() throws InterruptedException {
         try (OfficialClient reader = OfficialClient.connect(servers.connectString(), options.sessionTimeoutMs())) {
-            return AbandonedSessions.remaining(reader.zookeeper()).stream()
+            return Stream.concat(
+                            AbandonedSessions.remaining(reader.zookeeper()).stream(),
+                            LockingShells.remaining(reader.zookeeper()).stream())
                     .map(name -> "the ephemeral of a client that disappeared still exists: " + name)
                     .toList();
         } catch (IOException | KeeperException failed) {
