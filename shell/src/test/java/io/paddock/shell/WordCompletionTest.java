@@ -19,6 +19,8 @@ class WordCompletionTest {
         "upgrade f, CHOICES, finalize",
         "top --by b, CHOICES, bytes",
         "printwatches o, CHOICES, off on",
+        "export --format d, CHOICES, directory",
+        "apply --format zk, CHOICES, zk-shell zkui",
         "4lw ru, CHOICES, ruok",
         "set /a te, CHOICES, ''",
         "unknown --, CHOICES, ''",

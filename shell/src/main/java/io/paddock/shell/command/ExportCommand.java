@@ -27,6 +27,7 @@ final class ExportCommand implements ShellCommand {
     public Syntax syntax() {
         return Syntax.named("export", "Exports a subtree to a source, from which 'apply' recreates it exactly.")
                 .value("format", "yaml, json, properties or directory (default: by the target's name)", "--format")
+                .choices("format", List.of("yaml", "json", "properties", "directory"))
                 .value("file", "read this backup file instead of a server; the path ignores any chroot", "--from")
                 .flag("omit the ACLs, so that everybody has access", "--open")
                 .flag("allow --open although the subtree has secrets", "--with-secrets")

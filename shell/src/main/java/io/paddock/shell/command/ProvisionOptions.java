@@ -37,6 +37,7 @@ final class ProvisionOptions {
                 .flag("replace ${NAME} in the files of a directory too", "--env")
                 .flag("store all text as it is, without replacing variables", "--literal")
                 .value("format", "yaml, json, properties, zkui or zk-shell (default: by name and content)", "--format")
+                .choices("format", List.of("yaml", "json", "properties", "zkui", "zk-shell"))
                 .values("number", "the YAML document to read, from 1; later ones override earlier ones", "--document");
     }
 
