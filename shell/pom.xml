@@ -97,6 +97,7 @@
             <exclude>**/*$*</exclude>
             <!-- What a newcomer types; test-cluster runs these with Paddock. -->
             <exclude>io/paddock/shell/DocumentationTest*</exclude>
+            <exclude>io/paddock/shell/ShellPageTest*</exclude>
             <exclude>io/paddock/shell/ExamplesTest*</exclude>
           </excludes>
         </configuration>

@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the commands of the pages in their order, and checks their exit statuses. */
+/** Runs the commands of the README in their order, and checks their exit statuses. */
 @OnAServer
 class DocumentationTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```$");
@@ -25,16 +23,12 @@ class DocumentationTest {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/shell.md"})
-    void everyCommandInTheManualExitsWithItsDocumentedStatus(String page, ServerUnderTest.Server server)
-            throws Exception {
-        Path shell = Files.createDirectory(folder.resolve("bin")).resolve("shell.sh");
-        Files.writeString(shell, "#!/bin/sh\nexec " + quoted(JavaCommand.ofShell()) + " \"$@\"\n");
-        assertThat(shell.toFile().setExecutable(true)).isTrue();
+    @Test
+    void everyCommandInTheReadmeExitsWithItsDocumentedStatus(ServerUnderTest.Server server) throws Exception {
+        JavaCommand.installShell(folder);
         String servers = server.addressOfEmptyTree();
 
-        List<String> lines = lines(Files.readString(Path.of("..").resolve(page)));
+        List<String> lines = lines(Files.readString(Path.of("..", "README.md")));
 
         assertThat(lines).hasSizeGreaterThan(10);
         for (String line : lines) {
@@ -68,9 +62,5 @@ class DocumentationTest {
 
     private Path log() {
         return folder.resolve("log");
-    }
-
-    private static String quoted(List<String> command) {
-        return command.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
     }
 }
