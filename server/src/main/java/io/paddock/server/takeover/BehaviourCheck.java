@@ -2,6 +2,7 @@ package io.paddock.server.takeover;
 
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ZooKeeperVersion;
+import io.paddock.server.request.wire.ZooKeeperProbe;
 import io.paddock.server.security.auth.AccessPlan;
 import io.paddock.server.takeover.MigrationCheck.Finding;
 import io.paddock.server.takeover.MigrationCheck.Level;

@@ -5,6 +5,7 @@ import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Role;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.request.wire.ZooKeeperProbe;
 import io.paddock.server.takeover.MigrationCheck.Finding;
 import io.paddock.server.takeover.MigrationCheck.Level;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.paddock.server.takeover;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
@@ -154,7 +155,10 @@ record ProcessReader(long pid) {
     Path reachable(Path path) {
         Path absolute = absolute(path);
         Path inside = entry("root/" + absolute);
-        return visible(() -> Files.isSameFile(inside, absolute)).orElse(!Files.exists(inside)) ? absolute : inside;
+        boolean isOnlyInside = visible(() -> !Files.isSameFile(inside, absolute))
+                .or(() -> visible(() -> DurableFiles.exists(inside)))
+                .orElse(false);
+        return isOnlyInside ? inside : absolute;
     }
 
     private Path absolute(Path path) {

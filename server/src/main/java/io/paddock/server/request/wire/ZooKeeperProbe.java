@@ -1,4 +1,4 @@
-package io.paddock.server.takeover;
+package io.paddock.server.request.wire;
 
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ZooKeeperVersion;
@@ -19,7 +19,7 @@ import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 
 /** Asks a ZooKeeper on its client port, without TLS and without credentials. */
-record ZooKeeperProbe(HostPort address) {
+public record ZooKeeperProbe(HostPort address) {
     private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int TIMEOUT_MS = 5_000;
     private static final int PASSWORD_BYTES = 16;
@@ -33,14 +33,15 @@ record ZooKeeperProbe(HostPort address) {
      *
      * @param data empty after an error
      */
-    record Reply(int error, String data) {
-        boolean requiresAuthentication() {
+    public record Answer(int error, String data) {
+        /** Returns whether the server closes sessions without a login. */
+        public boolean requiresAuthentication() {
             return error == AUTHENTICATION_REQUIRED;
         }
     }
 
     /** Returns the version from {@code srvr}, which a server without a leader does not show. */
-    Optional<ZooKeeperVersion> version() throws IOException {
+    public Optional<ZooKeeperVersion> version() throws IOException {
         try (Socket socket = new Socket()) {
             connect(socket);
             socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
@@ -50,7 +51,7 @@ record ZooKeeperProbe(HostPort address) {
     }
 
     /** Reads {@code /zookeeper/config} in a session of its own. */
-    Reply readMembership() throws IOException {
+    public Answer readMembership() throws IOException {
         try (Socket socket = new Socket()) {
             connect(socket);
             exchange(socket, new ConnectRequest(0, 0, TIMEOUT_MS, 0, new byte[PASSWORD_BYTES], false));
@@ -59,7 +60,7 @@ record ZooKeeperProbe(HostPort address) {
             ReplyHeader header = new ReplyHeader();
             header.deserialize(in, "header");
             String data = header.getErr() == 0 ? in.readString("data") : "";
-            Reply reply = new Reply(header.getErr(), data == null ? "" : data);
+            Answer reply = new Answer(header.getErr(), data == null ? "" : data);
             if (!reply.requiresAuthentication()) {
                 send(socket, new RequestHeader(2, CLOSE_SESSION));
                 // The server may close the connection instead of replying.
