@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.config.ConfigEnvironment;
 import io.paddock.server.config.ConfigException;
+import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.Notice;
 import io.paddock.server.config.ParsedConfig;
+import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.SettingDefinition;
 import io.paddock.server.config.SettingDefinition.Place;
 import io.paddock.server.config.SettingDefinition.Trait;
@@ -28,9 +30,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Writes each setting in many ways, and lets ZooKeeper's classes judge. Paddock must predict ZooKeeper's value, and have the
@@ -111,6 +115,52 @@ final class SettingsDifferentialTest {
                 .filteredOn(row -> row.place() != Place.NOWHERE && !row.isIgnored() && !probed.contains(row))
                 .extracting(SettingDefinition::name)
                 .containsExactly("group.", "peerType", "server.", "weight.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "server.1=127.0.0.1:1:2",
+                "server.01 = 127.0.0.1:1:2",
+                "server.1:[::1]:1:2",
+                "server.1=0.0.0.0:1:2",
+                "server.1=127.0.0.1:8:9\nserver.1=127.0.0.1:1:2"
+            })
+    void aMemberHasThePortsAndTheRoleThatItHasInZooKeeper(String own, @TempDir Path data) throws Exception {
+        Files.writeString(data.resolve("myid"), "1");
+        var environment = new ConfigEnvironment(Map.of(), path -> Optional.of("1"), 1 << 30);
+        String others =
+                "dataDir=" + data + "\ninitLimit=5\nsyncLimit=2\nserver.2=127.0.0.1:3:4\nserver.3=127.0.0.1:5:6\n";
+
+        for (String role : List.of("", ":participant", ":observer", ":OBSERVER")) {
+            for (String port : List.of("\nclientPort=7", ";7", ";127.0.0.1:7", ";7\nclientPort=7", ";\nclientPort=7")) {
+                for (String type :
+                        List.of("", "\npeerType=observer", "\npeerType=Participant", "\nPEERTYPE=observer")) {
+                    String file = others + own + role + port + type;
+                    ServerConfig config =
+                            ZooCfgParser.parse("zoo.cfg", file, environment).config();
+                    EnsembleMember self = config.ensemble().self().orElseThrow();
+
+                    assertThat(inZooKeeper(file, "peerType"))
+                            .as(file)
+                            .isEqualTo(self.role().name());
+                    assertThat(inZooKeeper(file, "quorumVerifier"))
+                            .as(file)
+                            .containsPattern(
+                                    "server\\.1=.*:" + self.raftAddress().port() + ":"
+                                            + self.peerAddress().port() + ":");
+                    assertThat(inZooKeeper(file, "clientPortAddress"))
+                            .as(file)
+                            .endsWith("/" + config.clientPort().listen());
+                }
+            }
+        }
+    }
+
+    private static String inZooKeeper(String file, String field) throws Exception {
+        return ZOOKEEPER
+                .read("server.1", SettingTable.find("server.1").orElseThrow(), "config " + field, file, Map.of())
+                .orElse("refused");
     }
 
     @Test
