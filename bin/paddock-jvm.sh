@@ -16,9 +16,9 @@ launcher() (
   if [ -s "$PADDOCK_TARGET/server.jsa" ]; then options+=("-XX:SharedArchiveFile=$PADDOCK_TARGET/server.jsa"); fi
   # Environment files need not export their variables.
   export "${!PADDOCK_@}" "${!JMX@}" SERVER_JVMFLAGS JVMFLAGS ZK_SERVER_HEAP
-  # Java reads these by itself, but they are for the server.
+  # Java reads these by itself, but they are for the server. Unless they are exported, Java does not see them.
   for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
-    export "PADDOCK_LAUNCH_$name=${!name:-}"
+    export "PADDOCK_LAUNCH_$name=${!name:+$(printenv "$name")}"
     unset "$name"
   done
   exec "$JAVA" "${options[@]}" -cp "$(server_class_path)" io.paddock.server.launch.LaunchMain "$@"

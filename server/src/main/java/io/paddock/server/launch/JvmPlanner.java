@@ -31,6 +31,11 @@ final class JvmPlanner {
                     + "|-XX:\\+(LogVMOutput|HeapDumpOnOutOfMemoryError)|-Dlog4j2?\\.configurationFile=.*");
     private static final Predicate<String> FILE_OF_OPTIONS = matching("@.*|-XX:(Flags|VMOptionsFile)=.*");
 
+    /** Every user can read a command line, and it has another syntax for quotes. */
+    private static final Predicate<String> STAYS_IN_FILE = matching(
+                    "(?i).*([\"'\\\\#]|(pass\\w*|digest|secret|token|key|operators)=).*")
+            .or(FILE_OF_OPTIONS);
+
     /**
      * Options without which a server may start. Properties, agents, files of options and mistyped words may restrict
      * access, and so may a property that lacks the blank before it. Java reports those, and a heap that it cannot provide.
@@ -95,19 +100,36 @@ final class JvmPlanner {
         return complete(heap, size, given);
     }
 
-    private List<String> withoutZooKeepersResources(List<String> options) {
+    private List<String> withoutZooKeepersResources(List<String> options) throws ConfigException {
         List<String> kept = new ArrayList<>();
         for (String option : options) {
-            if (OPENS_PORT.test(option)) {
+            List<String> inFile = plainOptionsIn(option);
+            if (inFile.stream().anyMatch(OPENS_PORT.or(JvmPlanner::takesMemoryOrFile))) {
+                kept.addAll(withoutZooKeepersResources(inFile));
+            } else if (OPENS_PORT.test(option)) {
                 postponed.add(option.split("=", 2)[0]);
-            } else if (TAKES_MEMORY.or(WRITES_FILE).test(option)
-                    || logFile(option).isPresent()) {
+            } else if (takesMemoryOrFile(option)) {
                 withheld.add(option);
             } else {
                 kept.add(option);
             }
         }
         return kept;
+    }
+
+    private static boolean takesMemoryOrFile(String option) {
+        return TAKES_MEMORY.or(WRITES_FILE).test(option) || logFile(option).isPresent();
+    }
+
+    /** Returns the content of a file of options, if it can stand on the command line instead. */
+    private List<String> plainOptionsIn(String option) throws ConfigException {
+        Optional<String> name = Heap.lastValue(List.of(option), "@|-XX:VMOptionsFile=");
+        if (name.isEmpty()) {
+            return List.of();
+        }
+        String text = host.read(host.workingDirectory().resolve(name.get())).orElse("");
+        List<String> words = List.of(text.replaceAll("(^|\\s)#.*", "").strip().split("\\s+"));
+        return words.stream().anyMatch(STAYS_IN_FILE) ? List.of() : words;
     }
 
     private List<String> givenOptions() throws InvalidVariableException {

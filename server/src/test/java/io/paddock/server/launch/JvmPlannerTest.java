@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class JvmPlannerTest {
     private final InMemoryHost host = new InMemoryHost();
@@ -36,6 +37,26 @@ final class JvmPlannerTest {
         assertThat(plan.variables()).containsEntry("_JAVA_OPTIONS", "-Dkept=yes");
         assertThat(plan.given()).containsExactly("@options", "-Xmx1g", "-Xms1g", "-XX:-AlwaysPreTouch");
         assertThat(plan.reports()).containsExactly("-Dpaddock.launcher.withheld=-Xms8g");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@options", "-XX:VMOptionsFile=/data/options"})
+    void aMigrationTakesNoResourcesThatAFileOfOptionsNames(String option) throws Exception {
+        host.file("/data/options", "# ZooKeeper's\n-Xlog:gc:gc.log -javaagent:a.jar=7000\n-Dkept=yes # note\n-Xmn4g\n");
+
+        JvmPlan plan = host.with("/data/takeover JVMFLAGS=" + option).jvmPlan();
+
+        assertThat(plan.given()).containsExactly("-Dkept=yes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Dzookeeper.ssl.keyStore.password=x", "-Da=\"b c\""})
+    void secretsAndQuotesStayInTheirFileOfOptions(String option) throws Exception {
+        host.file("/data/options", "-Xmx4g " + option);
+
+        JvmPlan plan = host.with("/data/takeover JVMFLAGS=@options").jvmPlan();
+
+        assertThat(plan.given()).containsExactly("@options", "-Xmx1g", "-Xms1g", "-XX:-AlwaysPreTouch");
     }
 
     @Test

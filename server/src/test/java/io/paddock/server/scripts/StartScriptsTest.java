@@ -274,6 +274,15 @@ class StartScriptsTest {
         assertThat(log).hasContent("of ZooKeeper");
     }
 
+    @Test
+    void javaSeesOnlyTheVariablesThatAnEnvironmentFileExports() throws Exception {
+        Installation.Outcome variables = installation.call(
+                "unset JAVA_TOOL_OPTIONS; JAVA_TOOL_OPTIONS=-Dzookeeper.skipACL=yes"
+                        + "; export JDK_JAVA_OPTIONS=-Dkept=yes; server_command log4j2.properties; env | grep _OPTIONS=");
+
+        assertThat(variables.text()).contains("-Dkept=yes").doesNotContain("skipACL");
+    }
+
     private String commandWith(String variables) throws Exception {
         return installation
                 .call("export " + variables
