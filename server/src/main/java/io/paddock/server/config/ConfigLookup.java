@@ -20,9 +20,11 @@ public final class ConfigLookup {
         return source.find(key).map(SettingSource.Setting::plain).orElse("");
     }
 
-    /** Returns whether a switch is set, and on. */
+    /** Returns whether a switch is on, also by its default. */
     public boolean isOn(String key) throws ConfigException {
-        return !text(key).isEmpty() && source.flag(key, false);
+        return text(key).isEmpty()
+                ? Boolean.parseBoolean(SettingTable.get(key).defaultValue())
+                : source.flag(key, false);
     }
 
     /** Returns the switches that restrict access when they are on. The audit log only records it. */
@@ -32,6 +34,12 @@ public final class ConfigLookup {
                 .map(SettingDefinition::name)
                 .filter(name -> !name.startsWith("audit."))
                 .toList();
+    }
+
+    /** Returns whether a protection is off, although this server has the connections that it is for. */
+    public boolean lacks(String protection) throws ConfigException {
+        boolean isStandalone = !hasPeers() && isOn("standaloneEnabled");
+        return !isOn(protection) && !(isStandalone && RestrictionReview.isOnlyForPeers(protection));
     }
 
     /** Returns whether this configuration lacks a protection that a setting of the other one gives. */

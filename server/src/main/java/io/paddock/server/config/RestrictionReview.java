@@ -172,11 +172,19 @@ final class RestrictionReview {
                     && !systemProperties
                             .getOrDefault(name, restriction.getValue())
                             .equalsIgnoreCase(restriction.getValue())) {
-                throw new ConfigException(
-                        "-D" + name + " is not understood, so it would not restrict access; did you mean -Dzookeeper."
-                                + name + "?");
+                String problem = "-D" + name
+                        + " is not understood, so it would not restrict access; did you mean -Dzookeeper." + name + "?";
+                if (!config.ensemble().isStandalone() || !isOnlyForPeers(name)) {
+                    throw new ConfigException(problem);
+                }
+                source.add(Notice.warning(problem));
             }
         }
+    }
+
+    /** The settings {@code ssl.quorum.*} also apply to the admin port. */
+    static boolean isOnlyForPeers(String name) {
+        return name.startsWith("quorum.auth.") || name.equals("sslQuorum");
     }
 
     private static boolean isOneOf(Setting setting, String one, String other) {

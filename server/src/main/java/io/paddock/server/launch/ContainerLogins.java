@@ -13,8 +13,12 @@ record ContainerLogins(Environment environment) {
 
     /** Returns the text of the file, which is empty if the server needs none. */
     String jaas(List<String> warnings) throws ConfigException {
-        if (environment.systemProperties().containsKey(PROPERTY)) {
-            if (environment.has("ZOO_SERVER_USERS", "ZOO_QUORUM_SERVER_USERS")) {
+        boolean hasUsers = environment.has("ZOO_SERVER_USERS", "ZOO_QUORUM_SERVER_USERS");
+        // A file in JAVA_TOOL_OPTIONS gives way, as it may be meant for the clients in this container.
+        boolean isOverridden = environment.words("SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS").stream()
+                .anyMatch(option -> option.startsWith("-D" + PROPERTY + "="));
+        if (hasUsers ? isOverridden : environment.systemProperties().containsKey(PROPERTY)) {
+            if (hasUsers) {
                 warnings.add("the file in -D" + PROPERTY + " takes precedence over the variables for users.");
             }
             return "";

@@ -96,7 +96,7 @@ final class ContainerPlanner {
 
         // A file in the data directory is written at each start.
         Path config = host.exists(givenConfig) || access.isWritable(confDir) ? givenConfig : dataDir.resolve("zoo.cfg");
-        ConfigLookup settings = configure(config, choice);
+        ConfigLookup settings = configure(action, config, choice);
         warnings.addAll(variables.reviewUnknown(settings));
         configureLogins(settings, dataDir);
         ContainerPlan.Step step = new ZooKeeperData(host, dataDir, choice.log()).step(action, environment, settings);
@@ -193,7 +193,7 @@ final class ContainerPlanner {
     }
 
     /** Plans {@code zoo.cfg} and {@code myid} unless they exist, and returns the settings of the server. */
-    private ConfigLookup configure(Path config, DirectoryChoice choice) throws ConfigException {
+    private ConfigLookup configure(String action, Path config, DirectoryChoice choice) throws ConfigException {
         boolean exists = host.exists(givenConfig);
         if (!exists && !givenConfig.equals(confDir.resolve("zoo.cfg"))) {
             throw new ConfigException(givenConfig + ": no such file.");
@@ -207,10 +207,17 @@ final class ContainerPlanner {
             chooseServerId(actual, choice.data());
             return actual;
         }
-        settings.putDefaults(wanted, chooseServerId(wanted, choice.data()), choice.data());
+        Path plainPort = choice.data().resolve("plain-port");
+        boolean mayHaveBeenTlsOnly = ZooKeeperData.hasStore(host, choice.data()) && !host.exists(plainPort);
+        settings.putDefaults(wanted, chooseServerId(wanted, choice.data()), choice.data(), mayHaveBeenTlsOnly);
         files.add(new ContainerPlan.NewFile(
                 config, settings.text(), settings.text().matches("(?is).*(password|digest).*")));
-        return lookup(config);
+        ConfigLookup generated = lookup(config);
+        // A step of the migration adds to ZooKeeper's volume only what the next start needs.
+        if (!action.equals("migrate") || !generated.text("secureClientPort").isEmpty()) {
+            files.add(new ContainerPlan.NewFile(plainPort, generated.text("clientPort"), false));
+        }
+        return generated;
     }
 
     private int chooseServerId(ConfigLookup config, Path dataDir) throws ConfigException {

@@ -2,6 +2,7 @@ package io.paddock.server.launch;
 
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
+import io.paddock.server.config.SettingTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -87,8 +88,12 @@ final class ContainerSettings {
         put(row.name(), row.key(), value);
         if (earlier.isPresent()
                 && !earlier.map(Line::text).equals(line(row.key()).map(Line::text))) {
-            throw new ConfigException(row.name() + " and " + earlier.get().variable() + " give " + row.key()
-                    + " different values: remove one of them.");
+            String problem =
+                    row.name() + " and " + earlier.get().variable() + " give " + row.key() + " different values";
+            if (SettingTable.find(row.key()).orElseThrow().controlsAccess()) {
+                throw new ConfigException(problem + ": remove one of them.");
+            }
+            warnings.add(problem + ". The server uses " + row.name() + ".");
         }
     }
 
@@ -115,7 +120,11 @@ final class ContainerSettings {
 
     private void putServers() throws ConfigException {
         if (environment.has("ZOO_SERVERS") && environment.has("ZOOKEEPER_SERVERS")) {
-            throw new ConfigException("ZOO_SERVERS and ZOOKEEPER_SERVERS are both set: remove one of them.");
+            if (environment.items("ZOOKEEPER_SERVERS", ",;").size() > 1) {
+                throw new ConfigException("ZOO_SERVERS and ZOOKEEPER_SERVERS are both set: remove one of them.");
+            }
+            warnings.add("ZOO_SERVERS takes precedence over ZOOKEEPER_SERVERS.");
+            environment.set("ZOOKEEPER_SERVERS", "");
         }
         String name = environment.has("ZOO_SERVERS") ? "ZOO_SERVERS" : "ZOOKEEPER_SERVERS";
         List<String> servers = environment.items(name, ",;");
@@ -189,8 +198,12 @@ final class ContainerSettings {
         }
     }
 
-    /** Takes the lines so far, parsed with the system properties. */
-    void putDefaults(ConfigLookup config, int serverId, Path dataDir) throws ConfigException {
+    /**
+     * @param config the lines so far, parsed with the system properties
+     * @param mayHaveBeenTlsOnly whether the server has data, and no record of a port without TLS
+     */
+    void putDefaults(ConfigLookup config, int serverId, Path dataDir, boolean mayHaveBeenTlsOnly)
+            throws ConfigException {
         Map<String, String> defaults = new LinkedHashMap<>();
         boolean hasServers = config.hasPeers() || !config.serverIds().isEmpty();
         if (!hasServers && config.text("standaloneEnabled").equalsIgnoreCase("false")) {
@@ -198,7 +211,7 @@ final class ContainerSettings {
             defaults.put("server." + serverId, "localhost:2888:3888");
         }
         // A server may name its client port in its own line: server.1=host:2888:3888;2181
-        if (!config.text("server." + serverId).contains(";") && !isOnlyTls(hasServers)) {
+        if (!config.text("server." + serverId).contains(";") && !isOnlyTls(hasServers, mayHaveBeenTlsOnly)) {
             defaults.put("clientPort", environment.getOr("ZOO_PORT", "2181"));
         }
         boolean isBitnami =
@@ -225,7 +238,7 @@ final class ContainerSettings {
     }
 
     /** Bitnami's image always opens the plain port, the official one without ZOO_SERVERS, and Confluent's on request. */
-    private boolean isOnlyTls(boolean hasServers) throws ConfigException {
+    private boolean isOnlyTls(boolean hasServers, boolean mayHaveBeenTlsOnly) throws ConfigException {
         Optional<Line> secure = line("secureClientPort");
         if (secure.isEmpty() || environment.isYes("ZOO_TLS_CLIENT_ENABLE")) {
             return false;
@@ -236,6 +249,13 @@ final class ContainerSettings {
             return true;
         }
         if (line("clientPort").isEmpty() && !environment.has("ZOO_PORT")) {
+            // Release 0.3.0 closes the port with these variables, and an upgrade must not admit more clients.
+            if (mayHaveBeenTlsOnly) {
+                warnings.add(
+                        "port 2181 is closed, because this server's data may be only for clients with TLS. To open it,"
+                                + " set ZOO_PORT=2181. To keep it closed, set the secure port in ZOOKEEPER_SECURE_CLIENT_PORT.");
+                return true;
+            }
             warnings.add(
                     "port 2181 accepts clients without TLS, as in the official image. To close it, set the secure port in"
                             + " ZOOKEEPER_SECURE_CLIENT_PORT. To keep it, set ZOO_PORT=2181.");

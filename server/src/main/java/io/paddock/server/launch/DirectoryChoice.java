@@ -30,6 +30,8 @@ final class DirectoryChoice {
 
     private static final Pattern PERHAPS_FOR_DATA =
             Pattern.compile("(?i).*/[^/]*(data|txn|txlog)[^/]*|.*/(zookeeper|zk|version-2)|" + CONFLUENT_LOG);
+    private static final Pattern FOR_OTHER_FILES =
+            Pattern.compile("/tmp|/(etc|run|var/run)/.*|.*(log|conf|backup|secret|cert|entrypoint).*");
     private static final String IGNORE = " If that volume is not for this server, list it in PADDOCK_IGNORED_VOLUMES.";
 
     private final Host host;
@@ -105,11 +107,17 @@ final class DirectoryChoice {
         }
         for (Path directory : further) {
             // On a tie too, because not every anonymous volume at /data can be recognised.
-            if (best.equals(OFFICIAL) ? !volumes.outlasts(best, directory) : volumes.outlasts(directory, best)) {
+            boolean winsTie = best.equals(OFFICIAL) && isEmpty(directory) && !volumes.outlasts(best, directory);
+            if (!volumes.isReadOnly(directory) && (winsTie || volumes.outlasts(directory, best))) {
                 best = directory;
             }
         }
         return best;
+    }
+
+    private boolean isEmpty(Path point) throws ConfigException {
+        return host.isDirectory(point)
+                && host.list(point).stream().allMatch(name -> name.startsWith(".") || name.equals("lost+found"));
     }
 
     private boolean hasData(Path directory) throws ConfigException {
@@ -138,15 +146,23 @@ final class DirectoryChoice {
             boolean isOwnVolume = volumes.mountOf(directory)
                     .filter(point -> point.equals(directory) || data.equals(CONFLUENT))
                     .isPresent();
-            // A server that has lost its log must look for it in the same place, to notice the loss.
+            // If the volume of the log is only missing, a second log next to the data would hide it later.
             if (isOwnVolume
-                    && (hasServed()
+                    && (hadSeparateLog()
                             || (volumes.lifetime(directory) != Volumes.Lifetime.CONTAINER
                                     && !volumes.outlasts(data, directory)))) {
                 return directory;
             }
         }
         return data;
+    }
+
+    private boolean hadSeparateLog() throws ConfigException {
+        Path note = data.resolve(DataDirectory.LOG_PLACE);
+        // The note is private to the server's user, and tools run as others too.
+        boolean wasWithData =
+                host.isWritable(note) && host.read(note).orElse("").strip().equals(".");
+        return hasServed() && !wasWithData;
     }
 
     private boolean hasServed() throws ConfigException {
@@ -202,7 +218,7 @@ final class DirectoryChoice {
         }
         boolean isForData = other.isPresent()
                 || KNOWN.stream().anyMatch(directory -> directory.startsWith(point))
-                || (PERHAPS_FOR_DATA.matcher(point.toString()).matches() && host.isWritable(point));
+                || (seemsMeantForData(point) && host.isWritable(point));
         if (!isUsed
                 && isForData
                 && volumes.lifetime(point) != Volumes.Lifetime.CONTAINER
@@ -215,6 +231,15 @@ final class DirectoryChoice {
                     + " too, or the data ends with the container.");
         }
         return Optional.empty();
+    }
+
+    /** If the data has no volume, an empty one under any name may be meant for it. */
+    private boolean seemsMeantForData(Path point) throws ConfigException {
+        return PERHAPS_FOR_DATA.matcher(point.toString()).matches()
+                || (volumes.outlasts(point, data)
+                        && volumes.lifetime(point) == Volumes.Lifetime.PERSISTENT
+                        && !FOR_OTHER_FILES.matcher(point.toString()).matches()
+                        && isEmpty(point));
     }
 
     private Optional<Path> otherDataIn(Path point) throws ConfigException {

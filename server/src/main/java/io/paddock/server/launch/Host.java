@@ -12,6 +12,8 @@ interface Host extends ConfigEnvironment.TextFiles {
     /** Returns the names in a directory; none if it is not a directory that this process may read. */
     List<String> list(Path directory) throws ConfigException;
 
+    boolean isDirectory(Path path);
+
     /** Returns whether the path exists, and this process can write to it. */
     boolean isWritable(Path path);
 

@@ -103,7 +103,7 @@ final class ImageVariables {
                 throw new ConfigException(unknown + ". This server would run alone." + REMEDY);
             }
             for (String key : ConfigLookup.protections()) {
-                if (asksFor(name, key) && !config.isOn(key)) {
+                if (asksFor(name, key) && config.lacks(key)) {
                     throw new ConfigException(unknown + ". This server would run without " + key + "." + REMEDY);
                 }
             }

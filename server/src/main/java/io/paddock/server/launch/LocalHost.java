@@ -55,6 +55,11 @@ final class LocalHost implements Host {
     }
 
     @Override
+    public boolean isDirectory(Path path) {
+        return Files.isDirectory(path);
+    }
+
+    @Override
     public boolean isWritable(Path path) {
         return Files.isWritable(path);
     }

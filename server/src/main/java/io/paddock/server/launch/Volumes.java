@@ -2,9 +2,11 @@ package io.paddock.server.launch;
 
 import io.paddock.server.config.ConfigException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +19,7 @@ final class Volumes {
      */
     static final String MARKER = ".from-image";
 
-    private static final Pattern MOUNT = Pattern.compile("(?m)^\\S+ \\S+ \\S+ (\\S+) (/\\S*) .*? - (\\S+)");
+    private static final Pattern MOUNT = Pattern.compile("(?m)^\\S+ \\S+ \\S+ (\\S+) (/\\S*) (r[ow]).*? - (\\S+)");
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
     private static final Pattern OF_SYSTEM = Pattern.compile("/|/var|/var/lib|/(proc|sys|dev)(/.*)?");
     /** The sources of anonymous volumes in Docker and Podman, containerd, and CRI-O. */
@@ -28,6 +30,8 @@ final class Volumes {
     /** Sorted, so each mount point follows those above it. */
     private final Map<Path, Lifetime> mounts = new TreeMap<>();
 
+    private final Set<Path> readOnly = new HashSet<>();
+
     Volumes(Host host) throws ConfigException {
         this.host = host;
         Matcher mount = MOUNT.matcher(host.read(Path.of("/proc/self/mountinfo")).orElse(""));
@@ -36,7 +40,10 @@ final class Volumes {
                 Path point = Path.of(ESCAPE.matcher(mount.group(2))
                         .replaceAll(code ->
                                 Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8)))));
-                mounts.put(point, classify(point, mount.group(1), mount.group(3)));
+                mounts.put(point, classify(point, mount.group(1), mount.group(4)));
+                if (mount.group(3).equals("ro")) {
+                    readOnly.add(point);
+                }
             }
         }
     }
@@ -63,6 +70,10 @@ final class Volumes {
     Optional<Path> mountOf(Path directory) throws ConfigException {
         Path real = host.realPath(directory);
         return mounts.keySet().stream().filter(real::startsWith).reduce((outer, inner) -> inner);
+    }
+
+    boolean isReadOnly(Path point) {
+        return readOnly.contains(point);
     }
 
     List<Path> mountPoints() {

@@ -75,6 +75,15 @@ class RestrictionReviewTest {
     }
 
     @Test
+    void aPropertyForPeersWithoutThePrefixStopsOnlyAServerWithPeers() throws ConfigException {
+        ConfigFixture fixture = new ConfigFixture().file("/d/myid", "1").property("quorum.auth.enableSasl", "true");
+
+        assertThat(fixture.parseMore("").notices()).singleElement().asString().contains("-Dquorum.auth.enableSasl");
+        assertThatThrownBy(() -> fixture.parseMore(ENSEMBLE.replace(' ', '\n')))
+                .hasMessageContaining("did you mean -Dzookeeper.quorum.auth.enableSasl?");
+    }
+
+    @Test
     void aRestrictionInASystemPropertyWithoutThePrefixStopsTheStart() {
         assertThatThrownBy(() -> new ConfigFixture()
                         .property("admin.snapshot.enabled", "false")

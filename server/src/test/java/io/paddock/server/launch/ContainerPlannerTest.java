@@ -18,8 +18,9 @@ final class ContainerPlannerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ZOO_ENABLE_AUTHENTICATION=yes ZOOKEEPER_ID=2 | not understand ZOO_ENABLE_AUTHENTICATION.
-            ZOOKEEPER_QUORUM_AUTH_ENABLED=true | would run without quorum.auth.serverRequireSasl
+            ZOOKEEPER_QUORUM_AUTH_ENABLED=true ZOO_SERVERS=a:1:2,b:1:2 | would run without quorum.auth.serverRequireSasl
             ZOOKEEPER_SESSION_REQUIRE_CLIENT_SASL_AUTH=true | would run without sessionRequireClientSASLAuth
+            ZOO_SERVERS=a:1:2 ZOOKEEPER_SERVERS=a:1:2;b:1:2 | are both set
             ZOOKEEPER_SERVER_2=b:2888:3888 | would run alone
             ZOO_MYID=2 ZOO_SERVERS=a:1:2,b:1:2 | not understand ZOO_MYID
             ZOO_ENABLE_AUTH=on | ZOO_ENABLE_AUTH is 'on': expected yes or no
@@ -51,6 +52,9 @@ final class ContainerPlannerTest {
                 "ZOOKEEPER_REQUIRE_CLIENT_AUTH_SCHEME=sasl",
                 "ZOOKEEPER_DATA_DIR=/elsewhere",
                 "ZOOKEEPER_CONNECT=a:2181,b:2181",
+                "ZOOKEEPER_QUORUM_AUTH_ENABLE_SASL=true",
+                "ZOO_SSL_QUORUM_HOSTNAME_VERIFICATION=true",
+                "ZOOKEEPER_SERVERS=zk:2181 ZOO_SERVERS=zk:2888:3888",
                 "ZOO_SKIP_ACL=yes",
                 "ZOO_ENABLE_AUTHENTICATION=no",
                 "ZOO_SERVERS=zk:2181",
@@ -103,6 +107,55 @@ final class ContainerPlannerTest {
 
         assertThatThrownBy(host::containerPlan)
                 .hasMessageContaining(variables.split("=", 2)[0] + " would have no effect");
+    }
+
+    @Test
+    void anUpgradeDoesNotOpenThePlainPortOfAServerWithTls() throws Exception {
+        host.with("ZOO_CFG_EXTRA=secureClientPort=2281 /data/store-1");
+
+        ContainerPlan plan = host.containerPlan();
+
+        assertThat(file(plan, "/conf/zoo.cfg").text()).doesNotContain("clientPort=");
+        assertThat(file(plan, "/data/plain-port").text()).isEmpty();
+        assertThat(file(host.with("ZOO_PORT=2181").containerPlan(), "/conf/zoo.cfg")
+                        .text())
+                .contains("clientPort=2181");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "secureClientPort=2281"})
+    void aNewContainerWithTlsKeepsThePlainPortOfTheLastOne(String earlier) throws Exception {
+        String note = file(host.with("ZOO_CFG_EXTRA=" + earlier).containerPlan(), "/data/plain-port")
+                .text();
+        host.with("ZOO_CFG_EXTRA=secureClientPort=2281 /data/store-1").file("/data/plain-port", note);
+
+        ContainerPlan plan = host.containerPlan();
+
+        assertThat(note).isNotEmpty();
+        assertThat(file(plan, "/conf/zoo.cfg").text()).contains("clientPort=2181");
+    }
+
+    @Test
+    void twoValuesForATimeoutCauseOnlyAWarning() throws Exception {
+        ContainerPlan plan =
+                host.with("ZOO_TICK_TIME=500 ZOOKEEPER_TICK_TIME=900").containerPlan();
+
+        assertThat(plan.warnings()).singleElement().asString().endsWith("uses ZOO_TICK_TIME.");
+        assertThat(file(plan, "/conf/zoo.cfg").text()).contains("tickTime=500");
+    }
+
+    @Test
+    void aMountedFileNeedNotRepeatAProtectionThatIsOnByDefault() throws Exception {
+        host.with("ZOOKEEPER_SSL_QUORUM_HOSTNAME_VERIFICATION=true").file("/conf/zoo.cfg", "dataDir=/data");
+
+        assertThat(host.containerPlan().step()).isEqualTo(ContainerPlan.Step.RUN);
+    }
+
+    @Test
+    void theVariablesForUsersOverrideAJaasFileInJavaToolOptions() throws Exception {
+        host.with(USERS + " JAVA_TOOL_OPTIONS=-Djava.security.auth.login.config=/client.conf");
+
+        assertThat(file(host.containerPlan(), "/data/jaas.generated").text()).contains("user_ann");
     }
 
     @Test

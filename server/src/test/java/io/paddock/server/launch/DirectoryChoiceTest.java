@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.config.ConfigException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ final class DirectoryChoiceTest {
     @CsvSource(delimiter = '|', textBlock = """
             /logs@bind /conf@bind | /data | /data
             /data@named /datalog@named /datalog/.from-image | /data | /datalog
+            /keys@bind /keys/a.pem /agent.jar@bind /agent.jar | /data | /data
             /data@bind | /data | /data
             /data@bind /datalog@containerd | /data | /data
             /data@bind /datalog@emptyDir | /data | /data
@@ -67,6 +69,8 @@ final class DirectoryChoiceTest {
             /data@bind ZOO_DATA_LOG_DIR=/log | the Raft log is in /log
             /data@bind ZOO_DATA_DIR=/tmp/zookeeper | not in the volume for /data.
             /datalog@bind | only the Raft log is in the volume
+            /state@bind /state/lost+found | not in the volume for /state.
+            /data@bind /zookeeper@bind /zookeeper/jaas.conf | the data is in /data,
             /mnt/mydata@bind | not in the volume for /mnt/mydata.
             /data/server.lock /opt/zookeeper/data@bind | not in the volume for /opt/zookeeper/data.
             """)
@@ -75,6 +79,20 @@ final class DirectoryChoiceTest {
                 .singleElement()
                 .asString()
                 .contains(message);
+    }
+
+    @Test
+    void aReadOnlyVolumeDoesNotGetTheData() throws Exception {
+        ContainerPlan plan = host.with("/zookeeper@readOnly").containerPlan();
+
+        assertThat(plan.directories()).startsWith(Path.of("/data"));
+    }
+
+    @Test
+    void aLostLogDoesNotMoveToAnAnonymousVolume() throws Exception {
+        host.with("/data@bind /data/store-1").file("/data/log-directory", ".\n");
+
+        assertThat(host.containerPlan().directories()).startsWith(Path.of("/data"), Path.of("/data"));
     }
 
     @ParameterizedTest

@@ -13,11 +13,18 @@ import java.util.TreeMap;
 final class InMemoryHost implements Host {
     private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
     private static final Map<String, String> SOURCES = Map.of(
-            "bind", "/srv/state",
-            "named", "/var/lib/docker/volumes/state/_data",
-            "anonymous", "/var/lib/docker/volumes/" + "a1".repeat(32) + "/_data",
-            "containerd", "/var/lib/containerd/cri/containers/" + "a1".repeat(32) + "/volumes/" + "b2".repeat(32),
-            "emptyDir", "/var/lib/kubelet/pods/1/volumes/kubernetes.io~empty-dir/log");
+            "bind",
+            "/srv/state",
+            "readOnly",
+            "/srv/state",
+            "named",
+            "/var/lib/docker/volumes/state/_data",
+            "anonymous",
+            "/var/lib/docker/volumes/" + "a1".repeat(32) + "/_data",
+            "containerd",
+            "/var/lib/containerd/cri/containers/" + "a1".repeat(32) + "/volumes/" + "b2".repeat(32),
+            "emptyDir",
+            "/var/lib/kubelet/pods/1/volumes/kubernetes.io~empty-dir/log");
 
     private final Map<Path, String> files = new TreeMap<>();
     private final Map<String, String> variables = new TreeMap<>(Map.of("PADDOCK_ROOT", "/paddock"));
@@ -39,7 +46,8 @@ final class InMemoryHost implements Host {
             } else if (word.contains("@")) {
                 files.merge(
                         MOUNTS,
-                        "2 1 8:1 " + SOURCES.get(parts[1]) + " " + parts[0] + " rw shared:1 - ext4 /dev/sda rw\n",
+                        "2 1 8:1 " + SOURCES.get(parts[1]) + " " + parts[0]
+                                + (parts[1].equals("readOnly") ? " ro" : " rw") + " shared:1 - ext4 /dev/sda rw\n",
                         String::concat);
             } else {
                 file(word, "");
@@ -87,6 +95,11 @@ final class InMemoryHost implements Host {
                 .filter(file -> directory.equals(file.getParent()))
                 .map(file -> file.getFileName().toString())
                 .toList();
+    }
+
+    @Override
+    public boolean isDirectory(Path path) {
+        return !files.containsKey(path);
     }
 
     @Override
