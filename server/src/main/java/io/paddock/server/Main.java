@@ -118,9 +118,9 @@ public final class Main {
     private ServerConfig afterTakeover(ServerConfig config, String[] arguments)
             throws IOException, InterruptedException {
         TakeoverFiles files = new TakeoverFiles(DataDirectory.of(config));
+        files.requireSameAuthentication(config);
         if (!files.isInProgress()) {
             EmptyStartGuard.ofThisMachine().check(config);
-            files.requireSameAuthentication(config);
             return config;
         }
         StartInputs.ofThisProcess(List.of(arguments)).store(files);

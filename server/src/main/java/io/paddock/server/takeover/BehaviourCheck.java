@@ -4,6 +4,8 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ZooKeeperVersion;
 import io.paddock.server.request.wire.ZooKeeperProbe;
 import io.paddock.server.security.auth.AccessPlan;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import io.paddock.server.takeover.MigrationCheck.Finding;
 import io.paddock.server.takeover.MigrationCheck.Level;
 import java.io.IOException;
@@ -52,13 +54,31 @@ final class BehaviourCheck {
             compareFile(version);
             tryWithoutCredentials();
         }
+        if (ZooKeeperFolders.of(DataDirectory.of(config)).files().isEmpty()) {
+            // ZooKeeper 3.4 writes its first file with its first session.
+            tryWithoutCredentials();
+        }
         findings.addAll(new MembershipComparison(config).run());
         return List.copyOf(findings);
     }
 
-    /** Compares with what ZooKeeper would make of the same file and options. */
+    /** Compares with the process that an earlier step has seen, or else with what ZooKeeper would make of Paddock's options. */
     List<Finding> ofStopped() throws IOException {
-        compareFile(ZooKeeperVersion.REFERENCE);
+        TakeoverFiles files = new TakeoverFiles(DataDirectory.of(config));
+        Optional<ZooKeeperProfile> seen = ZooKeeperProfile.lastSeen(files);
+        if (seen.isEmpty()) {
+            compareFile(ZooKeeperVersion.REFERENCE);
+            return List.copyOf(findings);
+        }
+        add(
+                Level.CHANGES,
+                "comparing with the options that ZooKeeper had at an earlier step; if they are out of date, start ZooKeeper or delete "
+                        + files.profile());
+        compare(new SettingsComparison.Source(
+                seen.get().configText(config),
+                seen.get().options().withSecretsOf(config.effective()),
+                ZooKeeperVersion.in(seen.get().version()).orElse(ZooKeeperVersion.REFERENCE),
+                (theirs, ours) -> isSameFile(UnaryOperator.identity(), theirs, ours)));
         return List.copyOf(findings);
     }
 

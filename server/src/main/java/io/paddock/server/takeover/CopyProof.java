@@ -89,6 +89,11 @@ final class CopyProof {
     }
 
     private void endWithoutAnswer(ZooKeeperCopy copy, IOException failure, long nowMs) throws IOException {
+        Optional<String> stray = strayLog();
+        if (stray.isPresent()) {
+            refute(stray.get(), nowMs);
+            return;
+        }
         List<String> lines = new ArrayList<>(
                 List.of("Not proved: the present zxid and znode count, because ZooKeeper does not report them: "
                         + failure.getMessage() + "."));
@@ -168,7 +173,12 @@ final class CopyProof {
         if (copy.digests().differsAfter(isAccepted ? 0 : roundZxid)) {
             return Optional.of(copy.digests().difference());
         }
-        return isAccepted
+        return strayLog();
+    }
+
+    /** Searching the processes is slow, so this does not repeat it for an accepted copy. */
+    private Optional<String> strayLog() throws IOException {
+        return verdict.outcome() == Outcome.ACCEPTED
                 ? Optional.empty()
                 : zooKeeper
                         .strayLog()

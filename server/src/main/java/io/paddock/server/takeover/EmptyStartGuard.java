@@ -23,14 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a server without data off the port of a migrated ZooKeeper. The packaged configuration names another data directory,
+ * Keeps a server with no or other data off the port of a migrated ZooKeeper. The packaged configuration names another data directory,
  * so the migration leaves a note in a place that all users share.
  *
- * @param notes that place. Anybody can write there, so a note only ever prevents the first start in a default directory
+ * @param notes that place. Anybody can write there, so a note only concerns a default directory, and only the
+ *     note of a system user or of that directory's owner stops a server that has served before
  */
 public record EmptyStartGuard(Path notes) {
     private static final Logger LOG = LoggerFactory.getLogger(EmptyStartGuard.class);
     private static final String PREFIX = "paddock-migration-";
+    private static final int SYSTEM_USER_ID_MAX = 999;
     private static final int NOTE_BYTES_MAX = 10_000;
 
     /** Returns the guard whose notes survive a reboot. */
@@ -55,15 +57,18 @@ public record EmptyStartGuard(Path notes) {
         }
     }
 
-    /** Fails if this server would serve an empty tree in the place of a migrated one. */
+    /** Fails if this server would serve another tree in the place of a migrated one. */
     public void check(ServerConfig config) throws IOException {
         DataDirectory data = DataDirectory.of(config);
-        if (data.ownData().isPresent()
+        boolean hasFiles = data.ownData().isPresent();
+        if ((hasFiles
+                        && (!config.ensemble().isStandalone()
+                                || DurableFiles.exists(data.root().resolve(TakeoverFiles.DECISION))))
                 || DurableFiles.exists(data.takeover())
                 || DurableFiles.exists(data.goingBack())) {
             return;
         }
-        if (config.ensemble().isStandalone() && new Fence(ZooKeeperFolders.of(data)).isUp()) {
+        if (!hasFiles && config.ensemble().isStandalone() && new Fence(ZooKeeperFolders.of(data)).isUp()) {
             throw new IOException(
                     "Paddock has taken over from the ZooKeeper in " + data.logRoot()
                             + ", but its own files are missing. Check dataDir and dataLogDir. To start without data, set other directories");
@@ -75,13 +80,26 @@ public record EmptyStartGuard(Path notes) {
         for (Note note : read()) {
             if (note.port() == config.clientPort().listen().port()
                     && !note.isOutdated()
-                    && !note.dataDir().equals(root)) {
+                    && !note.dataDir().equals(root)
+                    && (!hasFiles || overrulesFiles(note, root))) {
                 throw new IOException(Printable.of("port " + note.port() + " belongs to the migrated data in "
-                        + note.dataDir() + ", but this configuration has the empty " + root + ". Use "
+                        + note.dataDir() + ", but this configuration has " + root + ". Use "
                         + note.configFile()
-                        + " (docs/migrate.md#run-paddock-as-a-service). To start without data, delete " + note.file()));
+                        + " (docs/migrate.md#run-paddock-as-a-service). To start without that data, delete "
+                        + note.file()));
             }
         }
+    }
+
+    /** An earlier trial of the service leaves files, and so does a start that has failed at ZooKeeper's port. */
+    private static boolean overrulesFiles(Note note, Path root) throws IOException {
+        if (Files.notExists(note.dataDir().resolve(TakeoverFiles.DECISION))) {
+            return false;
+        }
+        int author = (Integer) Files.getAttribute(note.file(), "unix:uid", LinkOption.NOFOLLOW_LINKS);
+        return !DurableFiles.exists(root.resolve("identity"))
+                || Integer.toUnsignedLong(author) <= SYSTEM_USER_ID_MAX
+                || Files.getAttribute(root, "unix:uid").equals(author);
     }
 
     private List<Note> read() throws IOException {

@@ -156,6 +156,8 @@ public final class MigrationSteps {
         if (hasSwitched()) {
             return;
         }
+        // Before the check, so that stopping ZooKeeper does not lift a rejection.
+        ZooKeeperProfile.recordProcess(files, config);
         // Another run may switch during the check.
         if (!check.allowsMigration() && !hasSwitched()) {
             throw new Failure("The move is not possible on this machine.");
@@ -163,8 +165,9 @@ public final class MigrationSteps {
         if (hasSwitched()) {
             return;
         }
-        ZooKeeperProfile.record(files, config);
+        ZooKeeperProfile.recordAssumed(files);
         files.begin();
+        files.noteAuthentication(config);
         try {
             EmptyStartGuard.ofThisMachine().note(config, Path.of(arguments.configFile()));
         } catch (IOException failed) {

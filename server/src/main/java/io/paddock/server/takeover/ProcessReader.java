@@ -43,13 +43,19 @@ record ProcessReader(long pid) {
         T get() throws IOException;
     }
 
+    /** A transaction log that is open for writing, with the name that its process sees. */
+    private record OpenLog(Path name, Object inode) {
+        boolean isIn(Path logs) {
+            return visible(() -> inodeOf(logs.resolve(name.getFileName())).equals(inode))
+                    .orElse(false);
+        }
+    }
+
     /** ZooKeeper opens a log only with the first write after its start, so its configuration counts too. */
     static Optional<ZooKeeperProcess> find(ZooKeeperFolders folders) {
         List<ProcessReader> javas = javas();
         return Stream.concat(
-                        javas.stream()
-                                .filter(java -> visible(() -> java.writesLogIn(folders.logs()))
-                                        .orElse(false)),
+                        javas.stream().filter(java -> java.writesLogIn(folders.logs())),
                         javas.stream()
                                 .filter(java -> visible(() -> java.isConfiguredFor(folders))
                                         .orElse(false)))
@@ -106,20 +112,51 @@ record ProcessReader(long pid) {
         return text(entry("comm")).startsWith("java");
     }
 
-    private boolean writesLogIn(Path logs) throws IOException {
+    /** Returns a process that writes a log there. A ZooKeeper in another container shows in no port of this one. */
+    static Optional<ProcessReader> logWriter(ZooKeeperFolders folders) {
+        return javas().stream().filter(java -> java.writesLogIn(folders.logs())).findFirst();
+    }
+
+    /** Returns a log that the process writes, unless one of them is in this directory. It may be deleted, or elsewhere. */
+    Optional<Path> strayLog(Path logs) {
+        List<OpenLog> open = openLogs();
+        return open.stream().anyMatch(log -> log.isIn(logs))
+                ? Optional.empty()
+                : open.stream().map(OpenLog::name).findFirst();
+    }
+
+    /** A log that was deleted there counts too. */
+    private boolean writesLogIn(Path logs) {
+        return openLogs().stream()
+                .anyMatch(log -> log.isIn(logs)
+                        || visible(() -> Files.isSameFile(reachable(log.name().getParent()), logs))
+                                .orElse(false));
+    }
+
+    private List<OpenLog> openLogs() {
+        return visible(this::descriptors).orElse(List.of()).stream()
+                .flatMap(descriptor ->
+                        visible(() -> openLog(descriptor)).stream().flatMap(Optional::stream))
+                .toList();
+    }
+
+    private List<Path> descriptors() throws IOException {
         try (Stream<Path> descriptors = Files.list(entry("fd"))) {
-            return descriptors.anyMatch(
-                    descriptor -> visible(() -> isOpenLog(descriptor, logs)).orElse(false));
+            return descriptors.toList();
         }
     }
 
     /** The permissions of the link are the mode in which the file was opened. */
-    private boolean isOpenLog(Path descriptor, Path logs) throws IOException {
+    private static Optional<OpenLog> openLog(Path descriptor) throws IOException {
         Path file = Files.readSymbolicLink(descriptor);
-        return LOG_NAME.matcher(String.valueOf(file.getFileName())).matches()
-                && Files.isSameFile(reachable(file.getParent()), logs)
+        boolean isLog = LOG_NAME.matcher(String.valueOf(file.getFileName())).matches()
                 && Files.getPosixFilePermissions(descriptor, LinkOption.NOFOLLOW_LINKS)
                         .contains(PosixFilePermission.OWNER_WRITE);
+        return isLog ? Optional.of(new OpenLog(file, inodeOf(descriptor))) : Optional.empty();
+    }
+
+    private static Object inodeOf(Path file) throws IOException {
+        return Files.getAttribute(file, "fileKey");
     }
 
     private boolean isConfiguredFor(ZooKeeperFolders folders) throws IOException {
@@ -188,11 +225,7 @@ record ProcessReader(long pid) {
     private ZooKeeperProcess read() throws IOException {
         JavaCommand command = command();
         List<Path> classPath = classPath(command);
-        // After an update of Java, the link names the deleted binary.
-        String java = link("exe").map(Path::toString).orElse(strings("cmdline").get(0));
         var installation = new ZooKeeperProcess.Installation(
-                Path.of(java.replace(" (deleted)", "")),
-                classPath,
                 link("cwd").map(Path::toString).orElse(""),
                 configFile(command).map(Path::toString).orElse(""),
                 classPath.stream()

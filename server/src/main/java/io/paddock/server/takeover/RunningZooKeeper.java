@@ -3,7 +3,6 @@ package io.paddock.server.takeover;
 import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.storage.zookeeper.LogWriters;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
 import java.net.BindException;
@@ -12,7 +11,6 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Finds out whether the ZooKeeper with this configuration runs on this machine. */
 record RunningZooKeeper(ServerConfig config, ZooKeeperFolders folders) {
@@ -27,10 +25,7 @@ record RunningZooKeeper(ServerConfig config, ZooKeeperFolders folders) {
                 return Optional.of("port " + port.getPort() + ": " + taken.getMessage());
             }
         }
-        OptionalLong writer = LogWriters.find(folders);
-        return writer.isPresent()
-                ? Optional.of("process " + writer.getAsLong() + " has its log open")
-                : Optional.empty();
+        return ProcessReader.logWriter(folders).map(writer -> "process " + writer.pid() + " has its log open");
     }
 
     private List<InetSocketAddress> ports() throws IOException {

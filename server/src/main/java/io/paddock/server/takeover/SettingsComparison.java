@@ -124,13 +124,11 @@ final class SettingsComparison {
     /** Reports an option of ZooKeeper that Paddock lacks, and that is none of Paddock's settings. */
     private void compareOption(String name, String value) {
         String own = ours.systemProperties().getOrDefault(name, "");
-        if (own.equals(value)
-                || (JAVA_SECURITY.stream().anyMatch(name::startsWith)
-                        && source.isSameFile().test(value, own))) {
+        if (own.equals(value) || (isJavaSecurity(name) && source.isSameFile().test(value, own))) {
             return;
         }
         String option = "-D" + name + "=" + (name.toLowerCase(Locale.ROOT).contains("password") ? "VALUE" : value);
-        if (JAVA_SECURITY.stream().anyMatch(name::startsWith)) {
+        if (isJavaSecurity(name)) {
             add(
                     Level.PREVENTS,
                     "access control would differ: only ZooKeeper runs with " + option
@@ -150,6 +148,10 @@ final class SettingsComparison {
                     .ifPresent(
                             row -> add(Level.OK, "Paddock needs no -D" + name + ", because " + row.ignoredBecause()));
         }
+    }
+
+    static boolean isJavaSecurity(String name) {
+        return JAVA_SECURITY.stream().anyMatch(name::startsWith);
     }
 
     private boolean isOwnClass(String name, String value) {

@@ -15,7 +15,6 @@ import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
 import io.paddock.server.storage.zookeeper.Fence;
-import io.paddock.server.storage.zookeeper.LogWriters;
 import io.paddock.server.storage.zookeeper.ZooKeeperCopy;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
@@ -309,7 +308,8 @@ public final class Takeover {
 
         @Override
         public Optional<Path> strayLog() {
-            return ZooKeeperProcess.find(config).flatMap(running -> LogWriters.strayLog(running.pid(), folders));
+            return ZooKeeperProcess.find(config)
+                    .flatMap(running -> new ProcessReader(running.pid()).strayLog(folders.logs()));
         }
     }
 

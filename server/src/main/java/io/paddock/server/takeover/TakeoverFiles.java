@@ -23,7 +23,7 @@ public record TakeoverFiles(DataDirectory data) {
     /** Has the last stance of this server, for servers that switch later. */
     static final String DECISION = "taken-over";
 
-    /** Exists from a switch that requires clients to authenticate until the next start. */
+    /** Exists from a step that requires clients to authenticate until the first start after the switch. */
     static final String AUTHENTICATION = "requires-authentication";
 
     /** Returns whether a start of the server continues a takeover. */
@@ -61,12 +61,14 @@ public record TakeoverFiles(DataDirectory data) {
 
     /** Records whether the server that takes over requires clients to authenticate. */
     public void noteAuthentication(ServerConfig config) throws IOException {
-        if (!config.auth().enforcedSchemes().isEmpty()) {
+        if (config.auth().enforcedSchemes().isEmpty()) {
+            Files.deleteIfExists(data.root().resolve(AUTHENTICATION));
+        } else {
             DurableFiles.replace(data.root().resolve(AUTHENTICATION), new byte[0]);
         }
     }
 
-    /** Fails if the first restart has lost that requirement, as a service does that lacks the options of the migration. */
+    /** Fails if a restart has lost that requirement, as a service does that lacks the options of the migration. */
     public void requireSameAuthentication(ServerConfig config) throws IOException {
         Path note = data.root().resolve(AUTHENTICATION);
         if (!DurableFiles.exists(note)) {
@@ -77,7 +79,9 @@ public record TakeoverFiles(DataDirectory data) {
                     "clients had to authenticate at the migration, but this start would serve all: give it the same Java options"
                             + " (docs/migrate.md#run-paddock-as-a-service). If you intend that, delete " + note);
         }
-        Files.delete(note);
+        if (!isInProgress()) {
+            Files.delete(note);
+        }
     }
 
     /** Exists while the operator wants the switch. */

@@ -248,6 +248,9 @@ final class WayBack {
         try (FrozenTree tree = replica.store().freeze()) {
             ZooKeeperExport.Size size = ZooKeeperExport.Size.of(tree);
             zooKeeper.requireRoomFor(size);
+            if (!size.ttlPath().isEmpty()) {
+                zooKeeper.requireTtl(size.ttlPath(), config);
+            }
             // ZooKeeper writes a second snapshot when it starts.
             long needed = 2 * (size.bytes() + ZNODE_BYTES * size.znodes());
             Path disk = DurableFiles.exists(folders.snapshots()) ? folders.snapshots() : data.root();
@@ -287,12 +290,17 @@ final class WayBack {
         long zxid = zxidFor(position.zxid(), end.last().term());
         try (FrozenTree tree = replica.store().freeze()) {
             export.write(
-                    tree, replica.machine().sessions(), zxid, acceptedEpochFor(position.zxid(), end.currentTerm()));
+                    tree,
+                    replica.machine().sessions(),
+                    zxid,
+                    acceptedEpochFor(position.zxid(), end.currentTerm()),
+                    zooKeeper.unknownKinds());
         }
         return "Wrote " + position.znodes() + " znodes and "
                 + replica.machine().sessions().size() + " sessions for ZooKeeper, at transaction "
                 + ZooKeeperFolders.text(zxid) + ". The snapshot is within its limits, and readable for user "
-                + zooKeeper.user().id() + ".";
+                + zooKeeper.user().id() + "."
+                + (zooKeeper.unknownKinds().isEmpty() ? "" : " Containers and TTL znodes are persistent now.");
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.paddock.server.takeover;
 
-import io.paddock.server.config.LimitSettings;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
@@ -34,7 +33,7 @@ public final class ZooKeeperProcess {
      *
      * @param configFile a path under which this process can read it
      */
-    record Installation(Path java, List<Path> classPath, String workingDirectory, String configFile, String version) {}
+    record Installation(String workingDirectory, String configFile, String version) {}
 
     private final long pid;
     private final User user;
@@ -83,28 +82,9 @@ public final class ZooKeeperProcess {
         return command.heapBytesMax();
     }
 
-    /** Returns its effective {@code jute.maxbuffer}. */
-    public int juteMaxBuffer() {
-        try {
-            return Integer.decode(systemProperties().getOrDefault("jute.maxbuffer", ""));
-        } catch (NumberFormatException unsetOrIgnored) {
-            return LimitSettings.FRAME_BYTES_MAX;
-        }
-    }
-
     /** Returns its limit on open files. */
     public long openFilesMax() {
         return openFilesMax;
-    }
-
-    /** Returns the Java binary. */
-    public Path java() {
-        return installation.java();
-    }
-
-    /** Returns the class path, with wildcards expanded. */
-    public List<Path> classPath() {
-        return installation.classPath();
     }
 
     /** Returns the working directory, which Linux shows only to the same user and to root. */

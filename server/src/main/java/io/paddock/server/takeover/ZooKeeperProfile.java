@@ -7,7 +7,10 @@ import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.LimitSettings;
 import io.paddock.server.config.Role;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.ZooKeeperSettings;
+import io.paddock.server.config.ZooKeeperVersion;
 import io.paddock.server.storage.zookeeper.ZooKeeperExport;
+import io.paddock.tree.ZnodeOwner;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -30,25 +34,38 @@ import org.slf4j.LoggerFactory;
  * @param flags the options of its JVM that limit the data
  * @param configFile empty if it is unknown
  */
-record ZooKeeperProfile(ZooKeeperUser user, String version, List<String> flags, String configFile) {
+record ZooKeeperProfile(
+        ZooKeeperUser user, String version, List<String> flags, String configFile, RecordedOptions options) {
     private static final String BUFFER = "jute.maxbuffer";
     private static final String EXTRA = "zookeeper.jute.maxbuffer.extrasize";
+    private static final String TTL = "extendedTypesEnabled";
+    private static final String TTL_FLAG = "zookeeper." + TTL;
     private static final int EXTRA_BYTES_MIN = 1024;
     /** Less than any version needs for a znode, apart from its path and data. */
     private static final int ZNODE_HEAP_BYTES = 200;
 
-    /** Stores the facts of the running process. Without one, an earlier record stays, or the files' owner counts. */
-    static void record(TakeoverFiles files, ServerConfig config) throws IOException {
+    /** Stores the facts of the running process, if it is visible. */
+    static void recordProcess(TakeoverFiles files, ServerConfig config) throws IOException {
         Optional<ZooKeeperProcess> process = ZooKeeperProcess.find(config);
-        if (process.isEmpty() && DurableFiles.exists(files.profile())) {
-            return;
+        if (process.isPresent() && Files.isWritable(files.data().root())) {
+            of(process.get()).store(files);
         }
-        ZooKeeperProfile profile = process.isPresent() ? of(process.get()) : assumed(files);
+    }
+
+    /** Unless there is a record, stores the owner of the files, which may change after the switch. */
+    static void recordAssumed(TakeoverFiles files) throws IOException {
+        if (!DurableFiles.exists(files.profile())) {
+            assumed(files).store(files);
+        }
+    }
+
+    void store(TakeoverFiles files) throws IOException {
         Properties lines = new Properties();
-        lines.setProperty("user", profile.user.text());
-        lines.setProperty("version", profile.version);
-        lines.setProperty("flags", String.join(" ", profile.flags));
-        lines.setProperty("config", profile.configFile);
+        lines.setProperty("user", user.text());
+        lines.setProperty("version", version);
+        lines.setProperty("flags", String.join(" ", flags));
+        lines.setProperty("config", configFile);
+        options.writeTo(lines);
         StringWriter text = new StringWriter();
         lines.store(text, null);
         DurableFiles.replace(files.profile(), text.toString().getBytes(StandardCharsets.UTF_8));
@@ -68,16 +85,18 @@ record ZooKeeperProfile(ZooKeeperUser user, String version, List<String> flags, 
                 process.configFile()
                         .filter(file -> file.isAbsolute() && !file.startsWith("/proc"))
                         .map(Path::toString)
-                        .orElse(""));
+                        .orElse(""),
+                RecordedOptions.of(process.systemProperties()));
     }
 
     /** This process has the options from ZooKeeper's environment files. */
     private static ZooKeeperProfile assumed(TakeoverFiles files) throws IOException {
-        return new ZooKeeperProfile(ZooKeeperUser.assumed(files.data()), "", limitsIn(System.getProperties()), "");
+        return new ZooKeeperProfile(
+                ZooKeeperUser.assumed(files.data()), "", limitsIn(System.getProperties()), "", RecordedOptions.NONE);
     }
 
     private static List<String> limitsIn(Map<? super String, ?> properties) {
-        return Stream.of(BUFFER, EXTRA)
+        return Stream.of(BUFFER, EXTRA, TTL_FLAG)
                 .filter(properties::containsKey)
                 .map(name -> "-D" + name + "=" + properties.get(name))
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -93,7 +112,15 @@ record ZooKeeperProfile(ZooKeeperUser user, String version, List<String> flags, 
                         .orElseThrow(() -> new IOException("this machine has no user " + name.get()));
         List<String> flags = new ArrayList<>(known.flags);
         arguments.value(MigrateArguments.FLAGS).ifPresent(more -> flags.addAll(List.of(more.split("\\s+"))));
-        return new ZooKeeperProfile(user, known.version, flags, known.configFile);
+        return new ZooKeeperProfile(user, known.version, flags, known.configFile, known.options);
+    }
+
+    /** Returns the record, if an earlier step has seen the process. */
+    static Optional<ZooKeeperProfile> lastSeen(TakeoverFiles files) throws IOException {
+        return DurableFiles.exists(files.profile())
+                ? Optional.of(parse(files.profile()))
+                        .filter(known -> !known.version.isEmpty() || !known.options.equals(RecordedOptions.NONE))
+                : Optional.empty();
     }
 
     private static ZooKeeperProfile parse(Path file) throws IOException {
@@ -104,12 +131,40 @@ record ZooKeeperProfile(ZooKeeperUser user, String version, List<String> flags, 
                     ZooKeeperUser.parse(lines.getProperty("user", "")),
                     lines.getProperty("version", ""),
                     List.of(lines.getProperty("flags", "").split(" ")),
-                    lines.getProperty("config", ""));
+                    lines.getProperty("config", ""),
+                    RecordedOptions.readFrom(lines));
         } catch (IllegalArgumentException corrupt) {
             throw new IOException(
                     file + " is corrupt: delete it, and use " + MigrateArguments.USER + " and "
                             + MigrateArguments.FLAGS,
                     corrupt);
+        }
+    }
+
+    /** Returns the present text of ZooKeeper's configuration file, or else that of Paddock's. */
+    String configText(ServerConfig config) throws IOException {
+        for (Path file : List.of(Path.of(configFile), Path.of(config.effective().file()))) {
+            if (Files.isRegularFile(file) && Files.isReadable(file)) {
+                return Files.readString(file, StandardCharsets.ISO_8859_1);
+            }
+        }
+        return "";
+    }
+
+    /** ZooKeeper takes a znode of an unknown kind for the ephemeral of a dead session, and deletes it when it starts. */
+    Set<ZnodeOwner.Kind> unknownKinds() {
+        return version.startsWith("3.4.") ? Set.of(ZnodeOwner.Kind.CONTAINER, ZnodeOwner.Kind.TTL) : Set.of();
+    }
+
+    /** Fails if this version knows TTL znodes, but would delete this one because they are not enabled. */
+    void requireTtl(String path, ServerConfig config) throws IOException {
+        ZooKeeperSettings settings = ZooKeeperSettings.of(
+                configText(config), new JavaCommand(flags, "", List.of()).properties(), ZooKeeperVersion.REFERENCE);
+        if (!unknownKinds().contains(ZnodeOwner.Kind.TTL)
+                && !settings.value(TTL).equals(Optional.of("true"))) {
+            throw new IOException("ZooKeeper would delete TTL znodes such as " + path + ". Add the line " + TTL
+                    + "=true to the zoo.cfg of every ZooKeeper. If it has the Java option, confirm that with "
+                    + MigrateArguments.FLAGS + "=-D" + TTL_FLAG + "=true");
         }
     }
 

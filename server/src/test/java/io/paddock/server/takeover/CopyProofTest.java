@@ -30,7 +30,10 @@ class CopyProofTest {
 
     private record FixedZooKeeper(long zxid, long znodes, String log) implements CopyProof.Source {
         @Override
-        public ZooKeeperAnswer ask() {
+        public ZooKeeperAnswer ask() throws IOException {
+            if (zxid < 0) {
+                throw new IOException("it has only a TLS port");
+            }
             return new ZooKeeperAnswer(zxid, znodes, false, false);
         }
 
@@ -68,6 +71,8 @@ class CopyProofTest {
         "0x100000000, 3, '', ACCEPTED, Not proved: the zxid",
         "6, 3, '', REFUTED, its files end at 0x5",
         "4, 3, '', REFUTED, the files continue to 0x5",
+        "-1, 3, '', ACCEPTED, Not proved: the present zxid",
+        "-1, 3, /other/log.1, REFUTED, writes to /other/log.1",
         "5, 4, '', REFUTED, its files have 3",
         "5, 3, /other/log.1, REFUTED, writes to /other/log.1"
     })

@@ -1,5 +1,6 @@
 package io.paddock.server.takeover;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.config.ConfigLoader;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,18 +49,19 @@ class MigrationInputsTest {
     })
     void goingBackNamesTheFlagThatOneMoreByteNeeds(String version, String flag, int bytes, String needed)
             throws IOException {
-        ZooKeeperProfile profile = new ZooKeeperProfile(ZooKeeperUser.parse("0"), version, List.of(flag), "");
+        ZooKeeperProfile profile = profile(version, flag);
 
-        profile.requireRoomFor(new ZooKeeperExport.Size(1, bytes, "/a", bytes));
+        profile.requireRoomFor(new ZooKeeperExport.Size(1, bytes, "/a", bytes, ""));
 
-        assertThatThrownBy(() -> profile.requireRoomFor(new ZooKeeperExport.Size(1, bytes + 1L, "/a", bytes + 1)))
+        assertThatThrownBy(() -> profile.requireRoomFor(new ZooKeeperExport.Size(1, bytes + 1L, "/a", bytes + 1, "")))
                 .hasMessageContaining("Add " + needed);
     }
 
     @Test
     void goingBackNeedsTheSameDirectoriesInZooKeepersOwnFile() throws Exception {
         Path file = Files.writeString(folder.resolve("zoo.cfg"), "clientPort=2181\ndataDir=" + folder.resolve("old"));
-        ZooKeeperProfile profile = new ZooKeeperProfile(ZooKeeperUser.parse("0"), "", List.of(), file.toString());
+        ZooKeeperProfile profile =
+                new ZooKeeperProfile(ZooKeeperUser.parse("0"), "", List.of(), file.toString(), RecordedOptions.NONE);
 
         profile.requireSameLayout(config("old", 2181));
 
@@ -67,7 +70,7 @@ class MigrationInputsTest {
     }
 
     @Test
-    void onlyAnEmptyDefaultDirectoryIsKeptOffTheMigratedPort() throws Exception {
+    void onlyADefaultDirectoryIsKeptOffTheMigratedPort() throws Exception {
         EmptyStartGuard guard = new EmptyStartGuard(folder);
         Path files = Files.createDirectories(folder.resolve("old/version-2"));
         guard.note(config("old", 2181), folder.resolve("zoo.cfg"));
@@ -101,10 +104,79 @@ class MigrationInputsTest {
         TakeoverFiles files = new TakeoverFiles(DataDirectory.of(open));
 
         files.noteAuthentication(closed);
+        files.begin();
+        files.requireSameAuthentication(closed);
+        files.end();
 
         assertThatThrownBy(() -> files.requireSameAuthentication(open)).hasMessageContaining("same Java options");
         files.requireSameAuthentication(closed);
         files.requireSameAuthentication(open);
+    }
+
+    @Test
+    void filesOfAnEarlierStartDoNotAdmitTheServiceToTheMigratedPort() throws Exception {
+        EmptyStartGuard guard = new EmptyStartGuard(folder);
+        ServerConfig packaged = config("var/lib/paddock", 2181);
+        Path log = Files.createDirectories(DataDirectory.of(packaged).log());
+        Files.createFile(log.resolveSibling("identity"));
+        Path files = Files.createDirectories(folder.resolve("old/version-2"));
+        guard.note(config("old", 2181), folder.resolve("zoo.cfg"));
+        guard.check(packaged);
+
+        Path decision = Files.createFile(files.resolveSibling(TakeoverFiles.DECISION));
+
+        assertThatThrownBy(() -> guard.check(packaged)).hasMessageContaining("belongs to the migrated data");
+        Files.copy(decision, log.resolveSibling(TakeoverFiles.DECISION));
+        guard.check(packaged);
+    }
+
+    @Test
+    void theOptionsOfAStoppedZooKeeperStillPreventWeakerAccessControl() throws Exception {
+        ServerConfig open = config("", 2181);
+        TakeoverFiles files = new TakeoverFiles(DataDirectory.of(open));
+        RecordedOptions options = RecordedOptions.of(Map.of(
+                "zookeeper.enforce.auth.enabled", "true",
+                "zookeeper.enforce.auth.schemes", "digest",
+                "zookeeper.SASLAuthenticationProvider.superPassword", "sesame",
+                "agent.token", "sesame"));
+
+        new ZooKeeperProfile(ZooKeeperUser.parse("0"), "3.9.5", List.of(), "", options).store(files);
+
+        assertThat(files.profile()).content().doesNotContain("sesame");
+        assertThat(obstacles(open))
+                .anyMatch(text -> text.contains("enforce.auth.enabled"))
+                .anyMatch(text -> text.contains("superPassword"));
+        Properties flags = new Properties();
+        flags.putAll(options.values());
+        flags.setProperty("zookeeper.SASLAuthenticationProvider.superPassword", "sesame");
+        assertThat(obstacles(ConfigLoader.load(new String[] {open.effective().file()}, flags)
+                        .config()))
+                .isEmpty();
+    }
+
+    private static List<String> obstacles(ServerConfig config) throws IOException {
+        return new BehaviourCheck(config)
+                .ofStopped().stream()
+                        .filter(finding -> finding.level() == MigrationCheck.Level.PREVENTS)
+                        .map(MigrationCheck.Finding::text)
+                        .toList();
+    }
+
+    @Test
+    void goingBackWithTtlZnodesNeedsASettingThatZooKeeperReads() throws Exception {
+        ServerConfig config = config("", 2181);
+        Path file = Files.writeString(folder.resolve("paddock.cfg"), "zookeeper.extendedTypesEnabled=true");
+
+        assertThatThrownBy(() -> profile("3.9.5", "").requireTtl("/a", config))
+                .hasMessageContaining("would delete TTL znodes such as /a");
+        profile("3.9.5", "-Dzookeeper.extendedTypesEnabled=true").requireTtl("/a", config);
+        profile("3.4.14", "").requireTtl("/a", config);
+        Files.writeString(file, "extendedTypesEnabled=true");
+        profile("3.9.5", "").requireTtl("/a", config);
+    }
+
+    private static ZooKeeperProfile profile(String version, String flag) {
+        return new ZooKeeperProfile(ZooKeeperUser.parse("0"), version, List.of(flag), "", RecordedOptions.NONE);
     }
 
     private ServerConfig config(String dataDir, int port) throws Exception {

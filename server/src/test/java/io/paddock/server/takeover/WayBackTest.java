@@ -54,7 +54,12 @@ class WayBackTest {
         };
         return new WayBack(
                         config,
-                        new ZooKeeperProfile(ZooKeeperUser.assumed(DataDirectory.of(config)), "", List.of(), ""),
+                        new ZooKeeperProfile(
+                                ZooKeeperUser.assumed(DataDirectory.of(config)),
+                                "",
+                                List.of(),
+                                "",
+                                RecordedOptions.NONE),
                         fatal)
                 .run(mayLeaveEmpty);
     }

@@ -1,7 +1,8 @@
 package io.paddock.server.storage.zookeeper;
 
-import io.paddock.acl.Acl;
 import io.paddock.acl.AclEntry;
+import io.paddock.backupfile.SavedStat;
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.backupfile.ZooKeeperSnapshot;
 import io.paddock.path.ZnodePath;
 import io.paddock.raft.DurableFiles;
@@ -9,6 +10,8 @@ import io.paddock.server.storage.PrivateFiles;
 import io.paddock.server.storage.backup.TreeRecords;
 import io.paddock.session.SessionTable;
 import io.paddock.store.FrozenTree;
+import io.paddock.tree.Znode;
+import io.paddock.tree.ZnodeOwner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -50,8 +54,14 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
         }
     }
 
-    /** Writes the state as a snapshot at {@code zxid}, whose epoch becomes the current one, and reads it back. */
-    public void write(FrozenTree tree, SessionTable sessions, long zxid, long acceptedEpoch) throws IOException {
+    /**
+     * Writes the state as a snapshot at {@code zxid}, whose epoch becomes the current one, and reads it back.
+     *
+     * @param unknown znodes of these kinds become persistent
+     */
+    public void write(
+            FrozenTree tree, SessionTable sessions, long zxid, long acceptedEpoch, Set<ZnodeOwner.Kind> unknown)
+            throws IOException {
         ZooKeeperSnapshot snapshot = new ZooKeeperSnapshot();
         tree.readAcls("", (path, acl) -> {
             snapshot.addAcl(TreeRecords.saved(acl));
@@ -61,7 +71,15 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
         sessions.forEach(session -> timeoutsMs.put(session.id(), session.isEnding() ? 1 : session.timeoutMs()));
         Path file = folders.snapshots().resolve("snapshot." + Long.toHexString(zxid));
         Files.deleteIfExists(file);
-        snapshot.write(Channels.newOutputStream(PrivateFiles.create(file)), timeoutsMs, taker -> pass(tree, taker));
+        snapshot.write(
+                Channels.newOutputStream(PrivateFiles.create(file)),
+                timeoutsMs,
+                taker -> pass(
+                        tree,
+                        znode -> taker.take(
+                                unknown.contains(ZnodeOwner.kindOf(znode.stat().owner()))
+                                        ? persistent(znode)
+                                        : znode)));
         DurableFiles.force(file);
         SnapshotReader.read(file, new Inventory());
         writeNumber(ZooKeeperFolders.CURRENT_EPOCH, zxid >>> Integer.SIZE);
@@ -90,6 +108,21 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
         }
     }
 
+    private static SavedZnode persistent(SavedZnode znode) {
+        SavedStat old = znode.stat();
+        SavedStat stat = new SavedStat(
+                old.czxid(),
+                old.mzxid(),
+                old.ctimeMs(),
+                old.mtimeMs(),
+                old.version(),
+                old.childCreates(),
+                old.aversion(),
+                ZnodeOwner.PERSISTENT,
+                old.pzxid());
+        return new SavedZnode(znode.path(), znode.data(), stat, znode.acl());
+    }
+
     private void writeNumber(String name, long number) throws IOException {
         Path file = folders.snapshots().resolve(name);
         // The usual temporary name is a part of the fence.
@@ -105,32 +138,34 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
      *
      * @param bytes the length of all paths and data
      * @param longestBytes the longest field of a znode: its data, its path or an id in its ACL
+     * @param ttlPath the path of a TTL znode; empty if there is none
      */
-    public record Size(long znodes, long bytes, String longestPath, int longestBytes) {
+    public record Size(long znodes, long bytes, String longestPath, int longestBytes, String ttlPath) {
 
         /** Reads the whole tree. */
         public static Size of(FrozenTree tree) {
-            AtomicReference<Size> size = new AtomicReference<>(new Size(0, 0, ZnodePath.ROOT, 0));
+            AtomicReference<Size> size = new AtomicReference<>(new Size(0, 0, ZnodePath.ROOT, 0, ""));
             tree.read("", (path, znode, data) -> {
                 if (!ZnodePath.isWithin(path, ZnodePath.UPLOAD)) {
-                    size.set(size.get().with(path, data.length(), znode.acl()));
+                    size.set(size.get().with(path, data.length(), znode));
                 }
                 return true;
             });
             return size.get();
         }
 
-        private Size with(String path, int dataBytes, Acl acl) {
+        private Size with(String path, int dataBytes, Znode znode) {
             int pathBytes = path.getBytes(StandardCharsets.UTF_8).length;
             int longest = Math.max(pathBytes, dataBytes);
-            for (AclEntry entry : acl.entries()) {
+            for (AclEntry entry : znode.acl().entries()) {
                 longest = Math.max(longest, entry.id().getBytes(StandardCharsets.UTF_8).length);
             }
             return new Size(
                     znodes + 1,
                     bytes + pathBytes + dataBytes,
                     longest > longestBytes ? path : longestPath,
-                    Math.max(longest, longestBytes));
+                    Math.max(longest, longestBytes),
+                    ZnodeOwner.kindOf(znode.stat().owner()) == ZnodeOwner.Kind.TTL ? path : ttlPath);
         }
     }
 }

@@ -9,12 +9,15 @@ import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.workload.OfficialClient;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,6 +50,10 @@ final class EarlierZooKeepersTest {
         Site.run(settings, site -> {
             site.machines().forEach(machine -> machine.zooKeeper().install(Optional.of(release)));
             site.startZooKeepers(site.machines());
+            if (voters == 1 && version.startsWith("3.4.")) {
+                // It has no files yet.
+                site.machines().get(0).migrate("check");
+            }
             try (Applications applications = new Applications(site)) {
                 if (!version.startsWith("3.4.")) {
                     applications.add(new SpecialZnodes(site.connectString(), version.compareTo("3.7") > 0));
@@ -72,12 +79,25 @@ final class EarlierZooKeepersTest {
         site.switchOver(site.machines());
         applications.check("switched");
         site.machines().get(site.machines().size() - 1).assertThatZooKeeperCannotStart();
+        // Only the first machine has a record of ZooKeeper's version.
+        boolean hasContainer = site.machines().size() == 1;
+        if (hasContainer) {
+            try (OfficialClient client = OfficialClient.connect(site.connectString(), Site.SESSION_TIMEOUT_MS)) {
+                client.zookeeper().create("/parent", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
+                client.zookeeper().create("/parent/child", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+        }
 
         for (Machine machine : site.machines()) {
             machine.goBack();
         }
         site.resumeZooKeepers();
         applications.check("back");
+        if (hasContainer) {
+            try (OfficialClient client = OfficialClient.connect(site.connectString(), Site.SESSION_TIMEOUT_MS)) {
+                assertThat(client.zookeeper().getChildren("/parent", false)).containsExactly("child");
+            }
+        }
     }
 
     private static void awaitSnapshot(ServerProcess server, String compression) throws InterruptedException {
