@@ -89,9 +89,7 @@ class LockFaultsTest {
     void aProgramEndsWhenItsShellIsKilledTogetherWithAllJava() throws Exception {
         Process holder = startProcess("lock", "--grace", "100", "/job", "--", "sh", program);
         awaitProgram(folder);
-        List<ProcessHandle> watchdogs = holder.descendants()
-                .filter(process -> process.info().command().orElse("").endsWith("/java"))
-                .toList();
+        List<ProcessHandle> watchdogs = watchdogsOf(holder);
 
         watchdogs.forEach(ProcessHandle::destroyForcibly);
         holder.destroyForcibly();
@@ -168,6 +166,30 @@ class LockFaultsTest {
         assertThat(status).isEqualTo(ExitStatus.USAGE);
         assertThat(shell.transcript().text()).contains("its session of 30000 ms. Use at most 19500");
         assertThat(shell.run("lock", "--grace", "19500", "/job", "--", "true")).isEqualTo(ExitStatus.DONE);
+    }
+
+    @Test
+    void theQueueOfAnotherLockBelowThePathIsNoHolder() {
+        assertThat(shell.run("create", "-p", "/job/daily-reporting")).isEqualTo(ExitStatus.DONE);
+
+        assertThat(shell.run("lock", "--timeout", "0", "/job", "--", "true")).isEqualTo(ExitStatus.DONE);
+    }
+
+    @Test
+    void aCandidateHasItsWatchdogBeforeItsTurn() throws Exception {
+        assertThat(shell.run("-c", "create /job; create -s /job/first-")).isEqualTo(ExitStatus.DONE);
+        Process candidate = startProcess("elect", "/job", "--", "sh", "-c", "exit 7");
+
+        ShellUnderTest.await(() -> !watchdogsOf(candidate).isEmpty(), "the watchdog starts: ", shell.transcript());
+        shell.run("delete", "/job/first-0000000000");
+
+        assertThat(candidate.onExit().get(1, TimeUnit.MINUTES).exitValue()).isEqualTo(7);
+    }
+
+    private static List<ProcessHandle> watchdogsOf(Process parent) {
+        return parent.descendants()
+                .filter(process -> process.info().command().orElse("").endsWith("/java"))
+                .toList();
     }
 
     private boolean hasTwoContenders() {

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
@@ -30,6 +31,9 @@ final class Contender {
     private static final int NUMBER_LENGTH = 10;
     private static final long LOOK_MS = 1_000;
     private static final int ATTEMPTS_MAX = 10;
+
+    /** Other children, such as the queue of another lock, never leave. A number that has overflowed is negative. */
+    private static final Pattern SEQUENTIAL = Pattern.compile("(?s).+[-\\d]\\d{9}");
 
     private final OtherSession session;
     private final String queue;
@@ -107,7 +111,7 @@ final class Contender {
     private List<String> names() throws KeeperException, InterruptedException {
         try {
             return retrying(zooKeeper -> zooKeeper.getChildren(queue, false)).stream()
-                    .filter(name -> name.length() > NUMBER_LENGTH)
+                    .filter(SEQUENTIAL.asMatchPredicate())
                     .sorted(Comparator.comparing(name -> name.substring(name.length() - NUMBER_LENGTH)))
                     .toList();
         } catch (KeeperException.NoNodeException queueDeleted) {

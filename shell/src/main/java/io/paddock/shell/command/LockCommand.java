@@ -104,8 +104,9 @@ final class LockCommand implements ShellCommand {
                             "PADDOCK_SERVERS", call.session().servers(),
                             "PADDOCK_LOCK", path,
                             "PADDOCK_FENCE", Long.toString(contender.fence(path)));
-                    awaitTurn(call, queue, contender);
+                    // A candidate may wait for months, during which an upgrade removes the watchdog's jar.
                     child.startWatchdog(call.host().watchdogMain());
+                    awaitTurn(call, queue, contender);
                     if (!lease.awaitFresh()) {
                         throw lost(lease, queue, "not started");
                     }
