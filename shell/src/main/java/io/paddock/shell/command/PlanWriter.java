@@ -58,6 +58,18 @@ final class PlanWriter {
                 plan,
                 ProvisionOptions.marker(call, scope, plan, revision),
                 call.intValue("--batch-bytes", Batches.BYTES_MAX));
+        return checked(plan, apply);
+    }
+
+    /** Like {@link #prepare}, for a subtree that stays without an owner. */
+    Apply prepareWithoutMarker(ZooKeeper zooKeeper, Scope scope, Plan plan)
+            throws KeeperException, InterruptedException {
+        Permissions permissions = new Permissions(zooKeeper, scope.identities());
+        int bytesMax = call.intValue("--batch-bytes", Batches.BYTES_MAX);
+        return checked(plan, Apply.prepare(permissions, plan.changes(), plan.actual(), bytesMax));
+    }
+
+    private Apply checked(Plan plan, Apply apply) {
         if (isBackupWanted) {
             RollbackFile.check(plan).forEach(note -> call.output().remark("Note: " + note));
         }

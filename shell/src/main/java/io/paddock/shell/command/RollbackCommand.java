@@ -55,7 +55,9 @@ final class RollbackCommand implements ShellCommand {
         }
         Plan plan = RollbackFile.undo(file, planner, actual, options);
         PlanWriter writer = new PlanWriter(call);
-        Apply apply = writer.prepare(call.zooKeeper(), scope, plan, "rolled back");
+        Apply apply = planner.owner(actual).isEmpty() && plan.secrets().isEmpty()
+                ? writer.prepareWithoutMarker(call.zooKeeper(), scope, plan)
+                : writer.prepare(call.zooKeeper(), scope, plan, "rolled back");
         ProvisionOptions.announce(call, plan);
         if (call.has("--dry-run")) {
             if (!plan.isEmpty()) {

@@ -81,7 +81,7 @@ public final class RollbackFile {
         }
     }
 
-    /** Returns the connect string in a file. The first files did not contain it. */
+    /** Returns the connect string in a file. The first files and those of the console lack it. */
     public static Optional<String> servers(Path file) {
         return Optional.ofNullable(read(file).children().get("servers")).map(SourceNode::text);
     }
@@ -156,11 +156,20 @@ public final class RollbackFile {
         return field;
     }
 
-    static State state(SourceNode node) {
-        SourceNode data = field(node, "base64");
-        Content content = data.kind() == SourceNode.Kind.NOTHING
+    /** A file from the console has the written data instead of its digest. */
+    static String afterDigest(SourceNode entry) {
+        SourceNode data = entry.children().get("afterBase64");
+        return data == null ? field(entry, "afterDigest").text() : Digest.of(content(data));
+    }
+
+    private static Content content(SourceNode data) {
+        return data.kind() == SourceNode.Kind.NOTHING
                 ? Content.NULL
                 : Content.ofNullable(Base64.getDecoder().decode(data.text()));
+    }
+
+    static State state(SourceNode node) {
+        Content content = content(field(node, "base64"));
         State state = State.wanted(content, AclText.parse(field(node, "acl").text()));
         // Files of releases before 0.4.0 have neither field.
         return node.children().containsKey("kind")

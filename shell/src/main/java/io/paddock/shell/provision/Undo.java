@@ -23,7 +23,7 @@ record Undo(PlanStep.Kind kind, String path, State before, String afterDigest, S
                 kind,
                 RollbackFile.field(entry, "path").text(),
                 kind == PlanStep.Kind.CREATE ? State.ABSENT : RollbackFile.state(RollbackFile.field(entry, "before")),
-                RollbackFile.field(entry, "afterDigest").text(),
+                RollbackFile.afterDigest(entry),
                 RollbackFile.field(entry, "afterAcl").text(),
                 RollbackFile.field(entry, "secret").text().equals("true"));
     }

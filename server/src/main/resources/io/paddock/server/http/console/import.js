@@ -4,11 +4,11 @@ import {bytesOf, size} from './bytes.js';
 import {CodeField} from './code.js';
 import {field, openDialog, report, warningList} from './dialog.js';
 import {dataChanges} from './diff.js';
-import {button, element, fill} from './dom.js';
-import {openExport} from './export.js';
+import {button, element, fill, saveFile} from './dom.js';
 import {Failure, messageOf} from './failure.js';
-import {isName} from './paths.js';
-import {checkOwners, kindText, lateAclWarnings, planOf, stepOf} from './plan.js';
+import {isName, nameOf} from './paths.js';
+import {checkOwners, kindText, lateAclWarnings, ownerWarnings, planOf, stepOf} from './plan.js';
+import {rollbackFileOf} from './rollback-file.js';
 import {znodesIn} from './source.js';
 import {readSubtree} from './subtree.js';
 import {counted} from './units.js';
@@ -57,7 +57,7 @@ export async function openImport(path, done) {
     back.hidden = review.hidden = !plan;
     send.textContent = plan ? `Apply ${counted(plan.changes.length, 'change')}` : 'Show the plan';
     fill(message);
-    plan ? fill(review, ...describe(plan)) : text.shown({hasFocus: true});
+    plan ? fill(review, ...describe(plan, saveRollbackFile)) : text.shown({hasFocus: true});
   }
 
   async function prepare() {
@@ -72,6 +72,15 @@ export async function openImport(path, done) {
     }
     show(next);
     return false;
+  }
+
+  async function saveRollbackFile() {
+    fill(message);
+    try {
+      saveFile(`paddock-backup-${nameOf(plan.root) || 'root'}.json`, await rollbackFileOf(plan));
+    } catch (failure) {
+      fill(message, messageOf(failure));
+    }
   }
 
   async function apply() {
@@ -107,7 +116,7 @@ async function checkedPlan(wanted, prunes) {
   const {warnings = [], unchanged = []} = all.length > 0 ? await sendChanges(all, {dryRun: true}) : {};
   const changes = plan.changes.filter((change, index) => !unchanged.includes(parents.length + index));
   checkOwners(changes, subtree);
-  return {root, parents, changes, warnings: [...plan.warnings, ...lateAclWarnings(changes), ...warnings]};
+  return {root, parents, changes, warnings: [...plan.warnings, ...ownerWarnings(root, changes, subtree), ...lateAclWarnings(changes), ...warnings]};
 }
 
 function sendChanges(changes, {dryRun}) {
@@ -121,16 +130,16 @@ function sendChanges(changes, {dryRun}) {
 
 const kindOf = ({action}) => (action in KINDS ? action : 'change');
 
-function describe({root, parents, changes, warnings}) {
+function describe({parents, changes, warnings}, saveRollbackFile) {
   const counts = Object.keys(KINDS).map(kind => `${changes.filter(change => kindOf(change) === kind).length} to ${kind}`);
   return [
     element('p', {}, element('strong', {}, `${counts.join(', ')}.`), ' Znodes and data change in one transaction. Sequence numbers and ACLs follow.'),
     parents.length > 0 && element('p', {}, `Missing parents are created with an open ACL: ${parents.map(({path}) => path).join(', ')}`),
     warningList(warnings),
     element('div.steps', {}, ...changes.map(change => step(change, changes.length <= 5))),
-    changes.some(({before}) => before) && element('p.hint', {},
-      'The console writes no file for the shell’s rollback. To be able to go back, ',
-      button('export the current znodes', () => openExport(root), {class: 'link'}), ' first.'),
+    element('p.hint', {},
+      'To be able to undo this with the shell, ', button('download the rollback file', saveRollbackFile, {class: 'link'}),
+      ' first. Unlike the shell, the console records no owner.'),
   ];
 }
 

@@ -69,6 +69,17 @@ export function checkOwners(changes, {znodes, records}) {
   }
 }
 
+/** Returns warnings for changes that have passed `checkOwners`, where the shell would check or write a record. */
+export function ownerWarnings(root, changes, {records}) {
+  const record = recordOf(root, records);
+  if (record && changes.length > 0) {
+    return [`${root} becomes part of ${record.root}, which ${record.owner} owns. Its next apply with --prune deletes these znodes.`];
+  }
+  return changes.some(({action}) => action === 'delete')
+    ? [`No source owns ${root}, so other programs may have written the znodes to delete. The shell would need --adopt.`]
+    : [];
+}
+
 /** Returns a warning for each znode whose new data is written before its new ACL, which no transaction can contain. */
 export function lateAclWarnings(changes) {
   return changes.filter(({action, before, after}) => action === 'setAcl' && after.data && !hasSameData(before, after))

@@ -106,8 +106,15 @@ public final class ConsoleUser implements AutoCloseable {
 
     /** Returns the warnings in the open dialog. */
     String warnings() {
-        return browser.run("return document.querySelector('dialog .warning')?.textContent ?? ''")
+        return browser.run(
+                        "return [...document.querySelectorAll('dialog .warning p')].map(each => each.textContent).join('\\n')")
                 .toString();
+    }
+
+    /** Downloads the rollback file of the plan that is shown, whose root has this name. */
+    Path rollbackFile(String name) throws InterruptedException {
+        press("dialog button", "download the rollback file");
+        return browser.download("paddock-backup-" + name + ".json");
     }
 
     /** Applies the plan that is shown. */

@@ -3,6 +3,7 @@ package io.paddock.cluster.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.copy.AwkwardTrees;
+import io.paddock.cluster.copy.AwkwardTrees.Kept;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.workload.OfficialClient;
@@ -21,6 +22,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -123,6 +125,33 @@ final class SharedPlansTest {
                             AwkwardTrees.read(client.zookeeper(), ofShell + root)))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void theShellRollsBackAnImportAndRecordsNoOwner() throws Exception {
+        plant(List.of("/undone"), """
+                create /changed ""
+                create -c /queue
+                create /queue/taken
+                create -s /queue/job- é auth::cdrwa
+                delete /queue/taken
+                create -t 3600000 /brief
+                """);
+        Map<String, Kept> before = AwkwardTrees.read(client.zookeeper(), "/undone");
+        Path source = Files.writeString(directory.resolve("undone.yaml"), """
+                $data: ü
+                changed: {$data: null, $acl: "auth::cdrwa"}
+                new: {binary: {$base64: AP8}}
+                """);
+        console.plan(source, "/undone", true);
+        Path file = console.rollbackFile("undone");
+        console.apply("/undone");
+
+        shell.run("rollback", file.toString(), "--yes", "--no-backup");
+
+        Map<String, Kept> after = AwkwardTrees.read(client.zookeeper(), "/undone");
+        assertThat(AwkwardTrees.differences(before, after)).isEmpty();
+        assertThat(client.zookeeper().exists("/undone/.provisioned", false)).isNull();
     }
 
     /** Ephemerals need a session that outlasts the commands. */
