@@ -30,6 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ShellPageTest {
     private static final Pattern STATUS = Pattern.compile("# exits with (\\d+)");
     private static final Pattern PROMPT = Pattern.compile("\\[zk: [^(]*(\\(CONNECTED\\) \\d+] )(.*)");
+
+    /** A call without quotes, variables, pipes or files needs no process of its own. A confirmed plan writes a file. */
+    private static final Pattern PLAIN_CALL =
+            Pattern.compile("(?!.*(?:\\.json|\\.yaml|--yes))bin/shell\\.sh ([\\w ./-]+?) *(?:#.*)?");
+
     private static final long TIMEOUT_S = 120;
 
     private final Map<String, String> environment = new HashMap<>();
@@ -125,7 +130,7 @@ class ShellPageTest {
         example("| bin/shell.sh").isEqualTo("[host]");
         example("--output json").matches("\\{.*\"10.0.0.8\".*ersion\":1.*}");
         example("get /missing").isEmpty();
-        file("errors").contains("Node does not exist: /missing");
+        typed("get /missing").contains("! Node does not exist: /missing");
     }
 
     private void checkAdditionalCommands(String server) throws Exception {
@@ -213,11 +218,22 @@ class ShellPageTest {
         typed(page.take("export --from").replace("FILE", backup.toString())).contains("saved: \"x\"");
     }
 
-    /** Runs the next example with this text in bash, checks its documented status, and returns its standard output. */
+    /** Runs the next example with this text, checks its documented status, and returns its standard output. */
     private AbstractStringAssert<?> example(String part) throws IOException, InterruptedException {
         String line = page.take(part);
         Matcher documented = STATUS.matcher(line);
-        return bash(line, documented.find() ? Integer.parseInt(documented.group(1)) : 0);
+        int status = documented.find() ? Integer.parseInt(documented.group(1)) : 0;
+        Matcher plain = PLAIN_CALL.matcher(line);
+        if (!plain.matches()) {
+            return bash(line, status);
+        }
+        ShellUnderTest shell = new ShellUnderTest(environment);
+        checks.assertThat(shell.run(plain.group(1).split(" +", -1)).code())
+                .as("%s%n%s", line, shell.transcript().text())
+                .isEqualTo(status);
+        return checks.assertThat(
+                        String.join("\n", shell.transcript().dataLines()).strip())
+                .as("%s", line);
     }
 
     private AbstractStringAssert<?> bash(String line, int status) throws IOException, InterruptedException {
