@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -203,7 +204,10 @@ public final class DesiredTree {
         void add(String path, SourceNode node) {
             checkPath(path, node.where());
             if (isTrue(node, "$delete")) {
-                znodes.keySet().removeIf(other -> ZnodePaths.isWithin("/" + path, "/" + other));
+                Iterator<String> following = znodes.tailMap(path, true).keySet().iterator();
+                while (following.hasNext() && ZnodePaths.isWithin("/" + path, "/" + following.next())) {
+                    following.remove();
+                }
                 subtreeAcls.keySet().removeIf(other -> ZnodePaths.isWithin("/" + path, other));
                 return;
             }

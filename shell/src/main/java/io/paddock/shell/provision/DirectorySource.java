@@ -1,7 +1,6 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.file.InputFiles;
-import io.paddock.shell.file.TargetDirectory;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Content;
@@ -27,9 +26,10 @@ final class DirectorySource {
     private DirectorySource() {}
 
     static SourceNode read(Path directory) {
-        if (TargetDirectory.isUnfinished(directory)) {
-            throw SourceNode.failure(directory.toString(), "the export is incomplete; export again");
-        }
+        return PartialExports.readWhole(directory, () -> withDirectives(directory));
+    }
+
+    private static SourceNode withDirectives(Path directory) {
         SourceNode root = directory(directory);
         Path directives = directory.resolve(DIRECTIVES);
         if (!Files.notExists(directives, LinkOption.NOFOLLOW_LINKS)) {
@@ -69,6 +69,9 @@ final class DirectorySource {
                 String name = znodeName(file);
                 boolean isDirectory = Files.isDirectory(file);
                 refuseCycle(file, isDirectory);
+                if (isDirectory) {
+                    PartialExports.checkNested(file);
+                }
                 node.add(name.startsWith("$") ? "$" + name : name, isDirectory ? directory(file) : file(file));
             }
         }
@@ -88,7 +91,7 @@ final class DirectorySource {
         }
     }
 
-    private static String znodeName(Path file) {
+    static String znodeName(Path file) {
         try {
             // A plus sign is one: the escapes are those of an address, not of a form.
             String name = file.getFileName().toString().replace("+", "%2B");

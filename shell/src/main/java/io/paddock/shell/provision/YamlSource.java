@@ -29,10 +29,15 @@ final class YamlSource {
 
     private final String file;
     private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** Limits what aliases expand to. A file without them, such as an export, has fewer values than characters. */
+    private final int countMax;
+
     private int count;
 
-    private YamlSource(String file) {
+    private YamlSource(String file, int length) {
         this.file = file;
+        this.countMax = Math.max(NODES_MAX, length);
     }
 
     /**
@@ -59,7 +64,7 @@ final class YamlSource {
             while (composer.checkNode()) {
                 documents.add(composer.getNode());
             }
-            return new YamlSource(file).select(documents, numbers);
+            return new YamlSource(file, text.length()).select(documents, numbers);
         } catch (MarkedYAMLException e) {
             throw mistake.explain(e);
         } catch (YAMLException e) {
@@ -92,8 +97,8 @@ final class YamlSource {
 
     private SourceNode convert(Node node) {
         String where = where(file, node.getStartMark());
-        if (++count > NODES_MAX) {
-            throw SourceNode.failure(where, "more than " + NODES_MAX + " values, aliases counted each time");
+        if (++count > countMax) {
+            throw SourceNode.failure(where, "more than " + countMax + " values, aliases counted each time");
         }
         if (!open.add(node)) {
             throw SourceNode.failure(where, "this alias refers to a value that contains it");

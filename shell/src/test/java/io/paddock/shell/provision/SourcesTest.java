@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,36 @@ class SourcesTest {
         export("/new");
 
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder(".gitignore", ".znodes.json", "_data", "new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "app/part"})
+    void noDirectoryAboveOrInAnInterruptedExportIsASource(String source) throws IOException {
+        DirectoryExport.write(directory.resolve("app"), "/", tree("/part", "/part/a"), Markers.of(List.of()));
+        assertThat(read(directory.resolve(source))).isNotEmpty();
+
+        Files.createDirectory(directory.resolve("app/.export-complete"));
+
+        assertThatThrownBy(() -> read(directory.resolve(source))).hasMessageContaining("incomplete");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "app/part"})
+    void aDirectoryThatMissesTheDirectivesOfAnExportIsNoSource(String source) {
+        List<FetchedZnode> znodes = tree("/part", "/part/" + "x".repeat(400), "/plain", "/plain/a");
+        DirectoryExport.write(directory.resolve("app"), "/", znodes, Markers.of(List.of()));
+
+        assertThatThrownBy(() -> read(directory.resolve(source))).hasMessageContaining("would lose");
+        assertThat(read(directory.resolve("app/plain"))).containsOnlyKeys("", "a");
+    }
+
+    @Test
+    @Tag("long")
+    void theLimitOfYamlValuesGrowsWithTheFile() {
+        String values = "a: &a [" + "x,".repeat(1000) + "]\nb: [" + "*a ,".repeat(1000) + "]\n";
+        String padding = ("#".repeat(99) + "\n").repeat(10_100);
+
+        assertThat(YamlSource.parse("f", values + padding).children()).containsOnlyKeys("a", "b");
     }
 
     @Test
