@@ -50,17 +50,15 @@ class CopyTest {
 
     @Test
     void anExportHasTheKindsOrReportsThatTheServerHidesThem(ServerUnderTest.Server server) throws IOException {
-        boolean isPaddock = new ShellUnderTest(Map.of())
-                        .run("-s", server.address(), "get", "/zookeeper/paddock")
-                        .code()
-                == 0;
         assertThat(stranger(0, "apply " + source("c: {$container: true}\nt: {$ttl: 900000}") + YES))
                 .contains("+ /c null container", "+ /t null ttl 900000")
                 .doesNotContain("Warning");
 
         assertThat(stranger(0, "export /"))
                 .contains(
-                        isPaddock ? List.of("$container: true", "$ttl: 900000") : List.of("all copies are persistent"));
+                        isPaddock(server)
+                                ? List.of("$container: true", "$ttl: 900000")
+                                : List.of("all copies are persistent"));
     }
 
     @Test
@@ -212,6 +210,94 @@ class CopyTest {
         assertThat(stranger(1, "plan --document 1 " + file)).contains("--literal");
         assertThat(stranger(2, "plan --document 1 --document 3 --literal " + file))
                 .contains("+ /id \"${spring.application.name}\"", "+ /port \"3\"");
+    }
+
+    @Test
+    void aSourceFurtherUpDoesNotPruneASubtreeWhoseRecordIsOutside() throws IOException {
+        ann(0, "apply " + source(SECRET.formatted("$subtreeAcl")) + " --root /configs --record /records/solr" + YES);
+
+        assertThat(ann(0, "create /stray; apply " + source("a: 1") + " --source top --prune --adopt" + YES + "; ls /"))
+                .contains("/configs stays", "[.provisioned, a, configs, records]");
+        assertThat(ann(1, "export --open /")).contains("/configs/db/password is a secret");
+    }
+
+    @Test
+    void aRecordThatTheOwnerAboveCannotSeeCausesAWarning() throws IOException {
+        String file = source("a: 1");
+        stranger(0, "apply " + file + " --root /solr" + YES);
+        String plan = "plan " + file + " --root /solr/configs --record ";
+
+        assertThat(stranger(2, plan + "/record")).contains("keep the record below /solr");
+        assertThat(stranger(2, plan + "/solr/record")).doesNotContain("Warning");
+    }
+
+    @Test
+    void aRecordMovesOutAgainAfterAnApplyWithoutTheOption() throws IOException {
+        String apply = "apply " + source("a: 1") + " --root /configs" + YES;
+        String outside = apply + " --record /record";
+
+        assertThat(stranger(0, String.join("; ", outside, apply, outside, "ls /configs")))
+                .contains("[a]");
+    }
+
+    @Test
+    void aRollbackDoesNotReadWhatTheApplyProtected() throws IOException {
+        Path backup = directory.resolve("backup.json");
+        ann(0, "create /closed x auth::cdrwa");
+        stranger(0, "apply " + source("a: 1") + " --protect /closed --yes --backup " + backup);
+
+        assertThat(stranger(0, "rollback " + backup + YES + "; ls /")).contains("[.provisioned, closed]");
+    }
+
+    @Test
+    void aRollbackDoesNotPrintWhatHasBecomeASecretSince() throws IOException {
+        Path backup = directory.resolve("backup.json");
+        ann(0, "apply " + source("db: {password: none}") + " --yes --backup " + backup);
+        ann(0, "apply " + source(SECRET.formatted("$subtreeAcl")) + YES);
+
+        assertThat(ann(2, "rollback --force --dry-run " + backup)).contains("- /db/password (secret)");
+    }
+
+    @Test
+    void aCopyReportsSecretsThatLoseTheirMark() throws IOException {
+        ann(0, "apply " + source(SECRET.formatted("$subtreeAcl") + "\nopen: 1") + " --root /app" + YES);
+
+        assertThat(ann(0, "cp -r /app /whole")).doesNotContain("Warning");
+        assertThat(ann(0, "mv /app/db /db")).contains("no record lists the copy of /app/db/password as a secret");
+        assertThat(stranger(0, "export /app/open")).contains("does not mark the secrets in /app/.provisioned");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "-N 3 | q: {a: 1, b: 1} | q: {a: 1, b: 1, c: 1}",
+                "-N 3 | q: {a: 1, $sequence: 9} | q: {a: 1, b: 1, $sequence: 20}",
+                "-B 4 | q: {a: four} | q: {a: seven}"
+            })
+    void aPlanPredictsAHardQuota(String limit, String fitting, String exceeding, ServerUnderTest.Server server)
+            throws IOException {
+        String chrooted = servers;
+        String path = servers.substring(server.address().length()) + "/q";
+        servers = server.address();
+        stranger(0, "create " + path + "; setquota " + limit + " " + path);
+        try {
+            servers = chrooted;
+            assertThat(stranger(0, "apply " + source(fitting) + YES)).doesNotContain("quota");
+
+            assertThat(stranger(isPaddock(server) ? 1 : 2, "plan " + source(exceeding)))
+                    .contains("the hard quota of " + path);
+        } finally {
+            servers = server.address();
+            stranger(0, "delquota " + path);
+        }
+    }
+
+    private static boolean isPaddock(ServerUnderTest.Server server) {
+        return new ShellUnderTest(Map.of())
+                        .run("-s", server.address(), "get", "/zookeeper/paddock")
+                        .code()
+                == 0;
     }
 
     private String source(String yaml) throws IOException {

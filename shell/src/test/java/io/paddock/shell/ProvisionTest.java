@@ -19,6 +19,8 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Configuration from files: plan, apply, export, rollback, mirror, against a real server. */
 @OnAServer
@@ -349,6 +351,18 @@ class ProvisionTest {
 
         run("-c", "get /app/kept; ls /app");
         assertThat(data()).contains("x", "[kept]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delete /a; create /a new", "set /a new", "create /a/new", "setAcl /a world:anyone:r"})
+    void nothingIsDeletedIfOneOfTheZnodesHasChanged(String meanwhile) {
+        apply(file("c.yaml", "a: 1\nb: 1\n"));
+        person = question -> run("-c", meanwhile).equals(ExitStatus.DONE);
+
+        run("apply", file("c.yaml", "{}").toString(), "--prune", "--no-backup", "--batch-bytes", "150");
+
+        run("ls", "/");
+        assertThat(transcript.text()).contains("/a was changed by somebody else", "[.provisioned, a, b]");
     }
 
     @Test

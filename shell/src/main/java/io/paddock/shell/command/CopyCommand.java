@@ -4,6 +4,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.provision.Apply;
 import io.paddock.shell.provision.DesiredTree;
+import io.paddock.shell.provision.Marker;
 import io.paddock.shell.provision.Markers;
 import io.paddock.shell.provision.Permissions;
 import io.paddock.shell.provision.Plan;
@@ -73,8 +74,11 @@ final class CopyCommand implements ShellCommand {
             Apply copy = prepare(call, to, plan.changes(), plan.actual());
             PlanWriter writer = new PlanWriter(call);
             writer.warn(plan, copy);
-            for (Apply part : isMove() ? moving(call, from, to, read, new Copy(plan, copy)) : List.of(copy)) {
-                writer.run(part);
+            warnOfUnlistedSecrets(call, source, markers);
+            if (isMove()) {
+                move(call, writer, moving(call, from, to, read, new Copy(plan, copy)));
+            } else {
+                writer.run(copy);
             }
             print(call, from, to, source.size());
         }
@@ -119,6 +123,33 @@ final class CopyCommand implements ShellCommand {
         Planner planner =
                 new Planner(ProvisionOptions.scope(call, to.path(), "").withDataBytesMax(Integer.MAX_VALUE));
         return planner.copy(ProvisionOptions.numbered(call, desired), ProvisionOptions.actual(call, target, planner));
+    }
+
+    private static void warnOfUnlistedSecrets(Invocation call, List<FetchedZnode> source, Markers markers) {
+        Markers copied = Markers.of(source.stream()
+                .filter(znode -> ZnodePaths.name(znode.path()).equals(Marker.NAME))
+                .toList());
+        for (FetchedZnode znode : source) {
+            if (markers.isSecret(znode.path()) && !copied.isSecret(znode.path())) {
+                call.output()
+                        .remark("Warning: no record lists the copy of " + znode.path()
+                                + " as a secret, so plans and diffs may print it");
+            }
+        }
+    }
+
+    private static void move(Invocation call, PlanWriter writer, List<Apply> parts)
+            throws KeeperException, InterruptedException {
+        try {
+            for (Apply part : parts) {
+                writer.run(part);
+            }
+        } catch (ShellFailure | KeeperException e) {
+            call.output()
+                    .remark(
+                            "The move may be incomplete. Delete neither subtree: stop their writers, and finish with 'mv -f'");
+            throw e;
+        }
     }
 
     /** Returns the parts of a move in their order. The deletion is checked before the copy begins, and follows all of it. */

@@ -49,7 +49,8 @@ final class ExportCommand implements ShellCommand {
             Markers markers = Markers.of(List.of());
             Predicate<String> isMarker =
                     path -> ZnodePaths.name(path).equals(Marker.NAME) || record.equals(Optional.of(path));
-            export(call, root, SavedSubtree.read(Path.of(snapshot.get()), root, isMarker, markers), markers);
+            Collection<FetchedZnode> saved = SavedSubtree.read(Path.of(snapshot.get()), root, isMarker, markers);
+            export(call, root, saved, markers.andAmong(saved));
             return;
         }
         try (Place place = Place.of(call, call.argument(0))) {
@@ -67,6 +68,10 @@ final class ExportCommand implements ShellCommand {
             throws InterruptedException {
         Collection<FetchedZnode> znodes = Subtree.original(call, read, ", or omit the ACLs with --open");
         znodes.stream().map(FetchedZnode::path).filter(markers::isSecret).forEach(path -> admitSecret(call, path));
+        for (String marker : markers.unreadable()) {
+            call.output()
+                    .remark("Warning: the export does not mark the secrets in " + marker + ", which you may not read");
+        }
         String target = call.count() > 1 ? call.argument(1) : "";
         String name = call.value("--format").orElseGet(() -> formatOf(target));
         if (name.equals("directory")) {

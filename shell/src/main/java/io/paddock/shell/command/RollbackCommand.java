@@ -10,6 +10,7 @@ import io.paddock.shell.provision.Scope;
 import io.paddock.shell.tree.FetchedZnode;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -38,13 +39,15 @@ final class RollbackCommand implements ShellCommand {
             refuseElsewhere(call, RollbackFile.servers(file));
         }
         Optional<String> marker = RollbackFile.marker(file);
-        UnaryOperator<Scope> withMarker = usual -> marker.map(usual::withMarker).orElse(usual);
-        Scope unnamed = withMarker.apply(
+        List<String> protectedPaths = RollbackFile.protectedPaths(file);
+        UnaryOperator<Scope> asApplied =
+                usual -> marker.map(usual::withMarker).orElse(usual).withProtected(protectedPaths);
+        Scope unnamed = asApplied.apply(
                 ProvisionOptions.scope(call, RollbackFile.root(file), ProvisionOptions.nameOf(call.argument(0))));
         Planner planner = new Planner(unnamed);
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, call.zooKeeper(), planner);
         // The subtree keeps its owner.
-        Scope scope = withMarker.apply(ProvisionOptions.scope(
+        Scope scope = asApplied.apply(ProvisionOptions.scope(
                 call, unnamed.root(), planner.owner(actual).orElse(unnamed.source())));
         Set<RollbackFile.Option> options = EnumSet.noneOf(RollbackFile.Option.class);
         if (call.has("--force")) {
@@ -53,7 +56,7 @@ final class RollbackCommand implements ShellCommand {
         if (call.has("--no-numbers")) {
             options.add(RollbackFile.Option.NO_NUMBERS);
         }
-        Plan plan = RollbackFile.undo(file, planner, actual, options);
+        Plan plan = RollbackFile.undo(file, planner, actual, planner.markers(call.zooKeeper(), actual), options);
         PlanWriter writer = new PlanWriter(call);
         Apply apply = planner.owner(actual).isEmpty() && plan.secrets().isEmpty()
                 ? writer.prepareWithoutMarker(call.zooKeeper(), scope, plan)

@@ -65,7 +65,8 @@ final class AclSchedule {
         for (String path : schedule.needs.keySet()) {
             Optional<PlanStep> denied = schedule.denied(path);
             if (denied.isPresent()) {
-                throw refusal(denied.get(), path, "");
+                boolean isForNumbers = denied.get().kind() == PlanStep.Kind.SET_SEQUENCE;
+                throw refusal(denied.get(), path, isForNumbers ? "; --no-numbers skips this" : "");
             }
         }
         return schedule;

@@ -48,13 +48,15 @@ public final class Apply {
     private final Permissions permissions;
     private final int bytesMax;
     private final AclSchedule acls;
+    private final DeletionGuard deletions;
     private final List<Batches.Step> writes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
-    private Apply(Permissions permissions, int bytesMax, AclSchedule acls) {
+    private Apply(Permissions permissions, int bytesMax, AclSchedule acls, DeletionGuard deletions) {
         this.permissions = permissions;
         this.bytesMax = bytesMax;
         this.acls = acls;
+        this.deletions = deletions;
     }
 
     /** Prepares a plan and its marker. */
@@ -87,19 +89,26 @@ public final class Apply {
         List<PlanStep> steps = withParents(permissions.zooKeeper(), changes, existing, created);
         refuseRemainingChildren(steps, existing);
         Map<String, Integer> numbers = Sequences.missing(steps);
-        Apply apply = new Apply(permissions, bytesMax, AclSchedule.of(permissions, steps, existing, numbers.keySet()));
+        Apply apply = new Apply(
+                permissions,
+                bytesMax,
+                AclSchedule.of(permissions, steps, existing, numbers.keySet()),
+                new DeletionGuard(permissions.zooKeeper(), steps, existing));
+        QuotaForecast quotas = new QuotaForecast(permissions.zooKeeper(), steps);
         int firstDeletion = (int) steps.stream()
                 .takeWhile(step -> step.kind() != PlanStep.Kind.DELETE)
                 .count();
-        apply.add(steps.subList(0, firstDeletion));
+        apply.add(steps.subList(0, firstDeletion), quotas);
         numbers.forEach((parent, count) -> {
             String child = ZnodePaths.child(parent, Sequences.PASSING);
             while (existing.containsKey(child) || created.contains(child)) {
                 child += "-";
             }
             apply.writes.addAll(Sequences.passing(child, count, bytesMax));
+            quotas.addPassing(child);
         });
-        apply.add(steps.subList(firstDeletion, steps.size()));
+        apply.add(steps.subList(firstDeletion, steps.size()), quotas);
+        apply.warnings.addAll(quotas.check());
         apply.refuseTooLarge();
         return apply;
     }
@@ -165,8 +174,9 @@ public final class Apply {
         }
     }
 
-    private void add(List<PlanStep> steps) throws KeeperException, InterruptedException {
+    private void add(List<PlanStep> steps, QuotaForecast quotas) throws KeeperException, InterruptedException {
         for (PlanStep step : steps) {
+            quotas.add(step);
             String path = step.path();
             Content content = step.after().content();
             int version = step.before().version();
@@ -230,23 +240,27 @@ public final class Apply {
      * @param progress receives the number of completed steps after each request
      */
     public void run(IntConsumer progress) throws KeeperException, InterruptedException {
-        int early = acls.early().size();
         setAcls(acls.early(), 0, progress);
-        try {
-            Batches.write(
-                    permissions.zooKeeper(),
-                    writes,
-                    Batches.Limit.ofBytes(bytesMax),
-                    done -> progress.accept(early + done));
-        } catch (Batches.Refused e) {
-            boolean isParentGone = e.reason().code() == KeeperException.Code.NONODE
-                    && e.step().ops().get(0) instanceof Op.Create;
-            throw explain(
-                    isParentGone ? ZnodePaths.parent(e.step().path()) : e.step().path(),
-                    e.reason(),
-                    early + e.doneBefore());
+        int done = acls.early().size();
+        Batches.Limit limit = Batches.Limit.ofBytes(bytesMax);
+        for (List<Batches.Step> transaction : Batches.cut(writes, limit)) {
+            deletions.check(transaction, done);
+            try {
+                Batches.write(permissions.zooKeeper(), transaction, limit, count -> {});
+            } catch (Batches.Refused e) {
+                boolean isParentGone = e.reason().code() == KeeperException.Code.NONODE
+                        && e.step().ops().get(0) instanceof Op.Create;
+                throw explain(
+                        isParentGone
+                                ? ZnodePaths.parent(e.step().path())
+                                : e.step().path(),
+                        e.reason(),
+                        done);
+            }
+            done += transaction.size();
+            progress.accept(done);
         }
-        setAcls(acls.late(), early + writes.size(), progress);
+        setAcls(acls.late(), done, progress);
     }
 
     private void setAcls(List<AclSchedule.Change> changes, int doneBefore, IntConsumer progress)
@@ -263,7 +277,7 @@ public final class Apply {
         }
     }
 
-    private static ShellFailure explain(String path, KeeperException reason, int doneBefore) {
+    static ShellFailure explain(String path, KeeperException reason, int doneBefore) {
         String overtaken = switch (reason.code()) {
             case BADVERSION -> path + " was changed by somebody else since the plan was made";
             case NODEEXISTS -> path + " was created by somebody else since the plan was made";

@@ -3,8 +3,10 @@ package io.paddock.shell.provision;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.tree.Content;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The znode that records which source owns a subtree. It is a child of its root, unless the user names another path.
@@ -19,6 +21,8 @@ import java.util.List;
 public record Marker(String source, String revision, String time, String by, List<String> secrets, String root) {
     /** The name of the znode. */
     public static final String NAME = ".provisioned";
+
+    private static final String BEGINNING = "{\"source\":";
 
     /** Copies the list. */
     public Marker {
@@ -77,6 +81,19 @@ public record Marker(String source, String revision, String time, String by, Lis
             throw ShellFailure.refused("The znode " + path + " is not the marker of a source: " + notJson.getMessage());
         }
         throw ShellFailure.refused("The znode " + path + " is not the marker of a source: it names no source");
+    }
+
+    /** Recognizes a marker outside its subtree by its data, since it can have any name. */
+    static Optional<Marker> outside(FetchedZnode znode) {
+        if (!znode.content().startsWith(BEGINNING)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(read(znode.path(), znode.content()))
+                    .filter(marker -> marker.root.startsWith("/") && !marker.time.isEmpty() && !marker.by.isEmpty());
+        } catch (ShellFailure otherData) {
+            return Optional.empty();
+        }
     }
 
     private static String text(SourceNode root, String name) {

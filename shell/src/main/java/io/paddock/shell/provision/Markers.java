@@ -6,7 +6,9 @@ import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,19 +24,27 @@ import org.apache.zookeeper.data.Stat;
  */
 public final class Markers {
     private final Set<String> secrets = new TreeSet<>();
-    private final List<String> ownersAbove = new ArrayList<>();
+    private final List<String> unreadable = new ArrayList<>();
+
+    /** By the path of the marker, the nearest first. */
+    private final Map<String, String> ownersAbove = new LinkedHashMap<>();
 
     private Markers() {}
 
     /** Returns the markers among the given znodes. */
     public static Markers of(Collection<FetchedZnode> read) {
-        Markers markers = new Markers();
+        return new Markers().andAmong(read);
+    }
+
+    /** Adds the markers among the given znodes. */
+    public Markers andAmong(Collection<FetchedZnode> read) {
         for (FetchedZnode znode : read) {
-            if (ZnodePaths.name(znode.path()).equals(Marker.NAME)) {
-                markers.add(znode.path(), znode.content());
+            if (ZnodePaths.name(znode.path()).equals(Marker.NAME)
+                    || Marker.outside(znode).isPresent()) {
+                add(znode.path(), znode.content());
             }
         }
-        return markers;
+        return this;
     }
 
     /** Adds the markers above a path. One that this client may not read still has an owner. */
@@ -45,11 +55,12 @@ public final class Markers {
             String marker = ZnodePaths.child(path, Marker.NAME);
             try {
                 add(marker, Content.ofNullable(zooKeeper.getData(marker, false, new Stat())))
-                        .ifPresent(ownersAbove::add);
+                        .ifPresent(owner -> ownersAbove.put(marker, owner));
             } catch (KeeperException.NoNodeException noOwner) {
                 // A marker may follow further up.
             } catch (KeeperException.NoAuthException closed) {
-                ownersAbove.add("(hidden by the ACL of " + marker + ")");
+                unreadable.add(marker);
+                ownersAbove.put(marker, "(hidden by the ACL of " + marker + ")");
             }
         }
         return this;
@@ -73,7 +84,17 @@ public final class Markers {
 
     /** Returns the source that owns the nearest subtree which contains the root. */
     Optional<String> ownerAbove() {
-        return ownersAbove.stream().findFirst();
+        return ownersAbove.values().stream().findFirst();
+    }
+
+    /** Returns the root of that subtree. */
+    Optional<String> rootAbove() {
+        return ownersAbove.keySet().stream().findFirst().map(ZnodePaths::parent);
+    }
+
+    /** Returns the paths of the markers whose secrets are unknown, because this client may not read them. */
+    public List<String> unreadable() {
+        return List.copyOf(unreadable);
     }
 
     private Optional<String> add(String path, Content content) {

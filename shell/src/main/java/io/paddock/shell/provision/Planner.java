@@ -9,6 +9,7 @@ import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,10 @@ public final class Planner {
         List<String> warnings = new ArrayList<>();
         List<PlanStep> changes = completed(writes(desired, actual, markers), desired, actual, warnings);
         Set<String> roots = rootsOfOthers(actual);
-        List<String> extra = extra(desired, actual, roots);
+        Set<String> kept = recordedOutside(desired, actual, warnings);
+        kept.addAll(roots);
+        List<String> extra = extra(desired, actual, kept);
+        warnOfHiddenMarker(actual, markers, warnings);
         // Without a marker, the subtree belongs to the owner of the surrounding one, unless it does not exist yet.
         Optional<String> owner =
                 owner(actual).or(() -> actual.containsKey(scope.root()) ? markers.ownerAbove() : Optional.empty());
@@ -232,6 +236,7 @@ public final class Planner {
 
     private boolean isMarked(NavigableMap<String, FetchedZnode> actual, List<String> secrets) {
         return actual.containsKey(scope.marker())
+                && !(scope.hasMarkerOutside() && actual.containsKey(scope.usualMarker()))
                 && marker(actual)
                         .filter(marker -> marker.source().equals(scope.source())
                                 && marker.secrets().equals(secrets))
@@ -323,6 +328,33 @@ public final class Planner {
                 .filter(path -> !path.equals(scope.usualMarker()))
                 .map(ZnodePaths::parent)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the markers that other sources keep outside their subtrees, and those of the subtrees that are in this one. */
+    private Set<String> recordedOutside(DesiredTree desired, Map<String, FetchedZnode> actual, List<String> warnings) {
+        Set<String> kept = new HashSet<>();
+        actual.forEach((path, znode) -> Marker.outside(znode).ifPresent(marker -> {
+            // A mirror or an export of the whole tree contains such a marker as its own data.
+            if (path.equals(scope.marker()) || desired.znodes().containsKey(ZnodePaths.relative(scope.root(), path))) {
+                return;
+            }
+            boolean isBelow =
+                    actual.containsKey(marker.root()) && !marker.root().equals(scope.root());
+            String owned = isBelow ? marker.root() : path;
+            kept.addAll(List.of(path, owned));
+            if (scope.isPruning()) {
+                warnings.add(owned + " stays, because the source '" + marker.source() + "' owns it; delete " + path
+                        + " to end that");
+            }
+        }));
+        return kept;
+    }
+
+    private void warnOfHiddenMarker(Map<String, FetchedZnode> actual, Markers markers, List<String> warnings) {
+        markers.rootAbove()
+                .filter(above -> !actual.containsKey(scope.marker()) && !ZnodePaths.isWithin(above, scope.marker()))
+                .ifPresent(above -> warnings.add("the source that owns " + above + " would prune " + scope.root()
+                        + "; keep the record below " + above + ", or give that source --protect"));
     }
 
     /** Returns the znodes that are not in the source, without those that the source must not delete. */

@@ -67,6 +67,7 @@ public final class RollbackFile {
                 + Json.object("servers", Json.string(servers))
                         .and("root", Json.string(plan.root()))
                         .and("record", Json.string(scope.hasMarkerOutside() ? scope.marker() : ""))
+                        .and("protected", Json.strings(scope.protectedPaths()))
                         .and("changes", Json.array(changes));
         try {
             OwnerOnlyFiles.createFolders(file.toAbsolutePath().getParent());
@@ -93,6 +94,14 @@ public final class RollbackFile {
                 .filter(path -> !path.isEmpty());
     }
 
+    /** Returns the subtrees that the apply did not read. Files of releases before 0.4.0 do not name them. */
+    public static List<String> protectedPaths(Path file) {
+        SourceNode paths = read(file).children().get("protected");
+        return paths == null
+                ? List.of()
+                : paths.list().stream().map(SourceNode::text).toList();
+    }
+
     /** Returns the root of the subtree in a file. */
     public static String root(Path file) {
         return field(read(file), "root").text();
@@ -103,7 +112,11 @@ public final class RollbackFile {
      * since, unless forced.
      */
     public static Plan undo(
-            Path file, Planner planner, NavigableMap<String, FetchedZnode> actual, Set<Option> options) {
+            Path file,
+            Planner planner,
+            NavigableMap<String, FetchedZnode> actual,
+            Markers markers,
+            Set<Option> options) {
         SourceNode backup = read(file);
         List<PlanStep> writes = new ArrayList<>();
         List<PlanStep> removals = new ArrayList<>();
@@ -137,6 +150,13 @@ public final class RollbackFile {
                 new TreeSet<>(planner.marker(actual).map(Marker::secrets).orElse(List.of()));
         writes.stream().filter(PlanStep::isSecret).forEach(step -> secrets.add(ZnodePaths.relative(root, step.path())));
         removals.forEach(step -> secrets.remove(ZnodePaths.relative(root, step.path())));
+        // A later apply may have made a znode a secret.
+        changes.replaceAll(step -> new PlanStep(
+                step.kind(),
+                step.path(),
+                step.before(),
+                step.after(),
+                step.isSecret() || markers.isSecret(step.path())));
         return new Plan(root, changes, List.of(), actual, List.copyOf(secrets), false, warnings);
     }
 

@@ -62,6 +62,11 @@ public record Scope(
         return new Scope(root, source, isPruning, isAdopting, protectedPaths, dataBytesMax, identities, path);
     }
 
+    /** Returns a copy with other protected subtrees. */
+    public Scope withProtected(List<String> other) {
+        return new Scope(root, source, isPruning, isAdopting, other, dataBytesMax, identities, marker);
+    }
+
     /** Returns a copy with another limit for data. */
     public Scope withDataBytesMax(int other) {
         return new Scope(root, source, isPruning, isAdopting, protectedPaths, other, identities, marker);

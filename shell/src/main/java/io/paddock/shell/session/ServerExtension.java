@@ -150,6 +150,11 @@ public final class ServerExtension {
         return names;
     }
 
+    /** Returns whether the server announces that it rejects writes beyond a hard quota. ZooKeeper never does. */
+    public static boolean enforcesQuotas(ZooKeeper client) throws KeeperException, InterruptedException {
+        return of(client, "quotas.enforced").isPresent();
+    }
+
     /** Returns the server's word for the kind of each znode, by path. Empty if the server does not offer that. */
     public static Map<String, String> kinds(ZooKeeper client, List<String> paths)
             throws KeeperException, InterruptedException {

@@ -16,6 +16,8 @@ import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.DeleteRequest;
+import org.apache.zookeeper.proto.GetChildrenRequest;
+import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.ReplyHeader;
@@ -89,6 +91,13 @@ final class SizeCheckingClient extends ZooKeeperAdmin {
         GetDataResponse response = new GetDataResponse();
         call(ZooDefs.OpCode.getData, new GetDataRequest(serverPath, false), response, serverPath);
         return response.getData();
+    }
+
+    /** Lists the children at a path of the server, which does not begin at the chroot. */
+    List<String> getServerChildren(String serverPath) throws KeeperException, InterruptedException {
+        GetChildrenResponse response = new GetChildrenResponse();
+        call(ZooDefs.OpCode.getChildren, new GetChildrenRequest(serverPath, false), response, serverPath);
+        return response.getChildren();
     }
 
     /** Deletes a path of the server, which does not begin at the chroot. */

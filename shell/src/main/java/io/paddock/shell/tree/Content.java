@@ -46,6 +46,13 @@ public final class Content {
         return bytes.map(it -> it.length).orElse(0);
     }
 
+    /** Returns whether the data begins with this string in UTF-8. */
+    public boolean startsWith(String text) {
+        byte[] prefix = text.getBytes(StandardCharsets.UTF_8);
+        return bytes.filter(all -> Arrays.equals(all, 0, Math.min(all.length, prefix.length), prefix, 0, prefix.length))
+                .isPresent();
+    }
+
     /** The data as text, where it is valid UTF-8. */
     public Optional<String> text() {
         return bytes.flatMap(Content::decode);

@@ -4,7 +4,7 @@ import {isSameAcl} from './acl.js';
 import {hasSameData} from './bytes.js';
 import {Failure} from './failure.js';
 import {ancestry, comparePaths, isWithin, parentOf, SYSTEM} from './paths.js';
-import {isInRecord, recordOf} from './records.js';
+import {isInRecord, isOutsideRecord, recordOf} from './records.js';
 
 const UPDATES = /** @type {const} */ (['set', 'setAcl', 'advance']);
 /** A number in a name that is further ahead is probably a time. */
@@ -47,6 +47,9 @@ export function planOf(wanted, subtree, prunes) {
   const others = subtree.records.filter(({root}) => root !== wanted[0].path && existing.has(root));
   const covering = wanted.filter(({hasSubtreeAcl}) => hasSubtreeAcl);
   for (const before of extra(wanted, subtree.znodes, others)) {
+    if (prunes && isOutsideRecord(before)) {
+      throw new Failure(`${before.path} is the record of another source, whose subtree only the shell can keep.`);
+    }
     if (prunes) {
       changes.push({action: 'delete', path: before.path, before});
     } else if (covering.some(({path}) => isWithin(path, before.path))) {

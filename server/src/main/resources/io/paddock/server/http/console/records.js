@@ -33,6 +33,11 @@ export function recordOf(path, records) {
   return records.filter(({root}) => isWithin(root, path)).sort((one, other) => other.root.length - one.root.length)[0];
 }
 
+/** Returns whether a znode has the data of a record that `--record` keeps outside its subtree. */
+export function isOutsideRecord({data = ''}) {
+  return String(data).startsWith('{"source":') && data.includes('","root":"/');
+}
+
 /** Returns whether a path is a record or below one. */
 export function isInRecord(path) {
   return path.split('/').includes(RECORD);

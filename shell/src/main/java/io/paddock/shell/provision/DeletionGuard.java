@@ -1,0 +1,64 @@
+package io.paddock.shell.provision;
+
+import io.paddock.shell.tree.Batches;
+import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.SubtreeReader;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+
+/**
+ * Checks that the znodes to delete are still those that the copy or the rollback file has. Used by one thread.
+ *
+ * <p>A deletion can only require a version, which shows neither a new ACL nor that the znode was created again.
+ */
+final class DeletionGuard {
+    private final SubtreeReader reader;
+    private final Map<String, Stat> planned = new LinkedHashMap<>();
+    private boolean hasBegun;
+
+    DeletionGuard(ZooKeeper zooKeeper, List<PlanStep> steps, Map<String, FetchedZnode> existing) {
+        reader = new SubtreeReader(zooKeeper, SubtreeReader.Detail.STAT, any -> true, count -> {});
+        for (PlanStep step : steps) {
+            if (step.kind() == PlanStep.Kind.DELETE) {
+                planned.put(step.path(), existing.get(step.path()).stat());
+            }
+        }
+    }
+
+    /**
+     * Fails if a znode that the next transaction deletes has changed. Before the first deletion, it checks those of all
+     * transactions, so that the subtree stays whole.
+     */
+    void check(List<Batches.Step> transaction, int doneBefore) throws KeeperException, InterruptedException {
+        List<String> deleted = transaction.stream()
+                .map(Batches.Step::path)
+                .filter(planned::containsKey)
+                .toList();
+        if (deleted.isEmpty()) {
+            return;
+        }
+        Collection<String> paths = hasBegun ? deleted : planned.keySet();
+        Map<String, FetchedZnode> current = reader.readEach(paths);
+        for (String path : paths) {
+            FetchedZnode now = current.get(path);
+            if (now == null || hasChanged(planned.get(path), now.stat())) {
+                Code code = now == null ? Code.NONODE : Code.BADVERSION;
+                throw Apply.explain(path, KeeperException.create(code, path), doneBefore);
+            }
+        }
+        hasBegun = true;
+    }
+
+    /** The plan's own deletions change the children. */
+    private boolean hasChanged(Stat then, Stat now) {
+        return then.getMzxid() != now.getMzxid()
+                || then.getAversion() != now.getAversion()
+                || (!hasBegun && then.getCversion() != now.getCversion());
+    }
+}

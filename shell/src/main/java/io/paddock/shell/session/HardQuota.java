@@ -1,0 +1,80 @@
+package io.paddock.shell.session;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Quotas;
+import org.apache.zookeeper.ZooKeeper;
+
+/**
+ * The room that the hard limits of a subtree leave.
+ *
+ * @param serverPath the root of the subtree, including the chroot
+ */
+public record HardQuota(String serverPath, long znodesLeft, long bytesLeft) {
+    private static final long UNLIMITED = Long.MAX_VALUE / 2;
+
+    /**
+     * Returns the quotas that a client may read, by its own paths. The nearest one above its chroot has the path "/".
+     *
+     * @param isWanted decides by such a path whether to look at a subtree
+     */
+    public static Map<String, HardQuota> read(ZooKeeper zooKeeper, Predicate<String> isWanted)
+            throws KeeperException, InterruptedException {
+        if (!(zooKeeper instanceof SizeCheckingClient client)) {
+            return Map.of();
+        }
+        String chroot = client.serverPath("/").equals("/") ? "" : client.serverPath("/");
+        Map<String, HardQuota> quotas = new HashMap<>();
+        Deque<String> pending = new ArrayDeque<>(List.of(""));
+        while (!pending.isEmpty()) {
+            String path = pending.remove();
+            boolean isBelow = path.startsWith(chroot + "/");
+            String own = isBelow ? path.substring(chroot.length()) : "/";
+            if (!isWanted.test(own) || !(isBelow || (chroot + "/").startsWith(path + "/"))) {
+                continue;
+            }
+            try {
+                List<String> names = client.getServerChildren(Quotas.quotaPath(path));
+                names.forEach(name -> pending.add(path + "/" + name));
+                if (!path.isEmpty() && names.contains(Quotas.limitNode)) {
+                    quotas.put(own, of(client, path));
+                }
+            } catch (KeeperException.NoNodeException | KeeperException.NoAuthException invisible) {
+                // Writing does not need access to the quotas.
+            }
+        }
+        return quotas;
+    }
+
+    /** Returns the room after a write. */
+    public HardQuota after(long moreZnodes, long moreBytes) {
+        return new HardQuota(serverPath, znodesLeft - moreZnodes, bytesLeft - moreBytes);
+    }
+
+    private static HardQuota of(SizeCheckingClient client, String path) throws KeeperException, InterruptedException {
+        byte[] limits = client.getServerData(Quotas.limitPath(path));
+        byte[] usage = client.getServerData(Quotas.statPath(path));
+        return new HardQuota(
+                path,
+                number(limits, "countHardLimit").orElse(UNLIMITED)
+                        - number(usage, "count").orElse(0),
+                number(limits, "byteHardLimit").orElse(UNLIMITED)
+                        - number(usage, "bytes").orElse(0));
+    }
+
+    /** The client's own parser throws for text that any client can write there. */
+    private static OptionalLong number(byte[] dataOrNull, String name) {
+        Matcher pair = Pattern.compile("\\b" + name + "=(\\d{1,18})\\b")
+                .matcher(dataOrNull == null ? "" : new String(dataOrNull, StandardCharsets.UTF_8));
+        return pair.find() ? OptionalLong.of(Long.parseLong(pair.group(1))) : OptionalLong.empty();
+    }
+}
