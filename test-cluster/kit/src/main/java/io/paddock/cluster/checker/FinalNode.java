@@ -4,7 +4,7 @@ package io.paddock.cluster.checker;
  * A znode as it was read after all writes had ended.
  *
  * @param path the path
- * @param value the data
+ * @param value the data, or an empty text if the znode has none
  * @param version the version of the data
  * @param czxid the transaction that created the znode
  * @param mzxid the transaction that last set the data

@@ -50,7 +50,7 @@ public final class TreeReader {
                     if (rc == Code.OK.intValue()) {
                         FinalNode node = new FinalNode(
                                 path,
-                                new String(data, StandardCharsets.UTF_8),
+                                data == null ? "" : new String(data, StandardCharsets.UTF_8),
                                 stat.getVersion(),
                                 stat.getCzxid(),
                                 stat.getMzxid(),
