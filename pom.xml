@@ -58,7 +58,7 @@
     <surefire.jvm.args>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</surefire.jvm.args>
     <coverage.agent />
 
-    <!-- The tests of bin/check, as an expression of JUnit's tags. A module may override it. The long check runs the others. -->
+    <!-- The tests of bin/check, as an expression of JUnit's tags. A module may override it. -->
     <short.tests>!long</short.tests>
     <selected.tests>any() | none()</selected.tests>
     <packages.skip>false</packages.skip>
@@ -378,7 +378,13 @@
     <profile>
       <id>long</id>
       <properties>
-        <selected.tests>!(${short.tests})</selected.tests>
+        <selected.tests>!(${short.tests}) &amp; !nightly</selected.tests>
+      </properties>
+    </profile>
+    <profile>
+      <id>nightly</id>
+      <properties>
+        <selected.tests>nightly</selected.tests>
       </properties>
     </profile>
     <profile>

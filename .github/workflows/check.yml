@@ -6,16 +6,16 @@ on:
   pull_request:
   workflow_call:
     inputs:
-      options:
-        description: Options for .ci/run
+      command:
+        description: The check to run, with its options
         type: string
-        default: ""
+        required: true
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.ref }}-${{ inputs.command }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -45,13 +45,13 @@ jobs:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
-      - name: Run every check and test
+      - name: Run the check
         shell: bash
         env:
-          OPTIONS: ${{ inputs.options }}
+          COMMAND: ${{ inputs.command || '.ci/run' }}
         run: |
-          read -r -a options <<<"$OPTIONS"
-          .ci/run "${options[@]}"
+          read -r -a words <<<"$COMMAND"
+          "${words[@]}"
       - name: Keep the test reports and the logs of the servers
         if: failure()
         uses: actions/upload-artifact@v4

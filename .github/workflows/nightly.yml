@@ -12,4 +12,8 @@ jobs:
   check:
     uses: ./.github/workflows/check.yml
     with:
-      options: --new-seeds
+      command: .ci/run --new-seeds
+  nightly:
+    uses: ./.github/workflows/check.yml
+    with:
+      command: bin/check --nightly --new-seeds

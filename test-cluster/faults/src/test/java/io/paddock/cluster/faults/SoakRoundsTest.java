@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -17,6 +18,7 @@ final class SoakRoundsTest {
 
     @ParameterizedTest
     @CsvFileSource(resources = "failed-rounds.txt", delimiter = ';')
+    @Tag("nightly")
     void aRoundThatOnceFailedFindsNoViolation(String options) {
         assertNoViolation(options);
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class DamagedStoreTest {
@@ -96,6 +97,7 @@ final class DamagedStoreTest {
     }
 
     @Test
+    @Tag("nightly")
     void aServerWhoseVoteIsNeededServesWithItsCorruptStoreUntilTheOthersCanSpareIt() throws Exception {
         FaultTrial.run(withShortLog(3), ensemble -> {
             fill(ensemble);
@@ -122,6 +124,7 @@ final class DamagedStoreTest {
     }
 
     @Test
+    @Tag("nightly")
     void aStoreIsFetchedWithoutALeaderAndServersWithoutAnySoundStoreReportThat() throws Exception {
         FaultTrial.run(withShortLog(3), ensemble -> {
             fill(ensemble);
@@ -158,6 +161,7 @@ final class DamagedStoreTest {
     }
 
     @Test
+    @Tag("nightly")
     void aServerRepairsEachOfItsOtherFilesFromTheEnsemble() throws Exception {
         FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
             ServerProcess server =

@@ -32,6 +32,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -173,6 +174,7 @@ final class FullDiskTest {
     }
 
     @Test
+    @Tag("nightly")
     void aSmallLogDiskIsPurgedEarlyAndCountsWhenAnotherFileFillsIt() throws Exception {
         FaultTrial.run(onSmallDisk("dataLogDir", 128), ensemble -> {
             ServerProcess server = ensemble.server(1);

@@ -24,6 +24,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -75,6 +76,7 @@ final class LaggingServerTest {
     }
 
     @Test
+    @Tag("nightly")
     void aServerThatNeedsOneSnapshotAfterTheOtherCatchesUp() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
@@ -112,6 +114,7 @@ final class LaggingServerTest {
     }
 
     @Test
+    @Tag("nightly")
     void aWipedServerFetchesASnapshotAndComesBackWithoutASetting() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {

@@ -18,9 +18,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator lists more servers, and starts the new ones while the old ones are down. */
+@Tag("nightly")
 final class MixedHistoriesTest {
 
     private static final byte[] DATA = {1};

@@ -16,6 +16,7 @@ import io.paddock.cluster.membership.Administrator;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Servers whose files or logs show members that the ensemble does not have. */
@@ -88,6 +89,7 @@ final class OutdatedMembershipTest {
     }
 
     @Test
+    @Tag("nightly")
     void aQuorumServesAlthoughOneOfItsLogsAndThenAWipedServersFileMissAReplacement() throws Exception {
         FaultTrial.run(THREE, ensemble -> {
             ServerProcess one = ensemble.server(1);

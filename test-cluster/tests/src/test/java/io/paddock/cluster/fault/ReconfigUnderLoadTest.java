@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -88,6 +89,7 @@ final class ReconfigUnderLoadTest {
     }
 
     @Test
+    @Tag("nightly")
     void aRestartWithTheOldFilesKeepsTheNewMembers() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess four = prepareFour(ensemble);
@@ -127,6 +129,7 @@ final class ReconfigUnderLoadTest {
     }
 
     @Test
+    @Tag("nightly")
     void aNewServerTakesTheIdOfADeadOneAtAnotherAddress() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess dead = follower(ensemble);

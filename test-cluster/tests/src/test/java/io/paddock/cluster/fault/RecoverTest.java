@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator uses {@code paddock recover} after losses that the servers cannot repair by themselves. */
@@ -72,6 +73,7 @@ final class RecoverTest {
     }
 
     @Test
+    @Tag("nightly")
     void allowWipedServerContinuesFromAStoreToo() throws Exception {
         FaultTrial.run(THREE, ensemble -> {
             loseAllLogs(ensemble);
@@ -85,6 +87,7 @@ final class RecoverTest {
     }
 
     @Test
+    @Tag("nightly")
     void aStandaloneServerWithoutItsLogContinuesAtItsNextStart() throws Exception {
         FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), ensemble -> {
             ServerProcess server = ensemble.server(1);
@@ -136,6 +139,7 @@ final class RecoverTest {
     }
 
     @Test
+    @Tag("nightly")
     void aFencedObserverGivesUpItsCopyWhileItRuns() throws Exception {
         FaultTrial.run(
                 EnsembleSettings.of(ServerKind.PADDOCK, 1).withObservers(1).withConfig("standaloneEnabled", "false"),

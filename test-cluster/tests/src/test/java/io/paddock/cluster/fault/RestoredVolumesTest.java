@@ -14,6 +14,7 @@ import io.paddock.cluster.ensemble.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator restores the volumes of all voters, but not that of the observer. */
@@ -43,6 +44,7 @@ final class RestoredVolumesTest {
     }
 
     @Test
+    @Tag("nightly")
     void anObserverThatKnowsMoreThanCopiesOfOneMomentStopsNoVoter() throws Exception {
         FaultTrial.run(WITH_OBSERVER, ensemble -> {
             List<ServerProcess> voters = ensemble.servers().subList(0, 3);

@@ -20,10 +20,12 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All servers stop, get new addresses in each zoo.cfg, and start again. */
+@Tag("nightly")
 final class MovedServersTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int TIMEOUT_MS = 20_000;

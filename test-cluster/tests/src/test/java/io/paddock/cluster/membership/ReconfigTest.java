@@ -31,6 +31,7 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -307,6 +308,7 @@ final class ReconfigTest {
     }
 
     @Test
+    @Tag("nightly")
     void aWholeListReplacesServersByOthersOneByOne() throws Exception {
         EnsembleSettings settings = Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 3));
 

@@ -10,6 +10,7 @@ import io.paddock.cluster.workload.OfficialClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three real ZooKeepers under load become Paddock servers, and then ZooKeepers again. */
@@ -35,6 +36,7 @@ final class TakeoverTest {
     }
 
     @Test
+    @Tag("nightly")
     void aMachineGoesBackWithoutItsDataAndASecondTakeoverFollows() throws Exception {
         Site.run(Site.settings(3), site -> {
             List<Machine> machines = site.machines();

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ final class AutomationTest {
     }
 
     @Test
+    @Tag("nightly")
     void aRoleSeesTheSameOfZooKeeperAndPaddock() throws Exception {
         Clients.require(
                 "ZooKeeper's scripts (test-cluster/programs/scripts.sh)",

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ final class PackageTest {
     }
 
     @Test
+    @Tag("nightly")
     void theEntryPointOfTheContainerUnderstandsTheVariablesOfTheZooKeeperImage() throws Exception {
         Map<String, String> variables = Map.of(
                 "PADDOCK_HOME", installation.home().toString(),

@@ -27,6 +27,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -154,6 +155,7 @@ final class PeerTlsTest {
     }
 
     @Test
+    @Tag("nightly")
     void runningServersReloadTheirKeysAndCertificates() throws Exception {
         Path keys = Files.copy(certificates.keys("peer", "p12"), folder.resolve("keys.p12"));
         Path trust = Files.copy(certificates.trust("p12", List.of("peer")), folder.resolve("trust.p12"));

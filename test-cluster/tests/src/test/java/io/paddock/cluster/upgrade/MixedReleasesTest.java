@@ -13,9 +13,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Health and load while one server runs this build, and the others release 0.2.0. */
+@Tag("nightly")
 final class MixedReleasesTest {
     @Test
     void theNewServerCountsTheOldOnesAsVotersAndReportsTheUnfinishedUpgrade() throws Exception {

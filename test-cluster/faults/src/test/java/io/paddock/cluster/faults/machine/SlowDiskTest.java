@@ -22,6 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -89,6 +90,7 @@ final class SlowDiskTest {
     }
 
     @Test
+    @Tag("nightly")
     void allSlowDisksAreNamedAndTheLeaderStays() throws Exception {
         start();
 
@@ -107,6 +109,7 @@ final class SlowDiskTest {
     }
 
     @Test
+    @Tag("nightly")
     void votersWithSlowDisksElectALeader() throws Exception {
         start();
         ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
