@@ -116,14 +116,19 @@ final class PlanWriter {
             isBackupWanted = false;
         }
         int all = plan.changes().size();
-        run(apply);
+        run(apply, all);
         call.output().remark("Applied " + all + (all == 1 ? " change" : " changes"));
     }
 
     /** Sends the requests without a question or a backup, and shows the progress. */
     void run(Apply apply) throws KeeperException, InterruptedException {
+        run(apply, apply.stepCount());
+    }
+
+    /** Counts up to the number of changes that the user saw. Markers, parents and sequence numbers take more steps. */
+    private void run(Apply apply, int all) throws KeeperException, InterruptedException {
         try {
-            apply.run(done -> call.output().progress(bar(done, apply.stepCount())));
+            apply.run(steps -> call.output().progress(bar((long) all * steps / apply.stepCount(), all)));
         } finally {
             call.output().endProgress();
         }
@@ -136,8 +141,8 @@ final class PlanWriter {
         call.output().remark("The replaced data is saved in " + file);
     }
 
-    private static String bar(int done, int all) {
-        int filled = Math.min(BAR_WIDTH, (int) ((long) BAR_WIDTH * done / all));
-        return "[" + "#".repeat(filled) + ".".repeat(BAR_WIDTH - filled) + "] " + Math.min(done, all) + " of " + all;
+    private static String bar(long done, int all) {
+        int filled = (int) (BAR_WIDTH * done / all);
+        return "[" + "#".repeat(filled) + ".".repeat(BAR_WIDTH - filled) + "] " + done + " of " + all;
     }
 }
