@@ -9,9 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.ZKConfig;
 
 /** Runs commands of the shell in this process, for tests with too many of them to start a JVM for each. */
 public record EmbeddedShell(String servers, String digestLogin) {
+    static {
+        // Otherwise the shell raises this limit for the whole process, and so for the clients of later tests.
+        System.getProperties()
+                .putIfAbsent(ZKConfig.JUTE_MAXBUFFER, String.valueOf(ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT));
+    }
+
     /** Runs a command, which must succeed, and returns everything that it prints. */
     public String run(String... words) {
         return run(status -> status == 0, words);
