@@ -78,6 +78,17 @@ class CompletionScriptTest {
         }
     }
 
+    /** The command has a copy, so that packaging and the start of bash need no Java. */
+    @Test
+    void theCommandPaddockHasTheSameFunctions() throws IOException {
+        for (String name : List.of("bash", "zsh")) {
+            String script = CompletionScript.of(name);
+            String function = script.substring(script.indexOf("() {"), script.indexOf("\n}\n"));
+
+            assertThat(Path.of("../bin/paddock")).content().contains("_paddock" + function + "\n}\n");
+        }
+    }
+
     /** Calls the completion function as bash does, and returns its suggestions after these words. */
     private List<String> completedByBash(String... words) throws Exception {
         String asked = String.join(
