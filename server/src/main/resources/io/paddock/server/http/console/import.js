@@ -17,6 +17,7 @@ const STEPS_MAX = 1000;
 const FILE_BYTES_MAX = 8 << 20;
 const PREVIEW_LENGTH_MAX = 40;
 const USE_THE_SHELL = 'The shell’s plan and apply handle more than the console.';
+const OVERTAKEN = 'The tree has changed since the plan. Go back, and show it again.';
 const KINDS = {create: 'Create', change: 'Change', delete: 'Delete'};
 
 /** Makes a subtree equal to a file. Shows the plan first. `done` gets the root. */
@@ -85,6 +86,7 @@ export async function openImport(path, done) {
 
   async function apply() {
     const applied = plan;
+    await checkDeletions(applied);
     const {warnings} = await sendChanges([...applied.parents, ...applied.changes], {dryRun: false});
     report(`Applied ${counted(applied.changes.length, 'change')} to ${applied.root}`, warnings);
     done(applied.root);
@@ -119,10 +121,21 @@ async function checkedPlan(wanted, prunes) {
   return {root, parents, changes, warnings: [...plan.warnings, ...ownerWarnings(root, changes, subtree), ...lateAclWarnings(changes), ...warnings]};
 }
 
+/** A deletion can only require a version, which shows neither a new ACL nor that the znode was created again. */
+async function checkDeletions({root, changes}) {
+  const deletions = changes.filter(({action}) => action === 'delete');
+  const znodes = deletions.length > 0 ? (await readSubtree(root)).znodes : [];
+  const stats = Object.fromEntries(znodes.map(({path, stat}) => [path, stat]));
+  const changed = deletions.find(({path, before}) => ['mzxid', 'aversion', 'cversion'].some(name => stats[path]?.[name] !== before.stat[name]));
+  if (changed) {
+    throw new Failure(`Nothing was changed, because of ${changed.path}. ${OVERTAKEN}`);
+  }
+}
+
 function sendChanges(changes, {dryRun}) {
   return write('POST', `imports?dryRun=${dryRun}`, {json: {steps: changes.map(stepOf)}, isSlow: true}).catch(failure => {
     const isOvertaken = !dryRun && [404, 409, 412].includes(failure.status);
-    const cause = isOvertaken ? 'The tree has changed since the plan. Go back, and show it again.' : messageOf(failure);
+    const cause = isOvertaken ? OVERTAKEN : messageOf(failure);
     const outcome = dryRun ? 'The plan cannot be applied' : 'Nothing was changed';
     throw new Failure(failure.step === undefined ? cause : `${outcome}, because of ${changes[failure.step].path}. ${cause}`);
   });

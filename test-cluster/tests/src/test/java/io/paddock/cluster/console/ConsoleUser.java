@@ -123,6 +123,11 @@ public final class ConsoleUser implements AutoCloseable {
         show(root);
     }
 
+    /** Tries to apply the plan that is shown, which must fail because of this znode. */
+    void failToApply(String path) throws InterruptedException {
+        finish("Apply", "Nothing was changed, because of " + path + ".");
+    }
+
     private void openDialog(String path, String button) throws InterruptedException {
         show(path);
         press(".actions button", button);

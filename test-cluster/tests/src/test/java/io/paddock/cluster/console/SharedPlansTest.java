@@ -154,6 +154,17 @@ final class SharedPlansTest {
         assertThat(client.zookeeper().exists("/undone/.provisioned", false)).isNull();
     }
 
+    @Test
+    void anImportKeepsAZnodeThatWasCreatedAgainSinceItsPlan() throws Exception {
+        plant(List.of("/again"), "create /job old");
+        console.plan(Files.writeString(directory.resolve("again.yaml"), "a: x\n"), "/again", true);
+        shell.run("-c", "delete /again/job; create /again/job new");
+
+        console.failToApply("/again/job");
+
+        assertThat(client.zookeeper().getChildren("/again", false)).containsExactly("job");
+    }
+
     /** Ephemerals need a session that outlasts the commands. */
     private static void plant(List<String> bases, String tree) throws Exception {
         String ephemeral = "create -e ";
