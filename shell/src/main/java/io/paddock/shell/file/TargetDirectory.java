@@ -37,8 +37,13 @@ public final class TargetDirectory {
                 || Files.exists(directory.resolve(MOVING));
     }
 
+    /** Returns whether an export to the directory has begun, and has not completed. */
+    public static boolean hasBegun(Path directory) throws IOException {
+        return !list(directory, name -> name.startsWith(PREFIX)).isEmpty();
+    }
+
     /**
-     * Writes the contents. If that fails, the old files remain.
+     * Writes the contents. If that fails, the old files remain. Fails while another export writes to the directory.
      *
      * @param index the file by which an earlier export is recognized; without it, the directory must be empty
      */
@@ -46,6 +51,13 @@ public final class TargetDirectory {
         if (!Files.isDirectory(directory)) {
             OwnerOnlyFiles.createFolders(directory);
         }
+        ExportLock lock = ExportLock.acquire(directory);
+        try (lock) {
+            replace(directory, index, contents);
+        }
+    }
+
+    private static void replace(Path directory, String index, Contents contents) throws IOException {
         finish(directory);
         boolean isReplacing = Files.exists(directory.resolve(index));
         if (!isReplacing && !list(directory, name -> !name.startsWith(".")).isEmpty()) {
@@ -53,7 +65,7 @@ public final class TargetDirectory {
         }
         Path unfinished = directory.resolve(WRITING + UUID.randomUUID());
         for (Path abandoned : list(directory, name -> name.startsWith(WRITING))) {
-            // If its writer is still running, the new name makes it fail instead of finishing with files missing.
+            // Without locks, its writer may still run. The new name makes it fail instead of omitting files.
             remove(Files.move(abandoned, unfinished));
         }
         OwnerOnlyFiles.createDirectory(unfinished);
@@ -65,7 +77,10 @@ public final class TargetDirectory {
             Files.move(unfinished, directory.resolve(COMPLETE));
         } finally {
             if (Files.exists(unfinished)) {
-                remove(unfinished);
+                // After a first export, the empty subdirectory shows that the files are missing.
+                for (Path failed : isReplacing ? List.of(unfinished) : list(unfinished, name -> true)) {
+                    remove(failed);
+                }
             }
         }
         finish(directory);

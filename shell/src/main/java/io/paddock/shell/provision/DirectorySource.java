@@ -69,10 +69,8 @@ final class DirectorySource {
                 String name = znodeName(file);
                 boolean isDirectory = Files.isDirectory(file);
                 refuseCycle(file, isDirectory);
-                if (isDirectory) {
-                    PartialExports.checkNested(file);
-                }
-                node.add(name.startsWith("$") ? "$" + name : name, isDirectory ? directory(file) : file(file));
+                SourceNode child = isDirectory ? PartialExports.readNested(file, () -> directory(file)) : file(file);
+                node.add(name.startsWith("$") ? "$" + name : name, child);
             }
         }
         return node;

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * was interrupted, and has the ACLs and the znodes without files.
  */
 final class PartialExports {
+    private static final String INCOMPLETE = "the export is incomplete; export again";
 
     private PartialExports() {}
 
@@ -27,39 +28,55 @@ final class PartialExports {
             String before = versions(real);
             refuseLossFromAbove(real);
             SourceNode root = reader.get();
-            if (!before.equals(versions(real))) {
-                throw SourceNode.failure(directory.toString(), "it changed while it was read; try again");
-            }
+            refuseChange(directory, before, versions(real));
             return root;
         } catch (IOException e) {
             throw SourceNode.failure(directory.toString(), "cannot be read: " + FileFailures.reason(e));
         }
     }
 
-    /** Checks a subdirectory of a source. */
-    static void checkNested(Path directory) {
-        refuseUnfinished(directory);
-        refuseLoss(directory, "/", "apply " + directory + " by itself");
+    /** Like {@link #readWhole}, for a subdirectory of a source. */
+    static SourceNode readNested(Path directory, Supplier<SourceNode> reader) {
+        try {
+            String before = version(directory);
+            refuseLoss(directory, "/", "apply " + directory + " by itself");
+            SourceNode node = reader.get();
+            if (before.isEmpty() && node.children().isEmpty() && TargetDirectory.hasBegun(directory)) {
+                throw SourceNode.failure(directory.toString(), INCOMPLETE);
+            }
+            refuseChange(directory, before, version(directory));
+            return node;
+        } catch (IOException e) {
+            throw SourceNode.failure(directory.toString(), "cannot be read: " + FileFailures.reason(e));
+        }
+    }
+
+    private static void refuseChange(Path directory, String before, String after) {
+        if (!before.equals(after)) {
+            throw SourceNode.failure(directory.toString(), "it changed while it was read; try again");
+        }
     }
 
     /** Identifies the exports at and above a directory. Each export ends with a new file of directives. */
     private static String versions(Path directory) throws IOException {
         StringBuilder versions = new StringBuilder();
         for (Path above = directory; above != null; above = above.getParent()) {
-            refuseUnfinished(above);
-            if (hasDirectives(above)) {
-                BasicFileAttributes file =
-                        Files.readAttributes(above.resolve(DirectorySource.DIRECTIVES), BasicFileAttributes.class);
-                versions.append(file.fileKey()).append(file.lastModifiedTime());
-            }
+            versions.append(version(above));
         }
         return versions.toString();
     }
 
-    private static void refuseUnfinished(Path directory) {
+    /** Returns an empty string if the directory is no export, and fails during an exchange of its files. */
+    private static String version(Path directory) throws IOException {
         if (TargetDirectory.isUnfinished(directory)) {
-            throw SourceNode.failure(directory.toString(), "the export is incomplete; export again");
+            throw SourceNode.failure(directory.toString(), INCOMPLETE);
         }
+        if (!hasDirectives(directory)) {
+            return "";
+        }
+        BasicFileAttributes file =
+                Files.readAttributes(directory.resolve(DirectorySource.DIRECTIVES), BasicFileAttributes.class);
+        return file.fileKey() + " " + file.lastModifiedTime();
     }
 
     private static void refuseLossFromAbove(Path directory) {

@@ -107,11 +107,11 @@ class SourcesTest {
 
     @Test
     void aFailedExportLeavesTheEarlierOneOrNoSource() {
-        failToExport();
+        failToExport(directory);
         assertThatThrownBy(() -> read(directory)).hasMessageContaining("it is empty");
 
         export("/old");
-        failToExport();
+        failToExport(directory);
         assertThat(read(directory)).containsOnlyKeys("", "old");
     }
 
@@ -122,6 +122,7 @@ class SourcesTest {
         Files.createDirectory(directory.resolve(phase));
         file(phase + "/half", "x");
         file(".gitignore", "x");
+        file(".export-lock", "");
         assertThatThrownBy(() -> read(directory)).hasMessageContaining("incomplete");
 
         export("/new");
@@ -151,6 +152,37 @@ class SourcesTest {
     }
 
     @Test
+    void aFailedFirstExportIsNoEmptySubtreeOfASource() throws IOException {
+        Path app = Files.createDirectory(directory.resolve("app"));
+        assertThat(read(directory)).containsOnlyKeys("", "app");
+
+        failToExport(app);
+
+        assertThatThrownBy(() -> read(directory)).hasMessageContaining("incomplete");
+    }
+
+    @Test
+    void aSubdirectoryIsRejectedIfAnExportReplacesItWhileItIsRead() {
+        export("/old");
+
+        assertThatThrownBy(() -> PartialExports.readNested(directory, () -> {
+                    export("/new");
+                    return SourceNode.parent("here");
+                }))
+                .hasMessageContaining("changed while it was read");
+    }
+
+    @Test
+    void aSecondExportFailsAndLeavesTheRunningOneWhole() throws IOException {
+        TargetDirectory.write(directory, DirectorySource.DIRECTIVES, empty -> {
+            Files.writeString(empty.resolve("first"), "x");
+            assertThatThrownBy(() -> export("/second")).hasMessageContaining("Another export holds");
+        });
+
+        assertThat(directory.toFile().list()).containsExactly("first");
+    }
+
+    @Test
     @Tag("long")
     void theLimitOfYamlValuesGrowsWithTheFile() {
         String values = "a: &a [" + "x,".repeat(1000) + "]\nb: [" + "*a ,".repeat(1000) + "]\n";
@@ -166,8 +198,8 @@ class SourcesTest {
         assertThatThrownBy(() -> read(file)).hasMessageContaining("dump.txt:2: zkui has hidden this value");
     }
 
-    private void failToExport() {
-        assertThatThrownBy(() -> TargetDirectory.write(directory, DirectorySource.DIRECTIVES, empty -> {
+    private void failToExport(Path target) {
+        assertThatThrownBy(() -> TargetDirectory.write(target, DirectorySource.DIRECTIVES, empty -> {
                     Files.writeString(empty.resolve("half"), "x");
                     throw new IOException("disk full");
                 }))
