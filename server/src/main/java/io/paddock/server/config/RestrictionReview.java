@@ -157,7 +157,7 @@ final class RestrictionReview {
         for (Setting unknown : source.unknown()) {
             Optional<String> meant = Spelling.closest(unknown.key(), RESTRICTIONS.keySet())
                     .filter(name -> isMissing(name) && !isOneOf(unknown, "", RESTRICTIONS.get(name)));
-            if (meant.isPresent()) {
+            if (meant.filter(this::wouldProtect).isPresent()) {
                 // Without the value, which may be a secret.
                 throw new ConfigException(unknown.origin() + ": " + unknown.key()
                         + " is not understood, so it would not restrict access; did you mean " + meant.get() + "?");
@@ -174,12 +174,24 @@ final class RestrictionReview {
                             .equalsIgnoreCase(restriction.getValue())) {
                 String problem = "-D" + name
                         + " is not understood, so it would not restrict access; did you mean -Dzookeeper." + name + "?";
-                if (!config.ensemble().isStandalone() || !isOnlyForPeers(name)) {
+                if (wouldProtect(name)) {
                     throw new ConfigException(problem);
                 }
                 source.add(Notice.warning(problem));
             }
         }
+    }
+
+    /** Returns whether this server has the connections that a restriction is for. */
+    private boolean wouldProtect(String name) {
+        if (!config.ensemble().isStandalone()) {
+            return true;
+        }
+        if (name.startsWith("ssl.quorum.")) {
+            return !config.admin().server().tls().isNone()
+                    || !config.admin().metrics().tls().isNone();
+        }
+        return !isOnlyForPeers(name);
     }
 
     /** The settings {@code ssl.quorum.*} also apply to the admin port. */

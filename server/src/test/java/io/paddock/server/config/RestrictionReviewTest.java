@@ -34,8 +34,9 @@ class RestrictionReviewTest {
         "skipACL=yes paddock.operators=sasl:admin,paddock.operators",
         "quorum.auth.serverRequireSasl=true,expected quorum.auth.enableSasl",
         "quorum.auth.learnerRequireSasl=true,expected quorum.auth.enableSasl",
-        "quorum.auth.serverRequiresSasl=true,did you mean quorum.auth.serverRequireSasl?",
-        "ssl.quorum=true,did you mean sslQuorum?",
+        "quorum.auth.serverRequiresSasl=true" + ENSEMBLE + ",did you mean quorum.auth.serverRequireSasl?",
+        "ssl.quorum=true" + ENSEMBLE + ",did you mean sslQuorum?",
+        "ssl.quorum.crls=true admin.enableServer=true admin.forceHttps=true ssl.quorum.keyStore.location=/k.p12,did you mean ssl.quorum.crl?",
         "admin.snapshot.enable=false,did you mean admin.snapshot.enabled?",
         "jmx.authenticate=yes jmx.port=9010,expected true or false",
         "jmx.ssl=1 jmx.port=9010,expected true or false",
@@ -72,6 +73,15 @@ class RestrictionReviewTest {
             })
     void aSettingThatRestrictsNothingOrHoldsAnywayIsAccepted(String lines) {
         assertThatCode(() -> parse(lines)).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"quorum.auth.serverRequiresSasl", "ssl.quorum", "ssl.quorum.crls"})
+    void aMisspeltRestrictionForPeersOnlyWarnsAStandaloneServer(String name) throws ConfigException {
+        assertThat(parse(name + "=true").notices())
+                .singleElement()
+                .asString()
+                .contains(name + " is not understood", "did you mean");
     }
 
     @Test
