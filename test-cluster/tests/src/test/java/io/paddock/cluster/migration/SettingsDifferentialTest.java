@@ -254,6 +254,8 @@ final class SettingsDifferentialTest {
         return switch (probe.name()) {
             case "skipACL" -> String.valueOf(value.equals("yes") || value.equals("true"));
             case "4lw.commands.whitelist" -> String.valueOf(value.equals("ruok") || value.equals("true"));
+            case "authProvider.1" -> String.valueOf(value.equals(probe.sample()) || value.equals("true"));
+            case "ensembleAuthName", "security.auth_to_local" -> value.trim();
             case "minSessionTimeout" -> value.equals("-1") ? "6000" : value;
             case "maxSessionTimeout" -> value.equals("-1") ? "60000" : value;
             case "dataLogDir" -> value.isEmpty() ? "/d" : value;

@@ -13,6 +13,7 @@ import java.lang.reflect.Method;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -33,7 +34,8 @@ import java.util.function.Predicate;
  *   <li>{@code load CLASS}: a new copy of a class that reads its settings when it is initialised;
  *   <li>{@code call CLASS}, {@code new CLASS}: a class or an instance that reads them each time;
  *   <li>{@code tls}: the {@code ZKConfig} of the TLS code; {@code commands}: whether {@code ruok} is allowed;
- *   <li>{@code property CLASS PREFIX}: a system property that the class reads only in a running server. This proves its
+ *   <li>{@code effect}: the behaviour that {@link ZooKeeperEffects} observes;
+ *   <li>{@code property CLASS}: a system property that the class reads only in a running server. This proves its
  *       name and how it gets there, but the conversion and the default are not ZooKeeper's code.
  * </ul>
  */
@@ -56,7 +58,8 @@ final class ZooKeeperClasses {
         System.setProperties(replaced);
         try {
             Object value = evaluate(name, row, List.of(probe.split(" ")), parse(file));
-            return Optional.of(value instanceof List<?> ? value.toString().replaceAll("^.|.$", "") : value.toString());
+            return Optional.of(
+                    value instanceof Collection<?> ? value.toString().replaceAll("^.|.$", "") : value.toString());
         } catch (InvocationTargetException | ExceptionInInitializerError refused) {
             return Optional.empty();
         } finally {
@@ -75,7 +78,7 @@ final class ZooKeeperClasses {
     }
 
     private Object evaluate(String name, SettingDefinition row, List<String> words, Object config)
-            throws ReflectiveOperationException {
+            throws IOException, ReflectiveOperationException {
         List<String> steps = words.stream().skip(2).toList();
         return switch (words.get(0)) {
             case "config" -> follow(config, words.subList(1, words.size()));
@@ -83,8 +86,9 @@ final class ZooKeeperClasses {
             case "call" -> follow(type(words.get(1)), steps);
             case "new" -> follow(create(words.get(1)), steps);
             case "commands" -> invoke(copy("server.command.FourLetterCommands"), "isEnabled", "ruok");
+            case "effect" -> new ZooKeeperEffects(this).of(name);
             case "tls" -> tls("zookeeper." + name, row);
-            case "property" -> property(words.get(1), String.join("", steps) + name, row);
+            case "property" -> property(words.get(1), name, row);
             case "forwarded" -> System.getProperty("zookeeper." + name) != null;
             default -> throw new IllegalArgumentException("expected a probe but found " + words);
         };
@@ -101,8 +105,7 @@ final class ZooKeeperClasses {
     }
 
     private Object property(String reader, String property, SettingDefinition row) {
-        if (!new String(classFile(PACKAGE + reader), StandardCharsets.ISO_8859_1)
-                .contains(property.replace(".1", ""))) {
+        if (!new String(classFile(PACKAGE + reader), StandardCharsets.ISO_8859_1).contains(property)) {
             throw new AssertionError(reader + " does not read " + property);
         }
         return switch (row.type().kind()) {
@@ -113,7 +116,7 @@ final class ZooKeeperClasses {
         };
     }
 
-    private Class<?> type(String name) throws ClassNotFoundException {
+    Class<?> type(String name) throws ClassNotFoundException {
         return shared.loadClass(PACKAGE + name);
     }
 
@@ -123,14 +126,15 @@ final class ZooKeeperClasses {
                 full, true, new Copying(shared, other -> other.equals(full) || other.startsWith(full + "$")));
     }
 
-    private Object create(String name) throws ReflectiveOperationException {
-        Constructor<?> shortest = Arrays.stream(type(name).getConstructors())
+    Object create(String name) throws ReflectiveOperationException {
+        Constructor<?> shortest = Arrays.stream(type(name).getDeclaredConstructors())
                 .reduce((one, other) -> one.getParameterCount() <= other.getParameterCount() ? one : other)
                 .orElseThrow();
+        shortest.setAccessible(true);
         return shortest.newInstance(new Object[shortest.getParameterCount()]);
     }
 
-    private static Object follow(Object start, List<String> steps) throws ReflectiveOperationException {
+    static Object follow(Object start, List<String> steps) throws ReflectiveOperationException {
         Object value = start;
         for (String step : steps) {
             String[] parts = step.split("[()]", -1);
@@ -145,7 +149,7 @@ final class ZooKeeperClasses {
         return value;
     }
 
-    private static Object field(Object target, String name) throws ReflectiveOperationException {
+    static Object field(Object target, String name) throws ReflectiveOperationException {
         for (Class<?> type = classOf(target); type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (field.getName().equals(name)) {
@@ -158,7 +162,7 @@ final class ZooKeeperClasses {
     }
 
     /** Returns the target if the method has no result. */
-    private static Object invoke(Object target, String name, Object... arguments) throws ReflectiveOperationException {
+    static Object invoke(Object target, String name, Object... arguments) throws ReflectiveOperationException {
         for (Class<?> type = classOf(target); type != null; type = type.getSuperclass()) {
             for (Method method : type.getDeclaredMethods()) {
                 if (method.getName().equals(name)
