@@ -232,8 +232,22 @@ record ProcessReader(long pid) {
                         .filter(jar -> String.valueOf(jar.getFileName()).contains("zookeeper"))
                         .flatMap(jar -> visible(() -> version(jar)).stream().flatMap(Optional::stream))
                         .findFirst()
-                        .orElse(""));
+                        .orElse(""),
+                program(classPath));
         return new ZooKeeperProcess(pid, user(), command, installation, openFilesMax());
+    }
+
+    private ZooKeeperProgram program(List<Path> classPath) {
+        List<Path> jars = classPath.stream()
+                .filter(path -> Files.isRegularFile(reachable(path)))
+                .toList();
+        // After an update of Java, the next start uses the new file with the same name.
+        return link("exe")
+                .map(java -> Path.of(java.toString().replace(" (deleted)", "")))
+                .filter(java -> Stream.concat(Stream.of(java), jars.stream())
+                        .allMatch(path -> reachable(path).equals(path)))
+                .map(java -> new ZooKeeperProgram(java.toString(), jars))
+                .orElse(ZooKeeperProgram.UNKNOWN);
     }
 
     private List<Path> classPath(JavaCommand command) {

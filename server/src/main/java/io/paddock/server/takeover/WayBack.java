@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 /**
  * Gives the data of a stopped server to ZooKeeper, without asking any other server. It writes the state at the end of its
  * log, and turns Raft's terms into epochs. So ZooKeeper's election prefers the same server as Raft's would, and any majority
- * has every acknowledged write. Every step can be repeated.
+ * has every acknowledged write. Every step can be repeated. Owned by one thread.
  */
 final class WayBack {
 
@@ -70,6 +70,8 @@ final class WayBack {
     private final Fence fence;
     private final TakeoverFiles takeover;
     private final ZooKeeperExport export;
+    /** Empty until ZooKeeper has been asked. Asking again after the dry run would lengthen the pause. */
+    private String loadProof = "";
 
     WayBack(ServerConfig config, ZooKeeperProfile zooKeeper, FatalHandler fatal) {
         this.zooKeeper = zooKeeper;
@@ -233,7 +235,7 @@ final class WayBack {
                 LogEnd end = RaftNode.applyWholeLog(raft(copy), replica, SnapshotFiles.open(copy.checkpoints()));
                 requireSameVoters(end, raft);
                 zooKeeper.requireSameLayout(config);
-                requireRoom(replica);
+                requireLoadable(replica, copy.root().resolve("snapshot"));
                 return use.apply(replica, end);
             }
         } catch (DamagedLogException | StoreException damaged) {
@@ -241,13 +243,13 @@ final class WayBack {
         }
     }
 
-    private void requireRoom(OfflineReplica replica) throws IOException {
+    private void requireLoadable(OfflineReplica replica, Path scratch) throws IOException {
         if (replica.machine().position().index() < 0) {
             throw new UnusableData("it has not received any yet");
         }
         try (FrozenTree tree = replica.store().freeze()) {
             ZooKeeperExport.Size size = ZooKeeperExport.Size.of(tree);
-            zooKeeper.requireRoomFor(size);
+            zooKeeper.requireBufferFor(size);
             if (!size.ttlPath().isEmpty()) {
                 zooKeeper.requireTtl(size.ttlPath(), config);
             }
@@ -256,6 +258,13 @@ final class WayBack {
             Path disk = DurableFiles.exists(folders.snapshots()) ? folders.snapshots() : data.root();
             if (Files.getFileStore(disk).getUsableSpace() < needed) {
                 throw new IOException("ZooKeeper's snapshots need " + needed + " free bytes in " + disk);
+            }
+            if (loadProof.isEmpty()) {
+                loadProof = new LoadProof(zooKeeper, takeover.profile(), size).run(() -> {
+                    ZooKeeperExport.writeSnapshot(
+                            scratch, tree, replica.machine().sessions(), zooKeeper.unknownKinds());
+                    return scratch;
+                });
             }
         }
     }
@@ -296,9 +305,9 @@ final class WayBack {
                     acceptedEpochFor(position.zxid(), end.currentTerm()),
                     zooKeeper.unknownKinds());
         }
-        return "Wrote " + position.znodes() + " znodes and "
+        return loadProof + "\nWrote " + position.znodes() + " znodes and "
                 + replica.machine().sessions().size() + " sessions for ZooKeeper, at transaction "
-                + ZooKeeperFolders.text(zxid) + ". The snapshot is within its limits, and readable for user "
+                + ZooKeeperFolders.text(zxid) + ". The snapshot is readable for user "
                 + zooKeeper.user().id() + "."
                 + (zooKeeper.unknownKinds().isEmpty() ? "" : " Containers and TTL znodes are persistent now.");
     }

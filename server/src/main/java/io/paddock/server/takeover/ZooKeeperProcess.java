@@ -33,7 +33,7 @@ public final class ZooKeeperProcess {
      *
      * @param configFile a path under which this process can read it
      */
-    record Installation(String workingDirectory, String configFile, String version) {}
+    record Installation(String workingDirectory, String configFile, String version, ZooKeeperProgram program) {}
 
     private final long pid;
     private final User user;
@@ -100,6 +100,14 @@ public final class ZooKeeperProcess {
     /** Returns the version of ZooKeeper's jar on its class path, such as {@code 3.9.5}. */
     public Optional<String> version() {
         return known(installation.version());
+    }
+
+    ZooKeeperProgram program() {
+        return installation.program();
+    }
+
+    List<String> javaOptions() {
+        return command.options();
     }
 
     private static Optional<String> known(String text) {

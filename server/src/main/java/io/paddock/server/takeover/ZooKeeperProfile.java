@@ -21,8 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -35,14 +37,25 @@ import org.slf4j.LoggerFactory;
  * @param configFile empty if it is unknown
  */
 record ZooKeeperProfile(
-        ZooKeeperUser user, String version, List<String> flags, String configFile, RecordedOptions options) {
+        ZooKeeperUser user,
+        String version,
+        List<String> flags,
+        String configFile,
+        RecordedOptions options,
+        ZooKeeperProgram program) {
     private static final String BUFFER = "jute.maxbuffer";
     private static final String EXTRA = "zookeeper.jute.maxbuffer.extrasize";
     private static final String TTL = "extendedTypesEnabled";
     private static final String TTL_FLAG = "zookeeper." + TTL;
     private static final int EXTRA_BYTES_MIN = 1024;
-    /** Less than any version needs for a znode, apart from its path and data. */
-    private static final int ZNODE_HEAP_BYTES = 200;
+    /** About what ZooKeeper needs for a znode, apart from its path and data. */
+    private static final int ZNODE_HEAP_BYTES = 400;
+    /** About what a server needs in addition to its tree. */
+    private static final long SERVER_HEAP_BYTES = 16L << 20;
+    /** The options other than {@code -Xmx} that decide how much fits into the heap. None runs code or names a file. */
+    private static final Pattern HEAP_LAYOUT =
+            Pattern.compile("-XX:[+-](Use\\w+GC|UseCompressedOops|CompactStrings|UnlockExperimentalVMOptions)"
+                    + "|(-Xmn|-XX:(MaxRAM\\w*|MaxNewSize|NewRatio|SurvivorRatio|G1HeapRegionSize)=)[\\w.]+");
 
     /** Stores the facts of the running process, if it is visible. */
     static void recordProcess(TakeoverFiles files, ServerConfig config) throws IOException {
@@ -66,6 +79,7 @@ record ZooKeeperProfile(
         lines.setProperty("flags", String.join(" ", flags));
         lines.setProperty("config", configFile);
         options.writeTo(lines);
+        program.writeTo(lines);
         StringWriter text = new StringWriter();
         lines.store(text, null);
         DurableFiles.replace(files.profile(), text.toString().getBytes(StandardCharsets.UTF_8));
@@ -74,6 +88,7 @@ record ZooKeeperProfile(
     private static ZooKeeperProfile of(ZooKeeperProcess process) {
         List<String> flags = limitsIn(process.systemProperties());
         process.heapBytesMax().ifPresent(bytes -> flags.add("-Xmx" + bytes));
+        process.javaOptions().stream().filter(HEAP_LAYOUT.asMatchPredicate()).forEach(flags::add);
         ZooKeeperProcess.User user = process.user();
         return new ZooKeeperProfile(
                 new ZooKeeperUser(
@@ -86,13 +101,19 @@ record ZooKeeperProfile(
                         .filter(file -> file.isAbsolute() && !file.startsWith("/proc"))
                         .map(Path::toString)
                         .orElse(""),
-                RecordedOptions.of(process.systemProperties()));
+                RecordedOptions.of(process.systemProperties()),
+                process.program());
     }
 
     /** This process has the options from ZooKeeper's environment files. */
     private static ZooKeeperProfile assumed(TakeoverFiles files) throws IOException {
         return new ZooKeeperProfile(
-                ZooKeeperUser.assumed(files.data()), "", limitsIn(System.getProperties()), "", RecordedOptions.NONE);
+                ZooKeeperUser.assumed(files.data()),
+                "",
+                limitsIn(System.getProperties()),
+                "",
+                RecordedOptions.NONE,
+                ZooKeeperProgram.UNKNOWN);
     }
 
     private static List<String> limitsIn(Map<? super String, ?> properties) {
@@ -112,7 +133,7 @@ record ZooKeeperProfile(
                         .orElseThrow(() -> new IOException("this machine has no user " + name.get()));
         List<String> flags = new ArrayList<>(known.flags);
         arguments.value(MigrateArguments.FLAGS).ifPresent(more -> flags.addAll(List.of(more.split("\\s+"))));
-        return new ZooKeeperProfile(user, known.version, flags, known.configFile, known.options);
+        return new ZooKeeperProfile(user, known.version, flags, known.configFile, known.options, known.program);
     }
 
     /** Returns the record, if an earlier step has seen the process. */
@@ -132,7 +153,8 @@ record ZooKeeperProfile(
                     lines.getProperty("version", ""),
                     List.of(lines.getProperty("flags", "").split(" ")),
                     lines.getProperty("config", ""),
-                    RecordedOptions.readFrom(lines));
+                    RecordedOptions.readFrom(lines),
+                    ZooKeeperProgram.readFrom(lines));
         } catch (IllegalArgumentException corrupt) {
             throw new IOException(
                     file + " is corrupt: delete it, and use " + MigrateArguments.USER + " and "
@@ -168,8 +190,8 @@ record ZooKeeperProfile(
         }
     }
 
-    /** Fails with the flag that ZooKeeper needs, unless it can load such a tree. */
-    void requireRoomFor(ZooKeeperExport.Size size) throws IOException {
+    /** Fails with the flag that ZooKeeper needs, unless it can read the largest znode. */
+    void requireBufferFor(ZooKeeperExport.Size size) throws IOException {
         JavaCommand java = new JavaCommand(flags, "", List.of());
         long buffer = number(java, BUFFER, LimitSettings.FRAME_BYTES_MAX);
         // From 3.6 on, ZooKeeper reads records of twice its limit on requests.
@@ -179,12 +201,37 @@ record ZooKeeperProfile(
                     "the " + size.longestBytes() + " bytes of " + size.longestPath(),
                     "-D" + BUFFER + "=" + (size.longestBytes() + EXTRA_BYTES_MIN));
         }
-        long heapBytes = size.bytes() + ZNODE_HEAP_BYTES * size.znodes();
-        if (heapBytes > java.heapBytesMax().orElse(Long.MAX_VALUE)) {
-            throw needs(
-                    size.znodes() + " znodes with " + size.bytes() + " bytes into its heap",
-                    "-Xmx" + (2 * (heapBytes >> 20) + 1) + "m");
+    }
+
+    OptionalLong heapBytesMax() {
+        return new JavaCommand(flags, "", List.of()).heapBytesMax();
+    }
+
+    /** Returns the limits for a JVM that holds only the tree. Drops every other option, whoever has recorded it. */
+    List<String> optionsForLoading() {
+        List<String> limits = limitsIn(new JavaCommand(flags, "", List.of()).properties());
+        flags.stream().filter(HEAP_LAYOUT.asMatchPredicate()).forEach(limits::add);
+        heapBytesMax()
+                .ifPresent(bytes -> limits.add("-Xmx" + (Math.max(bytes / 2, bytes - SERVER_HEAP_BYTES) >> 10) + "k"));
+        return limits;
+    }
+
+    /** A collector cannot fill its regions completely, and names are stored twice. */
+    static long estimatedHeapBytes(ZooKeeperExport.Size size) {
+        return SERVER_HEAP_BYTES + size.bytes() + size.bytes() / 4 + ZNODE_HEAP_BYTES * size.znodes();
+    }
+
+    void requireEstimatedHeap(ZooKeeperExport.Size size) throws IOException {
+        if (estimatedHeapBytes(size) > heapBytesMax().orElse(Long.MAX_VALUE)) {
+            throw needsHeapFor(size);
         }
+    }
+
+    IOException needsHeapFor(ZooKeeperExport.Size size) {
+        long heapBytes = Math.max(estimatedHeapBytes(size), heapBytesMax().orElse(0));
+        return needs(
+                size.znodes() + " znodes with " + size.bytes() + " bytes into its heap",
+                "-Xmx" + 2 * (heapBytes >> 20) + "m");
     }
 
     private static long number(JavaCommand java, String property, long otherwise) {

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * @param groupIds the primary group first
  */
 record ZooKeeperUser(int id, List<Integer> groupIds) {
-    private static final int ROOT = 0;
+    static final int ROOT = 0;
+
     private static final int SEARCH = 1;
     private static final int READ = 4;
     private static final int ALL = 7;
@@ -81,7 +82,14 @@ record ZooKeeperUser(int id, List<Integer> groupIds) {
         return (Integer) Files.getAttribute(path, attribute);
     }
 
-    private static int current() throws IOException {
+    /** Returns empty if this machine has no account with that id. */
+    static Optional<Integer> primaryGroupOf(int userId) throws IOException {
+        return Optional.of(lookUp("-g", "--", Integer.toString(userId)))
+                .filter(id -> id.matches("\\d{1,9}"))
+                .map(Integer::valueOf);
+    }
+
+    static int current() throws IOException {
         return Integer.parseInt(lookUp("-u"));
     }
 

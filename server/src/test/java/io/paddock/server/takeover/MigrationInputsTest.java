@@ -45,23 +45,33 @@ class MigrationInputsTest {
         "3.4.14, '', 1049599, -Djute.maxbuffer=",
         "3.9.5, -Dzookeeper.jute.maxbuffer.extrasize=1, 1049599, -Djute.maxbuffer=",
         "'', -Djute.maxbuffer=0x400000, 4195328, -Djute.maxbuffer=",
-        "3.9.5, -Xmx1m, 1048376, -Xmx"
+        "3.9.5, -Xmx17m, 838541, -Xmx"
     })
     void goingBackNamesTheFlagThatOneMoreByteNeeds(String version, String flag, int bytes, String needed)
             throws IOException {
         ZooKeeperProfile profile = profile(version, flag);
 
-        profile.requireRoomFor(new ZooKeeperExport.Size(1, bytes, "/a", bytes, ""));
+        requireRoom(profile, new ZooKeeperExport.Size(1, bytes, "/a", bytes, ""));
 
-        assertThatThrownBy(() -> profile.requireRoomFor(new ZooKeeperExport.Size(1, bytes + 1L, "/a", bytes + 1, "")))
+        assertThatThrownBy(() -> requireRoom(profile, new ZooKeeperExport.Size(1, bytes + 1L, "/a", bytes + 1, "")))
                 .hasMessageContaining("Add " + needed);
+    }
+
+    private static void requireRoom(ZooKeeperProfile profile, ZooKeeperExport.Size size) throws IOException {
+        profile.requireBufferFor(size);
+        profile.requireEstimatedHeap(size);
     }
 
     @Test
     void goingBackNeedsTheSameDirectoriesInZooKeepersOwnFile() throws Exception {
         Path file = Files.writeString(folder.resolve("zoo.cfg"), "clientPort=2181\ndataDir=" + folder.resolve("old"));
-        ZooKeeperProfile profile =
-                new ZooKeeperProfile(ZooKeeperUser.parse("0"), "", List.of(), file.toString(), RecordedOptions.NONE);
+        ZooKeeperProfile profile = new ZooKeeperProfile(
+                ZooKeeperUser.parse("0"),
+                "",
+                List.of(),
+                file.toString(),
+                RecordedOptions.NONE,
+                ZooKeeperProgram.UNKNOWN);
 
         profile.requireSameLayout(config("old", 2181));
 
@@ -140,7 +150,8 @@ class MigrationInputsTest {
                 "zookeeper.SASLAuthenticationProvider.superPassword", "sesame",
                 "agent.token", "sesame"));
 
-        new ZooKeeperProfile(ZooKeeperUser.parse("0"), "3.9.5", List.of(), "", options).store(files);
+        new ZooKeeperProfile(ZooKeeperUser.parse("0"), "3.9.5", List.of(), "", options, ZooKeeperProgram.UNKNOWN)
+                .store(files);
 
         assertThat(files.profile()).content().doesNotContain("sesame");
         assertThat(obstacles(open))
@@ -176,7 +187,8 @@ class MigrationInputsTest {
     }
 
     private static ZooKeeperProfile profile(String version, String flag) {
-        return new ZooKeeperProfile(ZooKeeperUser.parse("0"), version, List.of(flag), "", RecordedOptions.NONE);
+        return new ZooKeeperProfile(
+                ZooKeeperUser.parse("0"), version, List.of(flag), "", RecordedOptions.NONE, ZooKeeperProgram.UNKNOWN);
     }
 
     private ServerConfig config(String dataDir, int port) throws Exception {

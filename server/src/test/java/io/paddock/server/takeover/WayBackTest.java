@@ -59,7 +59,8 @@ class WayBackTest {
                                 "",
                                 List.of(),
                                 "",
-                                RecordedOptions.NONE),
+                                RecordedOptions.NONE,
+                                ZooKeeperProgram.UNKNOWN),
                         fatal)
                 .run(mayLeaveEmpty);
     }

@@ -62,6 +62,17 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
     public void write(
             FrozenTree tree, SessionTable sessions, long zxid, long acceptedEpoch, Set<ZnodeOwner.Kind> unknown)
             throws IOException {
+        Path file = folders.snapshots().resolve("snapshot." + Long.toHexString(zxid));
+        writeSnapshot(file, tree, sessions, unknown);
+        DurableFiles.force(file);
+        SnapshotReader.read(file, new Inventory());
+        writeNumber(ZooKeeperFolders.CURRENT_EPOCH, zxid >>> Integer.SIZE);
+        writeNumber(ZooKeeperFolders.ACCEPTED_EPOCH, acceptedEpoch);
+    }
+
+    /** Writes only the snapshot, to any file and without an fsync. */
+    public static void writeSnapshot(Path file, FrozenTree tree, SessionTable sessions, Set<ZnodeOwner.Kind> unknown)
+            throws IOException {
         ZooKeeperSnapshot snapshot = new ZooKeeperSnapshot();
         tree.readAcls("", (path, acl) -> {
             snapshot.addAcl(TreeRecords.saved(acl));
@@ -69,7 +80,6 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
         });
         Map<Long, Integer> timeoutsMs = new TreeMap<>();
         sessions.forEach(session -> timeoutsMs.put(session.id(), session.isEnding() ? 1 : session.timeoutMs()));
-        Path file = folders.snapshots().resolve("snapshot." + Long.toHexString(zxid));
         Files.deleteIfExists(file);
         snapshot.write(
                 Channels.newOutputStream(PrivateFiles.create(file)),
@@ -80,10 +90,6 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
                                 unknown.contains(ZnodeOwner.kindOf(znode.stat().owner()))
                                         ? persistent(znode)
                                         : znode)));
-        DurableFiles.force(file);
-        SnapshotReader.read(file, new Inventory());
-        writeNumber(ZooKeeperFolders.CURRENT_EPOCH, zxid >>> Integer.SIZE);
-        writeNumber(ZooKeeperFolders.ACCEPTED_EPOCH, acceptedEpoch);
     }
 
     /** Makes every later leader that this server helps to elect begin a higher epoch. */

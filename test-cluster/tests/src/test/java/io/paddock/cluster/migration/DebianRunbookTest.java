@@ -110,7 +110,7 @@ final class DebianRunbookTest {
         assertThat(run(AS_PADDOCK + "paddock migrate back" + CONFIG).output()).contains("as root", "keeps running");
         assertThat(createAndList("/between")).contains("before");
 
-        succeed("paddock migrate back" + CONFIG);
+        assertThat(succeed("paddock migrate back" + CONFIG)).containsPattern(Site.LOAD_PROOF);
         startZooKeeper();
         assertThat(createAndList("/after")).contains("before", "between");
         succeed("test -z \"$(find /var/lib/zookeeper ! -user daemon | tee -a /dev/stderr)\"");

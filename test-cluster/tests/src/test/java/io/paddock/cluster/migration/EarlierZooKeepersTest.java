@@ -93,6 +93,9 @@ final class EarlierZooKeepersTest {
         for (Machine machine : site.machines()) {
             machine.goBack();
         }
+        assertThat(site.machines().get(0).paddock().config().resolveSibling("back.log"))
+                .content()
+                .containsPattern(Site.LOAD_PROOF);
         site.resumeZooKeepers();
         applications.check("back");
         if (hasContainer) {

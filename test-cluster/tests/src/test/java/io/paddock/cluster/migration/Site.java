@@ -25,6 +25,9 @@ final class Site {
     /** Makes the JVMs that the scripts start cheap. */
     static final String SCRIPT_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5";
 
+    /** The verdict of {@code back}. It runs neither a Java nor a jar that the build machine shares between users. */
+    static final String LOAD_PROOF = "Proved: ZooKeeper's Java and jars load|Not proved: .* another user can change";
+
     private final LocalEnsemble ensemble;
     private final int majority;
     private final List<Machine> machines = new ArrayList<>();

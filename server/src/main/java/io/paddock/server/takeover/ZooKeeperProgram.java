@@ -1,0 +1,34 @@
+package io.paddock.server.takeover;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The files that ZooKeeper runs from.
+ *
+ * @param java the executable; empty if it is unknown, or in another container
+ * @param jars the class path without its directories, whose logging configuration names ZooKeeper's log files
+ */
+record ZooKeeperProgram(String java, List<Path> jars) {
+    static final ZooKeeperProgram UNKNOWN = new ZooKeeperProgram("", List.of());
+
+    static ZooKeeperProgram readFrom(Properties lines) {
+        return new ZooKeeperProgram(
+                lines.getProperty("java", ""),
+                Stream.of(lines.getProperty("jars", "").split(":"))
+                        .map(Path::of)
+                        .toList());
+    }
+
+    void writeTo(Properties lines) {
+        lines.setProperty("java", java);
+        lines.setProperty("jars", classPath());
+    }
+
+    String classPath() {
+        return jars.stream().map(Path::toString).collect(Collectors.joining(":"));
+    }
+}
