@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);
-    private static final long PERIOD_MS = 100;
+
     private static final long RETRY_MS = 1_000;
     private static final long STOP_SECONDS = 10;
 
@@ -105,7 +105,9 @@ public final class DiskGuard implements AutoCloseable {
     public void start() {
         threads.execute(() -> repeat("measure", this::decide));
         threads.execute(() -> repeat(
-                "free", space -> Math.max(PERIOD_MS, isStoreCorrupt.getAsBoolean() ? 0 : reclaimer.step(space))));
+                "free",
+                space -> Math.max(
+                        space.pauseMs(Long.MAX_VALUE), isStoreCorrupt.getAsBoolean() ? 0 : reclaimer.step(space))));
     }
 
     private void repeat(String verb, Round round) {
@@ -162,7 +164,7 @@ public final class DiskGuard implements AutoCloseable {
                     () -> LOG.info("accepting all writes again, because a quorum has disk space"));
         }
         limit.update(reason, spare);
-        return PERIOD_MS;
+        return space.pauseMs(voters.leastSpareBytes());
     }
 
     private static Optional<String> reason(List<Integer> full) {

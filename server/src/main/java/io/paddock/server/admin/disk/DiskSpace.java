@@ -17,6 +17,11 @@ record DiskSpace(Volume data, Volume log, Footprint store) {
     /** A checkpoint copies RocksDB's manifest, and the log allocates space ahead. */
     private static final long SNAPSHOT_BYTES = 6L << 20;
 
+    private static final long PAUSE_MS_MIN = 100;
+    private static final long PAUSE_MS_MAX = 2_000;
+    /** Far more than clients can make a server write. */
+    private static final long BYTES_PER_MS_MAX = 4L << 20;
+
     /** @param reserveBytes is kept for the log entries of sessions and deletions, and for writes on their way; 0 for no limit */
     record Volume(long freeBytes, long reserveBytes) {
         /** @param setting see {@link StorageSettings#diskReserveBytes} */
@@ -49,6 +54,12 @@ record DiskSpace(Volume data, Volume log, Footprint store) {
     boolean isTight() {
         return data.spareBytes(store.workingBytes()) < 3 * Math.min(RESERVE_BYTES_MAX, data.reserveBytes())
                 || log.spareBytes(0) < 3 * Math.min(RESERVE_BYTES_MAX, log.reserveBytes());
+    }
+
+    /** Returns the time until the next measurement, in which clients can fill neither these disks nor the fullest other one. */
+    long pauseMs(long otherSpareBytes) {
+        long fillMs = isTight() ? 0 : Math.min(spareBytes(0), otherSpareBytes) / BYTES_PER_MS_MAX;
+        return Math.max(PAUSE_MS_MIN, Math.min(PAUSE_MS_MAX, fillMs));
     }
 
     boolean hasRoomForSnapshot() {

@@ -59,6 +59,14 @@ final class VoterDisks {
         return quorum.isMetBy(withRoom) ? List.of() : full;
     }
 
+    /** Returns the last report of the fullest other voter, or 0 if one has never answered. */
+    long leastSpareBytes() {
+        return voters.values().stream()
+                .mapToLong(voter -> voter.spareBytes)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /** The thread that completes a request writes the volatile fields. */
     private static final class Voter {
         private volatile long spareBytes;

@@ -55,4 +55,16 @@ class DiskSpaceTest {
         assertThat(observer.blocking(quorum, -1, 500, 0)).isEmpty();
         assertThat(observer.blocking(quorum, -1, 2000, 0)).containsExactly(2, 3);
     }
+
+    @ParameterizedTest
+    @CsvSource({"50000,50000,2000", "4512,50000,1000", "1800,50000,100", "50000,2000,500", "50000,0,100", "50000,-1,100"
+    })
+    void theFullestDiskOfAnyVoterSetsThePaceOfMeasurements(long freeMib, long otherSpareMib, long pauseMs) {
+        VoterDisks voters = new VoterDisks(
+                1, id -> CompletableFuture.completedFuture(id == 2 ? otherSpareMib << 20 : Long.MAX_VALUE));
+        assertThat(voters.blocking(Quorum.of(Set.of(1, 2, 3)), 1, 0, 0)).isEmpty();
+
+        assertThat(space(100_000, freeMib, 0, -1).pauseMs(voters.leastSpareBytes()))
+                .isEqualTo(pauseMs);
+    }
 }
