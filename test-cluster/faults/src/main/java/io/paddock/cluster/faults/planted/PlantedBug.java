@@ -187,8 +187,8 @@ public enum PlantedBug {
             "foreign-data",
             new Edit(
                     Paths.SERVER + "ensemble/admission/ClusterId.java",
-                    "public static long after(long id, long random) {",
-                    "public static long after(long id, long ignored) { long random = 0;")),
+                    "long lower = Math.min(one, other);",
+                    "long lower = NONE;")),
     HIDDEN_DAMAGE(
             "a server does not check its store",
             "unread-damage",
