@@ -100,6 +100,11 @@ public final class Quorum {
         return !isMetWhere(voter -> !servers.contains(voter));
     }
 
+    /** Does the same for the voters before a membership change and for those after it. A leader may use either, or both. */
+    public boolean meetsEveryOldAndNewQuorum(Collection<Integer> servers) {
+        return of(current).meetsEveryQuorum(servers) && of(previous).meetsEveryQuorum(servers);
+    }
+
     /** Returns the highest value that a quorum has reached, such as a log index, or {@link Long#MIN_VALUE} without voters. */
     public long highestReached(IntToLongFunction valueOfVoter) {
         long highest = Long.MIN_VALUE;

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /** Checks that an ensemble serves again after its faults have ended. It acts as the operator where one is needed. */
@@ -176,7 +177,20 @@ final class Liveness {
         return !ledger.isBeyondLimits()
                 && (servers.stream().allMatch(server -> server.data().isIntact())
                         || ledger.electorates().isCertainMajority(intactServers())
-                        || allVotersHaveLogs(reports));
+                        || allVotersHaveLogs(reports))
+                && !needsFencedVoter(reports);
+    }
+
+    /** A rollback to the time before a removal fences the removed server, and may need its vote. */
+    private static boolean needsFencedVoter(Map<Integer, ServerReport> reports) {
+        IntPredicate isUnfenced =
+                id -> !reports.containsKey(id) || reports.get(id).phase() != Phase.FENCED;
+        return reports.values().stream()
+                .filter(report -> report.phase() != Phase.FENCED && report.hasLog())
+                .max(ServerReport.BY_COPY)
+                .filter(best -> best.rollback().isPresent()
+                        && !best.membership().quorum().isMetWhere(isUnfenced))
+                .isPresent();
     }
 
     /** Recognises the limit that only a removed voter has the end of the change, and the old quorum needs its vote. */

@@ -3,7 +3,6 @@ package io.paddock.server.ensemble.admission;
 import io.paddock.raft.LogContent;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
-import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
 import io.paddock.server.ensemble.admission.ServerRecord.Condition;
@@ -64,13 +63,9 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         return Optional.empty();
     }
 
-    /** During a membership change, a leader may use the voters before it, those after it, or both. */
     private boolean hasWitnesses() {
-        Quorum quorum = survey.membership().quorum();
         Set<Integer> witnesses = survey.witnesses();
-        return !witnesses.isEmpty()
-                && Quorum.of(quorum.current()).meetsEveryQuorum(witnesses)
-                && Quorum.of(quorum.previous()).meetsEveryQuorum(witnesses);
+        return !witnesses.isEmpty() && survey.membership().quorum().meetsEveryOldAndNewQuorum(witnesses);
     }
 
     /** May lose writes. No better copy can appear if all voters have logs; an empty disk may only be unmounted. */

@@ -59,6 +59,22 @@ record Cluster(Inventory inventory, ServerCopy source) {
 
     /** Returns whether admission and an election are enough, once the local server runs. See docs/admission.md. */
     boolean recoversByItself() {
+        return isAdmittedByItself() && copies().anyMatch(this::canBeElected);
+    }
+
+    /** A candidate counts by the membership in its own log, and gets no vote from a newer log. */
+    private boolean canBeElected(ServerCopy candidate) {
+        ServerReport report = candidate.report();
+        LogMembership used = report.membership().isEmpty() ? membership() : report.membership();
+        List<Integer> votes = ids(copy -> !copy.isFenced()
+                && !(copy.report().hasLog()
+                        && report.last().isBefore(copy.report().last())));
+        return !candidate.isFenced()
+                && used.hasVoter(candidate.id())
+                && used.quorum().isMetBy(votes);
+    }
+
+    private boolean isAdmittedByItself() {
         Quorum quorum = membership().quorum();
         List<Integer> intact = ids(ServerCopy::isIntact);
         if (quorum.isMetBy(intact)) {
@@ -67,7 +83,9 @@ record Cluster(Inventory inventory, ServerCopy source) {
         boolean allAnswer =
                 ids(copy -> !copy.isFenced() && !copy.isStandalone()).containsAll(quorum.voters());
         boolean allHaveLogs = ids(copy -> copy.report().hasLog()).containsAll(quorum.voters());
-        return allAnswer && (allHaveLogs || quorum.meetsEveryQuorum(intact));
+        // A single voter needs no peer for a rollback. If it runs and still waits, it has lost its record.
+        boolean waitsAlone = quorum.voters().size() == 1 && quorum.isMetBy(ids(ServerCopy::isRunning));
+        return allAnswer && ((allHaveLogs && !waitsAlone) || quorum.meetsEveryOldAndNewQuorum(intact));
     }
 
     /** Returns whether the votes of learners could elect a leader. That depends on their floors, which only they know. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.admission.Branch;
 import io.paddock.server.ensemble.admission.ClusterId;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +61,12 @@ final class ProposalTest {
             9, 3 B serving, 3 B serving            | 1 on 1  | cannot be merged
             9 serving, 9 serving, 50 B unrelated   | ''      | Correct the server.N lines
             9, old, down                           | ''      | Upgrade or stop server 2
+            9 voters=2 before=12, empty            | 1 on 1  | with servers 1, 2
+            9 voters=2, 8 voters=2 before=12       | 1 on 1  | with servers 1, 2
+            9 fenced voters=2, 7                   | 1 on 1  | with servers 1, 2
+            8 voters=2 before=12, 9 voters=2       | ''      | Nothing needs your decision
+            7, 7, 9 observer                       | ''      | Nothing needs your decision
+            9 waiting                              | 1 on 1  | with server 1 and
             """)
     void theProposalNamesTheBestCopyAndTheMachine(String servers, String steps, String text) {
         Proposal proposal = Proposal.of(inventory(servers));
@@ -165,7 +173,7 @@ final class ProposalTest {
                 last,
                 1,
                 false,
-                LogMembership.of(lines, last),
+                membership(server, lines, last),
                 Optional.empty(),
                 server.contains("branch") ? Optional.of(new Branch(A, last, 1)) : Optional.empty(),
                 false);
@@ -174,5 +182,25 @@ final class ProposalTest {
     private static long clusterId(String server) {
         long named = server.contains("B") ? B : A;
         return server.contains("nameless") ? ClusterId.NONE : named;
+    }
+
+    /** {@code voters=12 before=123} is a log that ends during the removal of server 3. */
+    private static LogMembership membership(String server, List<RaftMember> lines, LogPosition last) {
+        Quorum quorum = new Quorum(ids(server, "voters="), ids(server, "before="));
+        return quorum.voters().isEmpty()
+                ? LogMembership.of(lines, last)
+                : new LogMembership(
+                        lines.stream()
+                                .filter(line -> quorum.voters().contains(line.id()))
+                                .toList(),
+                        quorum,
+                        last);
+    }
+
+    private static Set<Integer> ids(String server, String prefix) {
+        return Stream.of(server.split(" ", -1))
+                .filter(word -> word.startsWith(prefix))
+                .flatMap(word -> word.substring(prefix.length()).chars().mapToObj(digit -> digit - '0'))
+                .collect(Collectors.toSet());
     }
 }
