@@ -17,6 +17,7 @@
     <module>server</module>
     <module>raft/adversary</module>
     <module>shell</module>
+    <module>examples/java</module>
     <module>dist/notices</module>
     <module>dist</module>
     <module>test-cluster</module>

@@ -18,6 +18,8 @@
         <include>raft/README.md</include>
         <include>conf/**</include>
         <include>docs/**</include>
+        <include>examples/java/src/**</include>
+        <include>examples/python/*.py</include>
       </includes>
     </fileSet>
     <fileSet>
@@ -33,7 +35,7 @@
         <include>bin/paddock</include>
         <include>bin/paddock-*.sh</include>
         <include>bin/zk*.sh</include>
-        <include>examples/**</include>
+        <include>examples/*.*</include>
       </includes>
       <fileMode>0755</fileMode>
     </fileSet>

@@ -25,6 +25,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Only for the build order: ClientProgramsTest runs its jars in other processes. -->
+      <groupId>io.paddock</groupId>
+      <artifactId>paddock-examples</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.paddock</groupId>
       <artifactId>paddock-test-kit</artifactId>
       <version>${project.version}</version>
