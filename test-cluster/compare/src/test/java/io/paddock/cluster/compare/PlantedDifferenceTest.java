@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Checks that the comparison finds a planted defect. Both servers are real; a proxy adds the defect. */
+@Tag("nightly")
 final class PlantedDifferenceTest {
     @RegisterExtension
     static final EnsembleExtension LEFT = new EnsembleExtension(Contestant.settings(ServerKind.ZOOKEEPER, 1));

@@ -30,6 +30,7 @@ final class SoakRoundsTest {
     }
 
     @Test
+    @Tag("nightly")
     void anEnsembleThatHasGrownFromOneServerSurvivesAnIncidentAndADisaster() {
         assertNoViolation("--seed 58131 --founders 1 --waves 2 --pace 200 --faults incident,disaster --unprivileged");
 

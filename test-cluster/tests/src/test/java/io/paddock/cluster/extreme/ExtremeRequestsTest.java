@@ -44,6 +44,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -93,6 +94,7 @@ final class ExtremeRequestsTest {
     }
 
     @Test
+    @Tag("nightly")
     void allServersSurviveExtremeRequestsAndRestartWithAnEmptyBudget() throws Exception {
         try {
             if (IS_LONG_RUN) {

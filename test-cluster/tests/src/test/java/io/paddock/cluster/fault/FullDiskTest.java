@@ -134,6 +134,7 @@ final class FullDiskTest {
     }
 
     @Test
+    @Tag("nightly")
     void deletingZnodesFreesAFullDisk() throws Exception {
         FaultTrial.run(onSmallDisk("dataDir", 256), ensemble -> {
             ServerProcess server = ensemble.server(1);

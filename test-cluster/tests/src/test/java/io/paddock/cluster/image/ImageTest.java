@@ -19,6 +19,7 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ final class ImageTest {
     }
 
     @Test
+    @Tag("nightly")
     void confluentsVariablesMakeOneEnsembleThatItsToolsReach() throws Exception {
         Path data = volume();
         Path log = volume();

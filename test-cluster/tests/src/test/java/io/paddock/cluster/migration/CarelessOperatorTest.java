@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ final class CarelessOperatorTest {
     }
 
     @Test
+    @Tag("nightly")
     void anEnsembleOutvotesABadCopyAndTakesBackASingleMachine() throws Exception {
         assertThat(Operator.migrate(
                         home,

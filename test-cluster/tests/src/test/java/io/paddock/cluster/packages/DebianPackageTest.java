@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ final class DebianPackageTest {
     }
 
     @Test
+    @Tag("nightly")
     void lintianFindsNoErrors() throws Exception {
         Clients.require("lintian", List.of("lintian", "--version"));
 

@@ -52,6 +52,7 @@ final class RollingUpgradeTest {
     private record Earlier(String commit, int format, String ownRefusal, String othersRefusal) {}
 
     @Test
+    @Tag("nightly")
     void serversOfTheFirstReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
         upgradeFrom(new Earlier(
                 ReleasedBuild.FIRST,
@@ -61,6 +62,7 @@ final class RollingUpgradeTest {
     }
 
     @Test
+    @Tag("nightly")
     void serversOfTheSecondReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
         upgradeFrom(new Earlier(ReleasedBuild.SECOND, 3, "the ensemble writes format 5", "ensemble writes format 5"));
     }
