@@ -75,11 +75,14 @@ final class OutdatedMembershipTest {
     void aServerWithACorruptLogRecoversAlthoughItsFileListsOnlyItself() throws Exception {
         EnsembleSettings two = Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 2));
         FaultTrial.run(two.withConfig("standaloneEnabled", "false"), ensemble -> {
-            ServerProcess one = ensemble.server(1);
+            // A leader hands over when it stops, and the new term can close its last segment.
+            int leader = ensemble.awaitLeader(FaultTrial.TIMEOUT).id();
+            ServerProcess one = ensemble.server(3 - leader);
             createAt(one, "/kept", DATA);
             one.stop();
             assertThat(LogDamage.in(one)).isPresent();
-            Files.writeString(one.config(), Files.readString(one.config()).replaceAll("(?m)^server[.]2=.*", ""));
+            Files.writeString(
+                    one.config(), Files.readString(one.config()).replaceAll("(?m)^server[.]" + leader + "=.*", ""));
 
             one.start();
 
