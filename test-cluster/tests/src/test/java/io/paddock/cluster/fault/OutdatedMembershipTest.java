@@ -75,7 +75,7 @@ final class OutdatedMembershipTest {
     void aServerWithACorruptLogRecoversAlthoughItsFileListsOnlyItself() throws Exception {
         EnsembleSettings two = Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 2));
         FaultTrial.run(two.withConfig("standaloneEnabled", "false"), ensemble -> {
-            // A leader hands over when it stops, and the new term can close its last segment.
+            // Stopping the leader begins a new term, which can close its last segment.
             int leader = ensemble.awaitLeader(FaultTrial.TIMEOUT).id();
             ServerProcess one = ensemble.server(3 - leader);
             createAt(one, "/kept", DATA);
