@@ -18,6 +18,16 @@
     </dependency>
     <dependency>
       <groupId>io.paddock</groupId>
+      <artifactId>paddock-faults</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.paddock</groupId>
+      <artifactId>paddock-formats</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.paddock</groupId>
       <artifactId>paddock-server</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -67,31 +77,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Used by the long check: an artificial dependency, so that the system tests, which take longest, start before this module. -->
-      <id>system-tests-first</id>
-      <activation>
-        <property>
-          <name>system-tests-first</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.paddock</groupId>
-          <artifactId>paddock-dist</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -75,31 +75,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Used by the long check: an artificial dependency, so that the rounds of bin/soak start after the system tests. They would starve those of processor time. -->
-      <id>system-tests-first</id>
-      <activation>
-        <property>
-          <name>system-tests-first</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.paddock</groupId>
-          <artifactId>paddock-system-tests</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -1,7 +1,8 @@
 package io.paddock.cluster.bench.report;
 
 import io.paddock.cluster.bench.measure.Facts;
-import io.paddock.cluster.bench.report.TextTable.Cell;
+import io.paddock.cluster.text.TextTable;
+import io.paddock.cluster.text.TextTable.Cell;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.paddock.cluster.bench.report;
+package io.paddock.cluster.text;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,78 @@
+package io.paddock.cluster.compare.report;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Formats a report as one page that has no scripts and loads nothing. Owned by one thread; used once. */
+final class HtmlReport {
+    private final Markup page = new Markup();
+    private final Report report;
+
+    private HtmlReport(Report report) {
+        this.report = report;
+    }
+
+    static String of(Report report) throws IOException {
+        return new HtmlReport(report).text();
+    }
+
+    private String text() throws IOException {
+        try (InputStream head = HtmlReport.class.getResourceAsStream("head.html")) {
+            page.add(new String(head.readAllBytes(), StandardCharsets.UTF_8), report.title());
+        }
+        page.add("<body><main><h1>{}</h1>", report.title());
+        addTotals();
+        addTable();
+        report.sections().forEach(this::addSection);
+        page.add("<section><h2>About this run</h2><dl>");
+        report.facts().forEach((name, value) -> page.add("<dt>{}</dt><dd>{}</dd>", name, value));
+        page.add("</dl></section></main></body></html>");
+        return page.text();
+    }
+
+    private void addTotals() {
+        page.add("<div class=\"totals\">");
+        for (Verdict verdict : Verdict.values()) {
+            if (report.count(verdict) > 0 || verdict == Verdict.VIOLATION) {
+                page.add("<div><b>{}</b>", report.count(verdict));
+                addBadge(verdict);
+                page.add("<p>{}</p></div>", verdict.meaning());
+            }
+        }
+        page.add("</div>");
+    }
+
+    private void addBadge(Verdict verdict) {
+        page.add("<span class=\"badge {}\">{}</span>", verdict.key(), verdict.title());
+    }
+
+    private void addTable() {
+        List<String> columns = report.columns();
+        page.add("<section class=\"wide\"><table><thead><tr><th>comparison<th>verdict<th>system");
+        columns.forEach(column -> page.add("<th class=\"number\">{}", column));
+        for (Section section : report.sections()) {
+            page.add("<tbody><tr><th rowspan=\"0\"><a href=\"#{}\">{}</a>", section.name(), section.name());
+            page.add("<td rowspan=\"0\">");
+            addBadge(section.verdict());
+            for (int i = 0; i < section.sides().size(); i++) {
+                Side side = section.sides().get(i);
+                page.add(i == 0 ? "<td>{}" : "<tr><td>{}", side.system());
+                columns.forEach(column -> page.add("<td class=\"number\">{}", side.cell(column)));
+            }
+        }
+        page.add("</table></section>");
+    }
+
+    private void addSection(Section section) {
+        page.add("<section id=\"{}\"><h2>{}", section.name(), section.name());
+        addBadge(section.verdict());
+        page.add("</h2><p>{}</p>", section.description());
+        for (String note : section.notes()) {
+            page.add(note.contains("\n") ? "<pre>{}</pre>" : "<p class=\"note\">{}</p>", note);
+        }
+        TimelineChart.draw(section.sides(), page);
+        page.add("</section>");
+    }
+}

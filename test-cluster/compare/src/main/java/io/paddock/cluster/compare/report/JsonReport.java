@@ -1,0 +1,54 @@
+package io.paddock.cluster.compare.report;
+
+import io.paddock.json.JsonLayout;
+import io.paddock.json.JsonWriter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Formats a report as JSON. */
+final class JsonReport {
+    private static final int FORMAT = 1;
+
+    private JsonReport() {}
+
+    static String of(Report report) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("format", FORMAT);
+        fields.put("title", report.title());
+        fields.put("exit_status", report.exitStatus());
+        fields.put("facts", report.facts());
+        fields.put("sections", report.sections().stream().map(JsonReport::section));
+        JsonWriter writer = new JsonWriter(Character::isISOControl, c -> String.format("\\u%04x", (int) c));
+        return writer.text(fields, JsonLayout.INDENTED) + "\n";
+    }
+
+    private static Map<String, Object> section(Section section) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", section.name());
+        fields.put("description", section.description());
+        fields.put("verdict", section.verdict().key());
+        fields.put("notes", section.notes());
+        fields.put("sides", section.sides().stream().map(JsonReport::side));
+        return fields;
+    }
+
+    private static Map<String, Object> side(Side side) {
+        Map<String, Long> measurements = new LinkedHashMap<>();
+        side.measurements().forEach((name, value) -> measurements.put(name.replace(' ', '_'), value));
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("system", side.system());
+        fields.put("measurements", measurements);
+        fields.put("timeline", side.timeline().stream().map(JsonReport::mark));
+        return fields;
+    }
+
+    private static Map<String, Object> mark(Mark mark) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("lane", mark.lane());
+        fields.put("kind", mark.kind().key());
+        fields.put("from_ms", mark.fromMs());
+        fields.put("to_ms", mark.toMs());
+        fields.put("text", mark.text());
+        return fields;
+    }
+}

@@ -1,0 +1,31 @@
+package io.paddock.cluster.compare.report;
+
+import java.util.Locale;
+
+/**
+ * A period or a moment on a timeline.
+ *
+ * @param lane the row, such as "server 1"
+ * @param kind what happened
+ * @param fromMs the start, counted from the start of the scenario
+ * @param toMs the end, which equals the start for a moment
+ * @param text the description
+ */
+public record Mark(String lane, Kind kind, long fromMs, long toMs, String text) {
+    /** Determines how a mark is drawn. */
+    public enum Kind {
+        STEP,
+        LEADER,
+        FOLLOWER,
+        NOT_SERVING,
+        ACKNOWLEDGED,
+        UNCERTAIN,
+        STALE_READ,
+        LOST_CONNECTION,
+        EXPIRED_SESSION;
+
+        String key() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.paddock.cluster.compare.report;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Prints a report and writes its files. */
+public final class ReportWriter {
+    /** The default of the option {@code --report}. */
+    public static final String DEFAULT_DIRECTORY = "compare-report";
+
+    private ReportWriter() {}
+
+    /**
+     * Prints the table, and replaces {@code report.html} and {@code report.json} in the directory, which it creates if
+     * necessary. Returns the exit status of the command.
+     */
+    public static int publish(Report report, Path directory, PrintStream out) throws IOException {
+        out.print(TerminalReport.of(report));
+        Files.createDirectories(directory);
+        Path page = write(directory.resolve("report.html"), HtmlReport.of(report));
+        Path json = write(directory.resolve("report.json"), JsonReport.of(report));
+        out.println("Wrote " + page + " and " + json);
+        return report.exitStatus();
+    }
+
+    private static Path write(Path file, String text) throws IOException {
+        // Files.writeString would reject half of a surrogate pair.
+        return Files.write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+}

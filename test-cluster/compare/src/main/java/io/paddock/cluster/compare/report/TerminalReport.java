@@ -1,0 +1,56 @@
+package io.paddock.cluster.compare.report;
+
+import io.paddock.cluster.text.TextTable;
+import io.paddock.cluster.text.TextTable.Cell;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Formats a report as a table, followed by the reasons for each verdict other than "same". */
+final class TerminalReport {
+    private TerminalReport() {}
+
+    static String of(Report report) {
+        StringBuilder text = new StringBuilder("\n" + report.title() + "\n\n" + table(report));
+        for (Section section : report.sections()) {
+            if (section.verdict() != Verdict.SAME) {
+                text.append("\n" + section.name() + ": " + section.verdict().title() + "\n");
+                section.notes().forEach(note -> text.append(note.indent(2)));
+            }
+        }
+        text.append(Arrays.stream(Verdict.values())
+                .filter(verdict -> report.count(verdict) > 0 || verdict == Verdict.VIOLATION)
+                .map(verdict -> verdict.title() + ": " + report.count(verdict))
+                .collect(Collectors.joining(", ", "\n", "\n")));
+        return PlainText.forTerminal(text.toString());
+    }
+
+    private static String table(Report report) {
+        List<String> columns = report.columns();
+        List<String> upper = new ArrayList<>(List.of("", "", ""));
+        List<String> lower = new ArrayList<>(List.of("", "verdict", "system"));
+        for (String column : columns) {
+            int space = column.indexOf(' ');
+            upper.add(column.substring(0, Math.max(space, 0)));
+            lower.add(column.substring(space + 1));
+        }
+        TextTable table = new TextTable(3, false);
+        table.heading(upper);
+        table.heading(lower);
+        for (Section section : report.sections()) {
+            List<Cell> start = List.of(Cell.of(section.name()), Cell.of(section.verdict().title()));
+            if (section.sides().isEmpty()) {
+                table.line(start);
+            }
+            for (Side side : section.sides()) {
+                List<Cell> cells = new ArrayList<>(start);
+                cells.add(Cell.of(side.system()));
+                columns.forEach(column -> cells.add(Cell.of(side.cell(column))));
+                table.line(cells);
+                start = List.of(Cell.of(""), Cell.of(""));
+            }
+        }
+        return table.text();
+    }
+}
