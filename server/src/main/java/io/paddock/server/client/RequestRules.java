@@ -5,6 +5,7 @@ import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OperatorPaths;
+import io.paddock.tree.CreateMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,7 +108,10 @@ public record RequestRules(
     }
 
     private Command applyTo(Command.Create create) {
-        if (create.form() == Command.CreateForm.TTL && !hasExtendedTypes) {
+        // ZooKeeper 3.9.5 decides this by the mode, whatever the opcode is.
+        boolean hasTtl = CreateMode.isKnown(create.flags())
+                && CreateMode.ofFlags(create.flags()).hasTtl();
+        if (hasTtl && !hasExtendedTypes) {
             return new Command.Refused(ErrorCode.UNIMPLEMENTED);
         }
         return isKnown(create.acl())

@@ -41,6 +41,15 @@ class RequestRulesTest {
     }
 
     @Test
+    void theModeAndNotTheOpcodeNeedsExtendedTypes() {
+        Call ttlMode = new Call.Write(new Command.Create(CreateForm.CREATE, "/a", Bytes.EMPTY, OPEN, 6, 0));
+        Call ttlOpcode = new Call.Write(new Command.Create(CreateForm.TTL, "/a", Bytes.EMPTY, OPEN, 0, 1000));
+
+        assertThat(RULES.applyTo(ttlMode)).isEqualTo(new Call.Write(new Command.Refused(ErrorCode.UNIMPLEMENTED)));
+        assertThat(RULES.applyTo(ttlOpcode)).isEqualTo(ttlOpcode);
+    }
+
+    @Test
     void timeToLiveIsRefusedUnlessExtendedTypesAreOn() {
         Command ttl = new Command.Create(CreateForm.TTL, "/a", Bytes.EMPTY, OPEN, 5, 1000);
         assertThat(RULES.applyTo(new Call.Write(ttl)))
