@@ -122,6 +122,26 @@ final class LogFile implements Closeable {
         }
     }
 
+    /**
+     * Reads all records, and fails if the file ends within one. ZooKeeper extends a log with zeros before it writes, so not
+     * even a crash leaves such a file.
+     */
+    void requireWhole() throws IOException {
+        Optional<LoggedTransaction> record = next();
+        while (record.isPresent()) {
+            record = next();
+        }
+        if (!hasHeader) {
+            throw new IOException(path + " is not a ZooKeeper transaction log");
+        }
+        requireEnd();
+        boolean hasRoom = fill(offset, PREFIX_BYTES)
+                && offset + PREFIX_BYTES + window.getInt(indexOf(offset) + Long.BYTES) < channel.size();
+        if (!hasRoom && offset < channel.size()) {
+            throw new IOException(path + " is cut off within the transaction at byte " + offset + "; copy it again");
+        }
+    }
+
     private boolean hasRecordAt(int at) {
         int length = window.getInt(at + Long.BYTES);
         int begin = at + PREFIX_BYTES;

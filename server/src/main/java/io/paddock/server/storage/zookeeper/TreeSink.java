@@ -5,7 +5,7 @@ import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /** Receives the contents of a snapshot, and then the changes in the log. Data may be null. */
-interface TreeSink {
+public interface TreeSink {
 
     /** A znode of a snapshot, after its parent. */
     void restore(String path, byte[] data, Acl acl, StatPersisted stat);

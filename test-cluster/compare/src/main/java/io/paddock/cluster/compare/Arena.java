@@ -3,7 +3,9 @@ package io.paddock.cluster.compare;
 import io.paddock.cluster.script.Script;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -12,12 +14,14 @@ import java.util.concurrent.FutureTask;
  * Runs scripts on two contestants and compares the results. Owned by one thread.
  *
  * <p>Each script runs below its own root znode on the same servers. After an unexplained difference the servers may
- * also differ outside that root, so both sides are renewed before the next script.
+ * also differ outside that root, so both sides are renewed before the next script. If a side is shared, both run
+ * each script in a {@link Sandbox}.
  */
 public final class Arena {
     private final Contestant left;
     private final Contestant right;
     private final List<KnownDifference> explanations;
+    private final Map<String, Long> skipped = new TreeMap<>();
     private int runs;
     private boolean isTainted;
 
@@ -34,7 +38,7 @@ public final class Arena {
      * @throws UnfinishedRunException when one side did not reach the end of the script
      */
     public Comparison compare(Script script) throws IOException, InterruptedException {
-        if (isTainted) {
+        if (isTainted && !isShared()) {
             both(
                     () -> {
                         left.renew();
@@ -46,7 +50,10 @@ public final class Arena {
                     });
         }
         isTainted = true;
-        return compareOnce(script, "run" + runs++);
+        Comparison comparison =
+                play(ScriptRunner.Mode.SCRIPT, match -> match.compare(script).comparison());
+        isTainted = comparison.unexplained().isPresent();
+        return comparison;
     }
 
     /** Keeps the servers' logs and data when they are renewed or closed, to investigate an unfinished run. */
@@ -55,17 +62,46 @@ public final class Arena {
         right.keepFiles();
     }
 
-    private Comparison compareOnce(Script script, String root) throws IOException, InterruptedException {
-        List<Transcript> transcripts = both(
-                () -> ScriptRunner.run(left.target(), script, root),
-                () -> ScriptRunner.run(right.target(), script, root));
-        Comparison comparison = Comparison.of(transcripts.get(0), transcripts.get(1), explanations);
-        isTainted = comparison.unexplained().isPresent();
-        return comparison;
+    /** Describes what the scripts so far have left out because a side is shared, with one line for each reason. */
+    public List<String> skipped() {
+        return skipped.entrySet().stream()
+                .map(each -> "skipped " + each.getValue() + " times: " + each.getKey())
+                .toList();
+    }
+
+    private boolean isShared() {
+        return left.isShared() || right.isShared();
+    }
+
+    /** Prepares a new root on both sides for the caller, and cleans up afterwards. */
+    <T> T play(ScriptRunner.Mode mode, Play<T> play) throws IOException, InterruptedException {
+        List<Target> targets = List.of(left.target(), right.target());
+        if (!isShared()) {
+            return playOn(targets, Optional.empty(), mode, play);
+        }
+        Sandbox sandbox = new Sandbox(reason -> skipped.merge(reason, 1L, Long::sum));
+        try {
+            for (Target target : targets) {
+                sandbox.createOn(target);
+            }
+            return playOn(targets, Optional.of(sandbox), mode, play);
+        } finally {
+            // The user must learn of a znode that remains, so that failure replaces an earlier one.
+            sandbox.close();
+        }
+    }
+
+    private <T> T playOn(List<Target> targets, Optional<Sandbox> sandbox, ScriptRunner.Mode mode, Play<T> play)
+            throws IOException, InterruptedException {
+        String root = "run" + runs++;
+        try (ScriptRunner one = new ScriptRunner(targets.get(0), root, sandbox, mode);
+                ScriptRunner other = new ScriptRunner(targets.get(1), root, sandbox, mode)) {
+            return play.on(new Match(one, other, sandbox, explanations));
+        }
     }
 
     /** Runs two tasks in parallel, the second one in this thread, and returns when both have ended. */
-    private static <T> List<T> both(Work<T> one, Work<T> other) throws IOException, InterruptedException {
+    static <T> List<T> both(Work<T> one, Work<T> other) throws IOException, InterruptedException {
         FutureTask<T> onTheLeft = new FutureTask<>(one::run);
         FutureTask<T> onTheRight = new FutureTask<>(other::run);
         Thread thread = new Thread(onTheLeft, "compare-left");
@@ -108,9 +144,15 @@ public final class Arena {
         }
     }
 
+    /** A use of both sides. */
+    @FunctionalInterface
+    interface Play<T> {
+        T on(Match match) throws IOException, InterruptedException;
+    }
+
     /** A task for one side. */
     @FunctionalInterface
-    private interface Work<T> {
+    interface Work<T> {
         T run() throws IOException, InterruptedException;
     }
 }

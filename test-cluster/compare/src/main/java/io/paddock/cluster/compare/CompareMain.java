@@ -2,6 +2,7 @@ package io.paddock.cluster.compare;
 
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.script.Script;
+import io.paddock.cluster.traffic.RecordCommand;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -56,6 +57,12 @@ public final class CompareMain {
     }
 
     static int run(String[] arguments, PrintStream out) throws InterruptedException {
+        if (arguments.length > 0 && arguments[0].equals("record")) {
+            return new RecordCommand().run(arguments, out);
+        }
+        if (arguments.length > 0 && arguments[0].equals("replay")) {
+            return new ReplayCommand().run(arguments, out);
+        }
         CompareOptions options = new CompareOptions();
         CommandLine line =
                 new CommandLine(options).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
@@ -105,8 +112,8 @@ public final class CompareMain {
     }
 
     private boolean compareAll() throws IOException, InterruptedException {
-        try (Contestant left = contestant(options.left);
-                Contestant right = contestant(options.right)) {
+        try (Contestant left = contestant(options.left, List.of());
+                Contestant right = contestant(options.right, List.of())) {
             Arena arena = new Arena(left, right, KnownDifferences.all());
             if (options.script().isPresent()) {
                 Path file = options.script().get();
@@ -117,6 +124,7 @@ public final class CompareMain {
                     compare(ScriptGenerator.generate(options.firstSeed + i, shape), arena);
                 }
             }
+            arena.skipped().forEach(out::println);
         }
         return different.get() + unfinished.get() == 0;
     }
@@ -203,13 +211,13 @@ public final class CompareMain {
         return unfinished.get() == 0 ? differing : differing + ", " + unfinished.get() + " NOT FINISHED";
     }
 
-    private static Contestant contestant(String side) throws IOException, InterruptedException {
+    static Contestant contestant(String side, List<String> jvmArguments) throws IOException, InterruptedException {
         String[] parts = side.split(":", 2);
         boolean isKind =
                 Arrays.stream(ServerKind.values()).anyMatch(kind -> kind.name().equalsIgnoreCase(parts[0]));
         if (isKind) {
             int size = parts.length == 1 ? 1 : Integer.parseInt(parts[1]);
-            return Contestant.fresh(ServerKind.valueOf(parts[0].toUpperCase(Locale.ROOT)), size, List.of());
+            return Contestant.fresh(ServerKind.valueOf(parts[0].toUpperCase(Locale.ROOT)), size, jvmArguments);
         }
         List<InetSocketAddress> servers = Arrays.stream(side.split(",", -1))
                 .map(server -> new InetSocketAddress(

@@ -59,6 +59,9 @@ public record Comparison(Optional<Difference> unexplained, Map<String, Integer> 
     }
 
     private static List<String> differingFields(Optional<Observation> left, Optional<Observation> right) {
+        if (left.equals(right)) {
+            return List.of();
+        }
         boolean isSameShape = left.map(Observation::what).equals(right.map(Observation::what))
                 && left.map(Observation::session).equals(right.map(Observation::session));
         if (!isSameShape) {

@@ -5,6 +5,7 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.script.Step;
+import io.paddock.cluster.script.SuperUser;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Received;
@@ -50,11 +51,19 @@ public sealed interface Contestant extends AutoCloseable {
     @Override
     void close() throws IOException;
 
-    /** Returns a contestant of servers that are already running. */
+    /** Whether others may use the servers too. Scripts then run in a {@link Sandbox}. */
+    default boolean isShared() {
+        return false;
+    }
+
+    /** Returns a contestant of servers that are already running, and that a comparison must not disturb. */
     static Contestant running(String name, List<InetSocketAddress> servers) {
-        return new Running(new Target(name, servers, (role, before) -> {
-            throw new IllegalStateException("can only kill servers that this process started, but got " + name);
-        }));
+        return new Running(name, servers, true);
+    }
+
+    /** Returns a contestant of servers that the caller has started with {@link #settings}, for comparisons only. */
+    static Contestant dedicated(String name, List<InetSocketAddress> servers) {
+        return new Running(name, servers, false);
     }
 
     /** Starts servers with the settings for comparisons and these additional JVM arguments. */
@@ -88,9 +97,18 @@ public sealed interface Contestant extends AutoCloseable {
     /** Servers that are already running. */
     final class Running implements Contestant {
         private final Target target;
+        private final boolean isShared;
 
-        private Running(Target target) {
-            this.target = target;
+        private Running(String name, List<InetSocketAddress> servers, boolean isShared) {
+            this.target = new Target(name, servers, (role, before) -> {
+                throw new IllegalStateException("can only kill servers that this process started, but got " + name);
+            });
+            this.isShared = isShared;
+        }
+
+        @Override
+        public boolean isShared() {
+            return isShared;
         }
 
         @Override

@@ -1,10 +1,9 @@
 package io.paddock.cluster.compare;
 
-import io.paddock.cluster.script.Operation;
 import io.paddock.cluster.script.Script;
-import io.paddock.cluster.script.Step;
 import io.paddock.cluster.script.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -58,20 +57,14 @@ final class Normalizer {
                 .filter(zxid -> zxid > 0)
                 .forEach(zxids::add);
         Normalizer normalizer =
-                new Normalizer(List.copyOf(zxids), zxids.headSet(firstZxid).size(), Map.copyOf(sessions));
+                new Normalizer(List.copyOf(zxids), zxids.headSet(firstZxid).size(), sessions);
         Script script = raw.script();
         List<List<Observation>> steps = new ArrayList<>();
         for (int i = 0; i < raw.observations().size(); i++) {
             List<Observation> step = raw.observations().get(i);
-            steps.add(normalizer.step(endsASession(script.steps().get(i)) ? sortedEvents(step) : step));
+            steps.add(normalizer.step(script.steps().get(i).endsSession() ? sortedEvents(step) : step));
         }
         return new Transcript(script, steps);
-    }
-
-    private static boolean endsASession(Step step) {
-        return step instanceof Step.Expire
-                || (step instanceof Step.Requests requests
-                        && requests.operations().stream().anyMatch(Operation::endsSession));
     }
 
     private static List<Observation> sortedEvents(List<Observation> step) {
@@ -108,7 +101,8 @@ final class Normalizer {
 
     private List<Value> values(List<Value> values) {
         List<Value> normal = new ArrayList<>();
-        for (Value value : values) {
+        for (int i = 0; i < values.size(); i++) {
+            Value value = values.get(i);
             switch (value.type()) {
                 case PLAIN -> normal.add(value);
                 case ZXID -> normal.add(Value.plain(value.name(), rank(Long.parseLong(value.text()))));
@@ -116,7 +110,7 @@ final class Normalizer {
                 case TIME -> {
                     if (value.name().endsWith("mtime")) {
                         String prefix = value.name().substring(0, value.name().length() - "mtime".length());
-                        normal.add(Value.plain(prefix + "times", times(prefix, values)));
+                        normal.add(Value.plain(prefix + "times", times(values.subList(i - 3, i + 1))));
                     }
                 }
             }
@@ -128,7 +122,7 @@ final class Normalizer {
         if (zxid <= 0) {
             return Long.toString(zxid);
         }
-        int place = zxids.indexOf(zxid) - zxidsBefore;
+        int place = Collections.binarySearch(zxids, zxid) - zxidsBefore;
         return place < 0 ? BEFORE + -place : "#" + (place + 1);
     }
 
@@ -136,10 +130,11 @@ final class Normalizer {
         return id == 0 ? "none" : sessions.getOrDefault(id, "unknown");
     }
 
-    private static String times(String prefix, List<Value> values) {
-        long created = number(prefix + "ctime", values);
-        long modified = number(prefix + "mtime", values);
-        boolean isUnmodified = number(prefix + "czxid", values) == number(prefix + "mzxid", values);
+    /** The values are those with which a stat begins: czxid, mzxid, ctime and mtime. */
+    private static String times(List<Value> stat) {
+        boolean isUnmodified = stat.get(0).text().equals(stat.get(1).text());
+        long created = Long.parseLong(stat.get(2).text());
+        long modified = Long.parseLong(stat.get(3).text());
         if (created == 0 && modified == 0) {
             return "zero";
         }
@@ -147,13 +142,5 @@ final class Normalizer {
             return created == modified ? "equal" : UNMODIFIED_BUT_LATER;
         }
         return created <= modified ? IN_ORDER : "wrong:modified-before-created";
-    }
-
-    private static long number(String name, List<Value> values) {
-        return values.stream()
-                .filter(value -> value.name().equals(name))
-                .mapToLong(value -> Long.parseLong(value.text()))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("expected " + name + " among " + values));
     }
 }

@@ -16,6 +16,9 @@ public record Observation(String session, String what, List<Value> values) {
     /** The kind of a watch event. */
     static final String EVENT = "event";
 
+    /** The kind of a reply. */
+    static final String REPLY = "reply";
+
     /** Copies the list. */
     public Observation {
         values = List.copyOf(values);

@@ -31,6 +31,9 @@ final class ScriptSession {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int BARRIER_XID = 2_000_000_000;
 
+    /** A longer value is compared by its hash, which bounds the memory of a transcript. */
+    private static final int VALUE_CHARACTERS_MAX = 16_384;
+
     /**
      * A separate xid, because a ZooKeeper ensemble identifies the requests of a session by xid, whichever connection
      * they use.
@@ -50,6 +53,7 @@ final class ScriptSession {
     private Optional<HandshakeReply> session = Optional.empty();
     private Optional<InetSocketAddress> server = Optional.empty();
     private boolean hasLeftConnection;
+    private boolean hasSetWatches;
     private int nextXid = 1;
     private long seenZxid;
 
@@ -66,6 +70,11 @@ final class ScriptSession {
     /** Whether the last reattach moved to another server and then sent a write over the old connection. */
     boolean hasLeftConnection() {
         return hasLeftConnection;
+    }
+
+    /** Whether it has ever sent a request that may leave a watch. */
+    boolean hasSetWatches() {
+        return hasSetWatches;
     }
 
     /** The last accepted handshake of the session, if any. */
@@ -100,7 +109,7 @@ final class ScriptSession {
                 // The old server notices only at the next request that the session has moved.
                 trySend(
                         old.get(),
-                        List.of(Operation.parse("delete path=/missing version=-1")
+                        List.of(Operation.parse("delete path=$-missing version=-1")
                                 .request(MOVED_XID, names())));
                 hasLeftConnection = true;
             } else if (!isConnected()) {
@@ -198,25 +207,27 @@ final class ScriptSession {
         List<Request> requests = new ArrayList<>();
         for (Operation operation : operations) {
             requests.add(operation.request(nextXid++, names));
+            hasSetWatches |= operation.setsWatch();
         }
         trySend(connection.get(), requests);
         List<Observation> observations = new ArrayList<>();
         List<Request> waiting = new ArrayList<>(requests);
+        List<Operation> unanswered = new ArrayList<>(operations);
         Deadline deadline = Deadline.in(TIMEOUT);
         try {
             while (!waiting.isEmpty() && isConnected()) {
                 Received next = connection.get().take(deadline);
                 if (next instanceof Received.Reply reply) {
                     int index = indexOf(reply.xid(), waiting);
-                    observations.add(
-                            index < 0
-                                    ? reply("unexpected-reply", reply, List.of())
-                                    : reply(
-                                            "reply",
-                                            reply,
-                                            operations
-                                                    .get(requests.indexOf(waiting.remove(index)))
-                                                    .read(reply, names)));
+                    if (index < 0) {
+                        observations.add(reply("unexpected-reply", reply, List.of()));
+                    } else {
+                        waiting.remove(index);
+                        observations.add(reply(
+                                Observation.REPLY,
+                                reply,
+                                unanswered.remove(index).read(reply, names)));
+                    }
                 } else {
                     observations.add(observe(next));
                 }
@@ -252,6 +263,7 @@ final class ScriptSession {
                 Received next = connection.get().take(deadline);
                 if (next instanceof Received.Reply reply
                         && reply.xid() == barrier().xid()) {
+                    connection.get().forgetTaken();
                     break;
                 }
                 observations.add(
@@ -323,8 +335,14 @@ final class ScriptSession {
         values.add(Value.plain("xid", reply.xid()));
         values.add(Value.number("zxid", Value.Type.ZXID, reply.zxid()));
         values.add(Value.plain("err", reply.error()));
-        values.addAll(body);
+        body.forEach(value -> values.add(shortened(value)));
         return new Observation(name, what, values);
+    }
+
+    private static Value shortened(Value value) {
+        return value.text().length() > VALUE_CHARACTERS_MAX
+                ? Value.plain(value.name(), "sha256:" + Quoting.hash(value.text()))
+                : value;
     }
 
     private Observation observed(String what) {

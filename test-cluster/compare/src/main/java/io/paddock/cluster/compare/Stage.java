@@ -3,13 +3,14 @@ package io.paddock.cluster.compare;
 import io.paddock.cluster.script.Operation;
 import io.paddock.cluster.script.OperationKind;
 import io.paddock.cluster.script.Quoting;
+import io.paddock.cluster.script.SuperUser;
 import io.paddock.cluster.script.SymbolValues;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.Handshake;
 import io.paddock.cluster.wire.HandshakeReply;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Received;
-import io.paddock.cluster.wire.WireReader;
+import io.paddock.cluster.wire.TreeWalk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The environment of a script run: its root znode, a control session of the super user that creates and deletes the
+ * The environment of a script run: its root znode, a control session that creates and deletes the
  * root, ephemerals that show when a session has expired, and witnesses at every server of an ensemble. Owned by one
  * thread.
  */
@@ -33,24 +34,27 @@ final class Stage implements AutoCloseable {
     private static final int NO_NODE = -101;
 
     private final String root;
+    private final Optional<Sandbox> sandbox;
     private final Witnesses witnesses;
     private RawClient control;
     private Deadline silence = Deadline.in(SILENCE_MAX);
     private int nextXid = 1;
     private long firstZxid;
+    private boolean keepsTree;
 
-    private Stage(RawClient control, Witnesses witnesses, String root) {
+    private Stage(RawClient control, Witnesses witnesses, String root, Optional<Sandbox> sandbox) {
+        this.sandbox = sandbox;
         this.control = control;
         this.witnesses = witnesses;
         this.root = root;
     }
 
     /** Opens the control session and creates the root. */
-    static Stage set(Target target, String root) throws IOException, InterruptedException {
+    static Stage set(Target target, String root, Optional<Sandbox> sandbox) throws IOException, InterruptedException {
         RawClient control =
                 RawClient.openSession(target.server(0), target.isEnsemble() ? ENSEMBLE_TIMEOUT_MS : TIMEOUT_MS);
         try {
-            Stage stage = new Stage(control, Witnesses.at(target), root);
+            Stage stage = new Stage(control, Witnesses.at(target), root, sandbox);
             stage.becomeSuperUser();
             stage.makeRoot();
             return stage;
@@ -85,7 +89,7 @@ final class Stage implements AutoCloseable {
     }
 
     private void becomeSuperUser() throws IOException, InterruptedException {
-        call("auth type=0 scheme=digest auth=" + SuperUser.AUTH);
+        call(Operation.authenticate(sandbox.map(Sandbox::credentials).orElse(SuperUser.AUTH)));
     }
 
     /**
@@ -120,6 +124,7 @@ final class Stage implements AutoCloseable {
         deadline.await(path + " is gone", () -> {
             try {
                 meanwhile.act();
+                witnesses.catchUp();
                 return call("exists path=" + path + " watch=0").error() == NO_NODE;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -138,12 +143,29 @@ final class Stage implements AutoCloseable {
         }
     }
 
+    /** Visits the znodes of the run, as words of a script. */
+    void walk(TreeWalk.Visitor visitor) throws IOException, InterruptedException {
+        TreeWalk.parentsFirst(
+                control,
+                root,
+                paths -> visitor.visit(paths.stream()
+                        .map(path -> Quoting.belowRoot(path.equals(root) ? "/" : path.substring(root.length())))
+                        .toList()));
+    }
+
+    /** Saves the time to delete a large tree from servers that are discarded anyway. A sandbox still deletes it. */
+    void keepTree() {
+        keepsTree = true;
+    }
+
     /** Deletes the root and the quotas below it, as far as the server permits, and closes the session. */
     @Override
     public void close() throws IOException {
         try {
-            removeTree("/zookeeper/quota" + root);
-            removeTree(root);
+            if (sandbox.isEmpty() && !keepsTree) {
+                TreeWalk.delete(control, "/zookeeper/quota" + root);
+                TreeWalk.delete(control, root);
+            }
             call(CLOSE_SESSION);
             witnesses.end();
         } catch (InterruptedException e) {
@@ -154,23 +176,13 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    private void removeTree(String path) throws IOException, InterruptedException {
-        Received.Reply children =
-                call(new Operation(OperationKind.GET_CHILDREN, List.of(Quoting.quote(path), "0"), List.of()));
-        if (children.error() == 0) {
-            for (String child : new WireReader(children.body()).texts()) {
-                removeTree(path + "/" + child);
-            }
-            call(new Operation(OperationKind.DELETE, List.of(Quoting.quote(path), "-1"), List.of()));
-        }
-    }
-
     private Received.Reply call(String line) throws IOException, InterruptedException {
         return call(Operation.parse(line));
     }
 
     private Received.Reply call(Operation operation) throws IOException, InterruptedException {
         silence = Deadline.in(SILENCE_MAX);
+        control.forgetTaken();
         return control.call(operation.request(nextXid++, names()), Deadline.in(TIMEOUT));
     }
 

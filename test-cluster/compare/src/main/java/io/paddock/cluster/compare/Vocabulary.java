@@ -1,5 +1,6 @@
 package io.paddock.cluster.compare;
 
+import io.paddock.cluster.script.SuperUser;
 import java.util.List;
 
 /** The values from which generated scripts are made. */

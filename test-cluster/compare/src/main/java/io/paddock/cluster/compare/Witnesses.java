@@ -49,6 +49,7 @@ final class Witnesses {
         }
         for (RawClient client : clients) {
             client.takeReply(sync.xid(), deadline);
+            client.forgetTaken();
         }
     }
 

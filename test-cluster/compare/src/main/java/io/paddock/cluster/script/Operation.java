@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +25,8 @@ import java.util.stream.Collectors;
  */
 public record Operation(OperationKind kind, List<String> arguments, List<Operation> parts) {
     private static final int END_MARK = -1;
+    private static final int DEPTH_MAX = 8;
+    static final int REPLY_WEIGHT = 2048;
 
     /** Checks the number of arguments and copies. */
     public Operation {
@@ -60,33 +63,152 @@ public record Operation(OperationKind kind, List<String> arguments, List<Operati
     /** Parses a line of a script. */
     public static Operation parse(String text) {
         Deque<String> words = new ArrayDeque<>(Arrays.asList(text.trim().split("\\s+")));
-        Operation operation = parse(words);
+        Operation operation = parse(words, 0);
         if (!words.isEmpty()) {
             throw new IllegalArgumentException("unexpected words " + words + " in: " + text);
         }
         return operation;
     }
 
-    private static Operation parse(Deque<String> words) {
+    private static Operation parse(Deque<String> words, int depth) {
+        if (words.isEmpty() || depth > DEPTH_MAX) {
+            throw new IllegalArgumentException("expected an operation within at most " + DEPTH_MAX + " braces");
+        }
         OperationKind kind = OperationKind.of(words.remove());
         List<String> arguments = new ArrayList<>();
         for (Field field : kind.fields()) {
             String word = words.isEmpty() ? "" : words.remove();
             if (!word.startsWith(field.name() + "=")) {
                 throw new IllegalArgumentException(
-                        "expected " + field.name() + "=... for " + kind + " but got " + word);
+                        "expected " + field.name() + "=... for " + kind.word() + " but got " + word);
             }
             arguments.add(word.substring(field.name().length() + 1));
         }
         List<Operation> parts = new ArrayList<>();
         while (kind.hasParts() && "{".equals(words.peek())) {
             words.remove();
-            parts.add(parse(words));
+            parts.add(parse(words, depth + 1));
             if (words.isEmpty() || !words.remove().equals("}")) {
                 throw new IllegalArgumentException("expected } after " + parts);
             }
         }
         return new Operation(kind, arguments, parts);
+    }
+
+    /**
+     * Decodes an application's request, and moves its paths below the root of the run.
+     *
+     * @throws MalformedRecordException if it is malformed or of an unknown type
+     */
+    public static Operation decode(Request request) {
+        WireReader in = new WireReader(request.body());
+        OperationKind kind = OperationKind.ofOpCode(request.opCode());
+        if (!kind.hasParts()) {
+            return decodeFields(kind, in);
+        }
+        List<Operation> parts = new ArrayList<>();
+        while (true) {
+            int type = in.int32();
+            boolean isDone = in.bool();
+            in.int32();
+            if (isDone) {
+                return multi(kind, parts);
+            }
+            parts.add(decodeFields(OperationKind.ofOpCode(type), in));
+        }
+    }
+
+    private static Operation decodeFields(OperationKind kind, WireReader in) {
+        List<String> arguments = new ArrayList<>();
+        kind.fields().forEach(field -> arguments.add(field.type().decode(in)));
+        return new Operation(kind, arguments, List.of());
+    }
+
+    /** Returns the request that authenticates with {@code user:password}. */
+    public static Operation authenticate(String credentials) {
+        return of(OperationKind.AUTH, "0", "digest", credentials);
+    }
+
+    /** Whether its kind has an argument of this name. */
+    public boolean has(String name) {
+        return indexOf(name) >= 0;
+    }
+
+    /** Returns an argument that its kind has. */
+    public String argument(String name) {
+        return arguments.get(indexOf(name));
+    }
+
+    /** Returns a copy with another value of an argument that its kind has. */
+    public Operation with(String name, String word) {
+        List<String> changed = new ArrayList<>(arguments);
+        changed.set(indexOf(name), word);
+        return new Operation(kind, changed, parts);
+    }
+
+    private int indexOf(String name) {
+        for (int i = 0; i < arguments.size(); i++) {
+            if (kind.fields().get(i).name().equals(name)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Applies a change to each part, or to this operation if its kind has no parts. */
+    public Operation map(UnaryOperator<Operation> change) {
+        return kind.hasParts()
+                ? new Operation(
+                        kind,
+                        arguments,
+                        parts.stream().map(part -> part.map(change)).toList())
+                : change.apply(this);
+    }
+
+    /** Returns the words of all paths in this operation and its parts. A null list counts as a null path. */
+    public List<String> paths() {
+        List<String> paths = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            FieldType type = kind.fields().get(i).type();
+            if (type == FieldType.PATH) {
+                paths.add(arguments.get(i));
+            } else if (type == FieldType.PATHS) {
+                paths.addAll(Quoting.items(arguments.get(i)).orElse(List.of(Quoting.NULL)));
+            }
+        }
+        parts.forEach(part -> paths.addAll(part.paths()));
+        return paths;
+    }
+
+    /** Estimates the memory in bytes that the operation and its decoded reply take, apart from the data that it reads. */
+    public long weight() {
+        long weight = REPLY_WEIGHT;
+        for (String argument : arguments) {
+            weight += argument.length();
+        }
+        for (Operation part : parts) {
+            weight += part.weight();
+        }
+        return weight;
+    }
+
+    /** Whether it may leave a watch. */
+    public boolean setsWatch() {
+        return switch (kind) {
+            case ADD_WATCH, SET_WATCHES, SET_WATCHES2, RAW -> true;
+            case MULTI_READ, CUT -> parts.stream().anyMatch(Operation::setsWatch);
+            default -> has("watch") && argument("watch").equals("1");
+        };
+    }
+
+    /** Returns the error in the header of a reply, or else that of the first failed part among its decoded values. */
+    public static int outcome(int error, List<Value> values) {
+        for (Value value : values) {
+            if (error == 0 && value.name().endsWith(".number") && !value.text().equals("0")) {
+                return Integer.parseInt(value.text());
+            }
+        }
+        return error;
     }
 
     /** Formats the operation as the line that {@link #parse} reads. */

@@ -1,5 +1,6 @@
 package io.paddock.cluster.script;
 
+import io.paddock.cluster.wire.MalformedRecordException;
 import io.paddock.cluster.wire.OpCode;
 import java.util.Arrays;
 import java.util.List;
@@ -138,6 +139,19 @@ public enum OperationKind {
                 .filter(kind -> kind.word.equals(word))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no such operation: " + word));
+    }
+
+    /** Returns the kind of a request on the wire. */
+    static OperationKind ofOpCode(int opCode) {
+        return Arrays.stream(values())
+                .filter(kind -> kind.opCode == opCode && kind != RAW && kind != CUT)
+                .findFirst()
+                .orElseThrow(() -> new MalformedRecordException("unknown request type " + opCode));
+    }
+
+    /** Whether it creates a znode. */
+    public boolean isCreate() {
+        return this == CREATE || this == CREATE2 || this == CREATE_CONTAINER || this == CREATE_TTL;
     }
 
     /** Its name in scripts. */

@@ -1,10 +1,13 @@
 package io.paddock.cluster.script;
 
 import io.paddock.cluster.wire.Bytes;
-import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -14,14 +17,15 @@ import java.util.stream.Collectors;
  */
 public final class Quoting {
     /** The word for null. */
-    static final String NULL = "~";
+    public static final String NULL = "~";
 
     private static final String PLAIN = "/_-.:$+*@=";
-    private static final int HEX = 16;
+    private static final HexFormat HEX = HexFormat.of();
 
     private Quoting() {}
 
-    static String quote(Optional<Bytes> bytes) {
+    /** Returns the word for bytes or null. */
+    public static String quote(Optional<Bytes> bytes) {
         return bytes.map(Quoting::quote).orElse(NULL);
     }
 
@@ -30,13 +34,21 @@ public final class Quoting {
         return quote(Bytes.ofText(text));
     }
 
+    /** Returns the word for an application's path, moved below the root of the run. */
+    public static String belowRoot(String path) {
+        if (path.equals("/")) {
+            return "$";
+        }
+        return (path.startsWith("/") ? "$" : "") + quote(path).replace("$", "%24");
+    }
+
     static String quote(Bytes bytes) {
         StringBuilder word = new StringBuilder();
         for (byte each : bytes.toArray()) {
             if (isPlain(each)) {
                 word.append((char) each);
             } else {
-                word.append(String.format(Locale.ROOT, "%%%02x", each));
+                word.append('%').append(HEX.toHighHexDigit(each)).append(HEX.toLowHexDigit(each));
             }
         }
         return word.toString();
@@ -47,29 +59,43 @@ public final class Quoting {
         return unquote(word).map(Bytes::text).orElse("");
     }
 
-    static Optional<Bytes> unquote(String word) {
+    /** Returns the bytes that a word represents; empty for null. */
+    public static Optional<Bytes> unquote(String word) {
         if (word.equals(NULL)) {
             return Optional.empty();
         }
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (int at = 0; at < word.length(); at++) {
-            if (word.charAt(at) == '%') {
-                bytes.write(Integer.parseInt(word.substring(at + 1, at + 3), HEX));
+        byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
+        int length = 0;
+        for (int at = 0; at < bytes.length; at++) {
+            int value = bytes[at];
+            if (value == '%') {
+                if (at + 2 >= bytes.length) {
+                    throw new IllegalArgumentException("expected two hex digits after %");
+                }
+                value = (HexFormat.fromHexDigit(bytes[at + 1]) << 4) | HexFormat.fromHexDigit(bytes[at + 2]);
                 at += 2;
-            } else {
-                bytes.write(word.charAt(at));
             }
+            bytes[length++] = (byte) value;
         }
-        return Optional.of(Bytes.copyOf(bytes.toByteArray()));
+        return Optional.of(Bytes.copyOf(Arrays.copyOf(bytes, length)));
+    }
+
+    /** Returns the SHA-256 of a word, in hex digits. */
+    public static String hash(String word) {
+        try {
+            return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(word.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
     }
 
     /** Formats a list of words that are already quoted. */
-    static String list(List<String> words) {
+    public static String list(List<String> words) {
         return words.stream().collect(Collectors.joining(",", "[", "]"));
     }
 
     /** Returns the quoted words of a list, or empty if the list is null. */
-    static Optional<List<String>> items(String word) {
+    public static Optional<List<String>> items(String word) {
         if (word.equals(NULL)) {
             return Optional.empty();
         }

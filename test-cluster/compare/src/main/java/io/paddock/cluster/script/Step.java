@@ -16,6 +16,28 @@ public sealed interface Step {
     /** The kind of this step. */
     Kind kind();
 
+    /** The requests that the step sends. */
+    default List<Operation> operations() {
+        return List.of();
+    }
+
+    /** Whether the step closes its session or lets it expire. */
+    default boolean endsSession() {
+        return kind() == Kind.EXPIRE || operations().stream().anyMatch(Operation::endsSession);
+    }
+
+    /** Estimates its memory in bytes, see {@link Operation#weight}. */
+    default long weight() {
+        return Math.max(
+                Operation.REPLY_WEIGHT,
+                operations().stream().mapToLong(Operation::weight).sum());
+    }
+
+    /** Returns the step with one request. */
+    static Step of(String session, Operation operation) {
+        return new Requests(session, List.of(operation));
+    }
+
     /** Whether other sessions may notice the step. */
     default boolean isFeltByOthers() {
         return kind() != Kind.DROP;
@@ -51,26 +73,38 @@ public sealed interface Step {
             case "open" ->
                 new Open(
                         session,
-                        Integer.parseInt(arguments.get("timeout")),
-                        constant(ReadOnly.class, arguments.get("readOnly")),
-                        Integer.parseInt(arguments.get("server")));
+                        Integer.parseInt(required("timeout", arguments)),
+                        constant(ReadOnly.class, required("readOnly", arguments)),
+                        Integer.parseInt(required("server", arguments)));
             case "reattach" ->
                 new Reattach(
                         session,
-                        Integer.parseInt(arguments.get("timeout")),
-                        arguments.get("zxid"),
-                        constant(Password.class, arguments.get("password")),
-                        Integer.parseInt(arguments.get("server")));
+                        Integer.parseInt(required("timeout", arguments)),
+                        required("zxid", arguments),
+                        constant(Password.class, required("password", arguments)),
+                        Integer.parseInt(required("server", arguments)));
             case "drop" -> new Drop(session);
             case "expire" -> new Expire(session);
-            case "awaitGone" -> new AwaitGone(session, arguments.get("path"));
-            case "failover" -> new Failover(session, constant(Failover.Role.class, arguments.get("of")));
+            case "awaitGone" -> new AwaitGone(session, required("path", arguments));
+            case "failover" -> new Failover(session, constant(Failover.Role.class, required("of", arguments)));
             default -> Requests.parse(session, line.trim().substring(session.length()));
         };
     }
 
+    private static String required(String name, Map<String, String> arguments) {
+        if (!arguments.containsKey(name)) {
+            throw new IllegalArgumentException("expected " + name + "=...");
+        }
+        return arguments.get(name);
+    }
+
     private static <E extends Enum<E>> E constant(Class<E> type, String word) {
-        return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));
+        List<E> constants = List.of(type.getEnumConstants());
+        return constants.stream()
+                .filter(constant -> constant.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "expected one of " + constants.stream().map(Step::word).toList() + " but got " + word));
     }
 
     private static String word(Enum<?> constant) {

@@ -139,8 +139,8 @@ final class PlantedDifferenceTest {
 
     private static Arena arena(TamperingProxy proxy) {
         return new Arena(
-                Contestant.running("left", List.of(server(LEFT))),
-                Contestant.running("right", List.of(proxy.address())),
+                Contestant.dedicated("left", List.of(server(LEFT))),
+                Contestant.dedicated("right", List.of(proxy.address())),
                 List.of());
     }
 

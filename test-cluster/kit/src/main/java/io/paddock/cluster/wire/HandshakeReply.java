@@ -19,7 +19,7 @@ public record HandshakeReply(
     }
 
     /** Parses the body of the frame. */
-    static HandshakeReply of(Bytes frame) {
+    public static HandshakeReply of(Bytes frame) {
         WireReader reader = new WireReader(frame);
         int protocolVersion = reader.int32();
         int timeoutMs = reader.int32();

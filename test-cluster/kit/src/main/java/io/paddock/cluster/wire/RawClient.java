@@ -212,6 +212,27 @@ public final class RawClient implements AutoCloseable {
         return takeReply(request.xid(), deadline);
     }
 
+    /** Sends requests together and returns their replies, which it then {@linkplain #forgetTaken forgets}. */
+    public List<Received.Reply> callAll(List<Request> requests) throws IOException, InterruptedException {
+        send(requests);
+        List<Received.Reply> replies = new ArrayList<>();
+        for (Request request : requests) {
+            replies.add(takeReply(request.xid(), Deadline.in(TIMEOUT)));
+        }
+        forgetTaken();
+        return replies;
+    }
+
+    /** Removes the items that were taken from {@link #received()}, which bounds the memory of a long run. */
+    public void forgetTaken() {
+        synchronized (received) {
+            if (!isEnded()) {
+                received.subList(0, taken).clear();
+                taken = 0;
+            }
+        }
+    }
+
     @GuardedBy("received")
     private boolean isEnded() {
         return !received.isEmpty() && received.get(received.size() - 1) instanceof Received.End;

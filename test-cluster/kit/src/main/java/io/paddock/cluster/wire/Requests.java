@@ -64,6 +64,19 @@ public final class Requests {
         return read(xid, OpCode.EXISTS, path, false);
     }
 
+    /** Lists a znode's children. */
+    public static Request getChildren(int xid, String path) {
+        return read(xid, OpCode.GET_CHILDREN, path, false);
+    }
+
+    /** Authenticates with {@code user:password} in the scheme digest. */
+    public static Request authenticate(String credentials) {
+        return new Request(
+                Xid.AUTH,
+                OpCode.AUTH,
+                new WireWriter().int32(0).text("digest").text(credentials).toBytes());
+    }
+
     private static Request read(int xid, int opCode, String path, boolean isWatching) {
         return new Request(
                 xid, opCode, new WireWriter().text(path).bool(isWatching).toBytes());
