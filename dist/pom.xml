@@ -28,6 +28,12 @@
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.paddock</groupId>
+      <artifactId>paddock-compare</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -46,6 +52,19 @@
               <skip>${packages.skip}</skip>
               <outputFile>${project.build.directory}/dependencies.txt</outputFile>
               <outputAbsoluteArtifactFilename>true</outputAbsoluteArtifactFilename>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- bin/compare takes all other libraries from the server and the shell. -->
+            <id>compare-lib</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <skip>${packages.skip}</skip>
+              <includeArtifactIds>paddock-test-kit,paddock-faults,metrics-core,snappy-java</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/compare-lib</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -91,6 +110,7 @@
                 <argument>${project.build.directory}/dependencies.txt</argument>
                 <argument>${project.basedir}/../server/target/lib</argument>
                 <argument>${project.basedir}/../shell/target/lib</argument>
+                <argument>${project.build.directory}/compare-lib</argument>
               </arguments>
             </configuration>
           </execution>

@@ -28,6 +28,7 @@
       <includes>
         <include>bin/*-server.sh</include>
         <include>bin/*-ensemble.sh</include>
+        <include>bin/compare</include>
         <include>bin/import-zookeeper.sh</include>
         <include>bin/migrate.sh</include>
         <include>bin/recover.sh</include>
@@ -63,6 +64,17 @@
         <include>paddock-shell-${project.version}.jar</include>
         <include>lib/*.jar</include>
       </includes>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../test-cluster/compare/target</directory>
+      <outputDirectory>lib/compare</outputDirectory>
+      <includes>
+        <include>paddock-compare-${project.version}.jar</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/compare-lib</directory>
+      <outputDirectory>lib/compare/lib</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/notices</directory>

@@ -43,7 +43,7 @@ final class NoticesInPackagesTest {
     void everyLibraryIsInTheIndexAndWithItsChecksumInTheBillOfMaterials() throws Exception {
         JsonNode bill =
                 new ObjectMapper().readTree(home.resolve("notices/bom.cdx.json").toFile());
-        List<Path> jars = files(home, ".*/lib/(server|shell)/lib/.*\\.jar");
+        List<Path> jars = files(home, ".*/lib/(server|shell|compare)/lib/.*\\.jar");
 
         assertThat(jars).hasSizeGreaterThan(30).noneMatch(jar -> jar.toString().contains("boringssl"));
         for (Path jar : jars) {

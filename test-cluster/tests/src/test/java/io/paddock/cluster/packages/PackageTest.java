@@ -64,6 +64,28 @@ final class PackageTest {
     }
 
     @Test
+    void theComparisonStartsBothSystemsFromTheArchiveWithoutACache() throws Exception {
+        Path script = Files.writeString(folder.resolve("script"), """
+                ann open timeout=60000 readOnly=no server=0
+                ann create path=$/a data= acl=[31:world:anyone] flags=0
+                """);
+        String paddock = installation.home().resolve("bin/paddock").toString();
+
+        ChildCommand.Result result = ChildCommand.run(List.of(
+                "env",
+                "XDG_CACHE_HOME=/dev/null",
+                paddock,
+                "compare",
+                "replay",
+                "--report",
+                folder.toString(),
+                script.toString()));
+
+        assertThat(result.output()).contains("same: 1, violation: 0").doesNotContain("SLF4J");
+        assertThat(folder.resolve("report.html")).isNotEmptyFile();
+    }
+
+    @Test
     void aServerWithoutAConfigurationPrintsTheAddressOfItsConsole() throws Exception {
         int console = FreePorts.next();
         String flags = "SERVER_JVMFLAGS=-Dzookeeper.clientPort=" + port + " -Dzookeeper.admin.serverPort=" + console
