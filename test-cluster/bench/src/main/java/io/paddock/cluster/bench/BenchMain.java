@@ -133,7 +133,14 @@ public final class BenchMain {
                 options.znodesGiven(),
                 options.keyspace().valueBytes());
         Facts facts = special.run(new SpecialPlan(
-                sides, options.rounds(), options.warmup(), options.span(), amounts, progress, options.home()));
+                sides,
+                options.rounds(),
+                options.warmup(),
+                options.span(),
+                amounts,
+                progress,
+                options.home(),
+                options.steady()));
         out.print(FactsReport.table(facts, options.hasColor()));
         if (options.jsonFile().isPresent()) {
             Files.writeString(

@@ -5,6 +5,7 @@ import io.paddock.cluster.bench.load.Row;
 import io.paddock.cluster.bench.load.Span;
 import io.paddock.cluster.bench.servers.ServerSetup;
 import io.paddock.cluster.bench.special.Special;
+import io.paddock.cluster.bench.steady.SteadyPlan;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,14 @@ import picocli.CommandLine.Spec;
         separator = " ",
         usageHelpWidth = 120)
 final class Options {
+    static final Map<String, String> STEADY_DEFAULTS = Map.of(
+            "--against", "zookeeper",
+            "--ensemble", "3",
+            "--seconds", "20",
+            "--warmup", "40",
+            "--size", "300",
+            "--znodes", "200k");
+
     private static final int PORT_MAX = 65_535;
     private static final String DEFAULT = " (${DEFAULT-VALUE})";
     private static final Set<String> NOT_DESCRIBED = Set.of("--home", "--help", "--color", "--output", "--svg");
@@ -80,7 +89,7 @@ final class Options {
     @Option(names = "--watchers", paramLabel = "N", description = "sessions that watch, in the row watch" + DEFAULT)
     private int watchers = 10_000;
 
-    @Option(names = "--znodes", paramLabel = "N", description = "for load, snapshot and takeover" + DEFAULT)
+    @Option(names = "--znodes", paramLabel = "N", description = "for load, snapshot, takeover, steady" + DEFAULT)
     private int znodes = 1_000_000;
 
     @Option(names = "--heap", paramLabel = "SIZE", description = "the -Xmx of each started server" + DEFAULT)
@@ -94,6 +103,9 @@ final class Options {
 
     @Option(names = "--special", paramLabel = "NAME", description = "a special run instead of rows, see below")
     private Special special;
+
+    @Option(names = "--tls", description = "for steady: TLS for clients and between servers")
+    private boolean hasTls;
 
     @Option(
             names = "--output",
@@ -123,6 +135,29 @@ final class Options {
      * @throws UsageException when it is invalid, with the reason
      */
     static Options parse(List<String> arguments) {
+        Options options = read(arguments);
+        if (options.special == Special.STEADY && !options.is("--servers")) {
+            options = read(options.withSteadyDefaults(arguments));
+        }
+        if (!options.wantsHelp) {
+            options.checkValues();
+            options.checkCombinations();
+        }
+        return options;
+    }
+
+    private List<String> withSteadyDefaults(List<String> arguments) {
+        List<String> all = new ArrayList<>();
+        STEADY_DEFAULTS.forEach((name, value) -> {
+            if (!is(name)) {
+                all.addAll(List.of(name, value));
+            }
+        });
+        all.addAll(arguments);
+        return all;
+    }
+
+    private static Options read(List<String> arguments) {
         Options options = new Options();
         try {
             new CommandLine(options)
@@ -134,10 +169,6 @@ final class Options {
                     .parseArgs(arguments.toArray(String[]::new));
         } catch (ParameterException e) {
             throw new UsageException(e.getMessage());
-        }
-        if (!options.wantsHelp) {
-            options.checkValues();
-            options.checkCombinations();
         }
         return options;
     }
@@ -172,6 +203,10 @@ final class Options {
                     special == Special.TAKEOVER && against.equals("zookeeper"),
                     "--special takeover migrates from ZooKeeper, so it does not take --against zookeeper");
         }
+        refuseIf(hasTls && special != Special.STEADY, "--tls is only for --special steady");
+        refuseIf(
+                special == Special.STEADY && keyspace().valueBytes() > SteadyPlan.VALUE_BYTES_MAX,
+                "--special steady takes a --size of at most " + SteadyPlan.VALUE_BYTES_MAX);
         refuseIf(delay > 0 && ensemble == 1 && !is("--series"), "--delay needs --ensemble with 2 or more servers");
         refuseIf(delay > 0 && is("--special"), "--delay is not for --special");
         if (!servers().isEmpty()) {
@@ -295,6 +330,17 @@ final class Options {
 
     Optional<Special> special() {
         return Optional.ofNullable(special);
+    }
+
+    SteadyPlan steady() {
+        return new SteadyPlan(
+                span().settling(),
+                span().measured(),
+                warmup(),
+                sessions,
+                znodes,
+                keyspace().valueBytes(),
+                hasTls);
     }
 
     /** Returns the file for the figures in JSON. */

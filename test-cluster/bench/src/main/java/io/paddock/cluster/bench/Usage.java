@@ -4,6 +4,7 @@ import io.paddock.cluster.bench.load.Row;
 import io.paddock.cluster.bench.special.Special;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.TreeMap;
 
 /** The text of {@code --help}. */
 final class Usage {
@@ -21,6 +22,7 @@ final class Usage {
           bin/bench --special load --znodes 10m --heap 512m --rounds 1
           bin/bench --special failover --rounds 10 --against zookeeper
           bin/bench --special takeover --znodes 1m --rounds 1
+          bin/bench --special steady --tls
 
         exit status: 0 all was measured; 1 servers or rows failed; 2 a wrong command line
         """;
@@ -38,7 +40,9 @@ final class Usage {
         for (Special special : Special.values()) {
             text.append(String.format(Locale.ROOT, "  %-28s %s%n", special.title(), special.meaning()));
         }
-        return text.append(EXAMPLES).toString();
+        text.append("\ndefaults of --special steady:\n ");
+        new TreeMap<>(Options.STEADY_DEFAULTS).forEach((name, value) -> text.append(" " + name + " " + value));
+        return text.append('\n').append(EXAMPLES).toString();
     }
 
     private static String line(Row row) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.cluster.bench.load.Row;
 import io.paddock.cluster.bench.load.Span;
 import io.paddock.cluster.bench.special.Special;
+import io.paddock.cluster.bench.steady.SteadyPlan;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,7 +95,21 @@ final class OptionsTest {
                         .described())
                 .hasToString("{servers=, ensemble=1, delay=0, against=, rows=w1, rounds=3, seconds=6, warmup=25,"
                         + " settle=2, sessions=1k, size=128, keys=100, watchers=10000, znodes=1000000, heap=1g,"
-                        + " config=a=1 b=2, series=, special=}");
+                        + " config=a=1 b=2, series=, special=, tls=false}");
+    }
+
+    @Test
+    void theSteadyRunHasItsOwnDefaultsWhichOptionsOverride() {
+        Options options = parse("--seconds 4 --special steady --tls");
+
+        assertThat(options.steady())
+                .isEqualTo(new SteadyPlan(
+                        Duration.ofSeconds(2), Duration.ofSeconds(4), Duration.ofSeconds(40), 30, 200_000, 300, true));
+        assertThat(options.described())
+                .containsEntry("against", "zookeeper")
+                .containsEntry("ensemble", "3")
+                .containsEntry("seconds", "4")
+                .containsEntry("tls", "true");
     }
 
     @Test
@@ -128,6 +143,9 @@ final class OptionsTest {
         --special load --rows w1           | not for --special
         --series servers=1,3 --servers a:1 | does not take --servers
         --servers a:1 --ensemble 3         | --ensemble is for servers that are started
+        --tls                              | --tls is only for --special steady
+        --special steady --size 16k        | takes a --size of at most 8192
+        --special steady --servers a:1     | does not take --servers
         --output xml f                     | --output knows the format json
         --output json                      | option '--output' at index 0 (json FILE) requires at least 2 values
         --color green                      | --color is yes or no

@@ -245,8 +245,10 @@ public final class PaddockServers implements OwnServers {
         }
         List<Process> scripts = new ArrayList<>();
         try {
-            for (Place place : places) {
-                if (DaemonFolder.processOf(place.data()).isPresent()) {
+            for (int server = 0; server < places.size(); server++) {
+                Place place = places.get(server);
+                if (!killed.containsKey(server)
+                        && DaemonFolder.processOf(place.data()).isPresent()) {
                     scripts.add(script("stop-server.sh", place));
                 }
             }
@@ -258,6 +260,7 @@ public final class PaddockServers implements OwnServers {
         } finally {
             folder.close();
             folder = null;
+            killed.clear();
             network.close();
         }
     }

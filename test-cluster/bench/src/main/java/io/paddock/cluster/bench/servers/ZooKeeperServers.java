@@ -20,12 +20,18 @@ public final class ZooKeeperServers implements OwnServers {
     private static final String NAME = "zookeeper";
 
     private final ServerSetup setup;
+    private final String loggingOption;
     private final SlowNetwork network;
     private LocalEnsemble ensemble;
 
     /** Creates the servers without starting them. */
     public ZooKeeperServers(ServerSetup setup) {
+        this(setup, "-Dlog4j2.level=WARN");
+    }
+
+    private ZooKeeperServers(ServerSetup setup, String loggingOption) {
         this.setup = setup;
+        this.loggingOption = loggingOption;
         this.network = new SlowNetwork(setup.roundTrip());
     }
 
@@ -41,7 +47,12 @@ public final class ZooKeeperServers implements OwnServers {
 
     @Override
     public OwnServers with(ServerSetup newSetup) {
-        return new ZooKeeperServers(newSetup);
+        return new ZooKeeperServers(newSetup, loggingOption);
+    }
+
+    /** Returns servers that do not load Log4j, whose start and memory are not ZooKeeper's own. They are not started. */
+    public ZooKeeperServers withoutLogging() {
+        return new ZooKeeperServers(setup, "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider");
     }
 
     @Override
@@ -60,7 +71,7 @@ public final class ZooKeeperServers implements OwnServers {
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.ZOOKEEPER, setup.size())
                 .withJvmDefaults()
                 .withJvmArgument("-Xmx" + setup.heap())
-                .withJvmArgument("-Dlog4j2.level=WARN");
+                .withJvmArgument(loggingOption);
         for (Map.Entry<String, String> line : setup.config().entrySet()) {
             settings = settings.withConfig(line.getKey(), line.getValue());
         }

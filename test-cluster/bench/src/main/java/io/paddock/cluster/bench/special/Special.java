@@ -1,6 +1,7 @@
 package io.paddock.cluster.bench.special;
 
 import io.paddock.cluster.bench.measure.Facts;
+import io.paddock.cluster.bench.steady.SteadyRun;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +26,9 @@ public enum Special {
     /** Copies subtrees. */
     COPY("the shell copies 100,000 znodes and a tenth of them in every way: times and their ratio"),
     /** Migrates from ZooKeeper. */
-    TAKEOVER("three ZooKeepers with many znodes migrate to Paddock: the time until their sessions write again");
+    TAKEOVER("three ZooKeepers with many znodes migrate to Paddock: the time until their sessions write again"),
+    /** Sends a modest load on a schedule. */
+    STEADY("400 requests a second, from the start to a rolling restart: latency, CPU time, memory, disk");
 
     private final String meaning;
 
@@ -69,6 +72,7 @@ public enum Special {
             case FEED -> new ChangeFeedBenchmark(plan).run();
             case COPY -> new SubtreeCopies(plan).run();
             case TAKEOVER -> new Takeover(plan).run();
+            case STEADY -> new SteadyRun(plan.steady(), plan.progress()).run(plan.sides(), plan.rounds());
         };
     }
 }

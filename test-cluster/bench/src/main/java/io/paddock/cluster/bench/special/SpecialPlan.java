@@ -2,6 +2,7 @@ package io.paddock.cluster.bench.special;
 
 import io.paddock.cluster.bench.load.Span;
 import io.paddock.cluster.bench.servers.OwnServers;
+import io.paddock.cluster.bench.steady.SteadyPlan;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param amounts the amounts that the user has set
  * @param progress the output for progress messages
  * @param home the installation whose shell is used
+ * @param steady the settings of {@link Special#STEADY}
  */
 public record SpecialPlan(
         List<OwnServers> sides,
@@ -26,7 +28,8 @@ public record SpecialPlan(
         Span span,
         Amounts amounts,
         PrintStream progress,
-        Path home) {
+        Path home,
+        SteadyPlan steady) {
     /** Copies the sides. */
     public SpecialPlan {
         sides = List.copyOf(sides);

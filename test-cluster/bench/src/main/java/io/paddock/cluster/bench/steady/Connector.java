@@ -1,0 +1,68 @@
+package io.paddock.cluster.bench.steady;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Opens connections to the servers, and owns the one thread on which all sessions run. Immutable. */
+final class Connector implements AutoCloseable {
+    private static final int FRAME_BYTES_MAX = 1 << 20;
+    private static final long RETRY_MS = 20;
+    private static final long STOP_SECONDS = 10;
+
+    private final EventLoopGroup thread = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("steady-sessions", true), NioIoHandler.newFactory());
+    private final Supplier<List<ChannelHandler>> encryption;
+
+    /** {@code encryption} provides the first handlers of each connection: none for plain text. */
+    Connector(Supplier<List<ChannelHandler>> encryption) {
+        this.encryption = encryption;
+    }
+
+    void execute(Runnable task) {
+        thread.execute(task);
+    }
+
+    /** Runs an attempt to connect after a short pause, unless this connector is closed. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The attempt reports to its own handler.
+    void retry(Runnable attempt) {
+        if (!thread.isShuttingDown()) {
+            thread.schedule(attempt, RETRY_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Connects. The handlers receive frames without their lengths. */
+    ChannelFuture connect(InetSocketAddress server, ChannelHandler... handlers) {
+        ChannelInitializer<Channel> initializer = new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                encryption.get().forEach(channel.pipeline()::addLast);
+                channel.pipeline()
+                        .addLast(new LengthFieldBasedFrameDecoder(FRAME_BYTES_MAX, 0, Integer.BYTES, 0, Integer.BYTES))
+                        .addLast(handlers);
+            }
+        };
+        return new Bootstrap()
+                .group(thread)
+                .channel(NioSocketChannel.class)
+                .handler(initializer)
+                .connect(server);
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownGracefully(0, STOP_SECONDS, TimeUnit.SECONDS).syncUninterruptibly();
+    }
+}
