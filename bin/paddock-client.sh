@@ -39,6 +39,13 @@ run_maven_for_shell() {
   mv "$SHELL_TARGET/.built.begin" "$SHELL_TARGET/.built"
 }
 
+COMPILER_LEVEL=1
+
+# Takes the arguments of the shell. Backups need the optimizing compiler, without which SHA-256 is several times slower.
+choose_compiler() {
+  if [[ " $* " == *" snapshot "* ]]; then COMPILER_LEVEL=4; fi
+}
+
 # Sets SHELL_COMMAND, an array: everything up to the main class, which callers append. The arguments are options for Java.
 shell_command() {
   local file class_path archive=${PADDOCK_SHELL_ARCHIVE:-$SHELL_TARGET/shell.jsa}
@@ -49,7 +56,7 @@ shell_command() {
     if [ -f "$file" ]; then class_path+=:$file; fi
   done
   # Start-up counts for scripts: the quick compiler alone, the small collector, classes from an archive.
-  DEFAULT_OPTIONS=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=off -Djdk.console=java.base)
+  DEFAULT_OPTIONS=("-XX:TieredStopAtLevel=$COMPILER_LEVEL" -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=off -Djdk.console=java.base)
   if { [ ! -f "$archive" ] || [ "$JAR" -nt "$archive" ]; } && [ -w "$(dirname "$archive")" ]; then
     # The first run writes the archive under another name and renames it, because two runs may do so at once.
     split_options ''

@@ -6,6 +6,7 @@ set -euo pipefail
 
 find_java
 build_shell
+choose_compiler "$@"
 shell_command "${CLIENT_JVMFLAGS:-}" "${PADDOCK_SHELL_JAVA_OPTS:-}"
 name=${PADDOCK_COMMAND:+$PADDOCK_COMMAND shell}
 names=("-Dpaddock.launcher.shell=${name:-$(own_name)}" "-Dpaddock.launcher.import=$(command_name import import-zookeeper.sh)")

@@ -1,15 +1,11 @@
 package io.paddock.backupfile;
 
 import io.paddock.backupfile.InvalidBackupException.Kind;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
@@ -22,9 +18,8 @@ public final class BackupReader implements AutoCloseable {
     private static final int LINE_BYTES_MAX = 1_000;
     private static final int LINES_MAX = 100;
 
-    private final MessageDigest digest = BackupWriter.checksum();
-    private final DigestInputStream digested;
-    private final DataInputStream in;
+    private final InputStream content;
+    private final ChecksummedInput in;
     private final ZnodeDecoder decoder;
     private final Map<String, String> description = new HashMap<>();
 
@@ -41,8 +36,8 @@ public final class BackupReader implements AutoCloseable {
      * @throws InvalidBackupException if the file is no backup, or damaged
      */
     public BackupReader(InputStream file, ReadingRules rules) throws IOException {
-        digested = new DigestInputStream(new BufferedInputStream(decompressed(file), BUFFER_BYTES), digest);
-        in = new DataInputStream(digested);
+        content = decompressed(file);
+        in = new ChecksummedInput(content);
         decoder = new ZnodeDecoder(in, rules);
         try {
             readFirstLine();
@@ -90,7 +85,7 @@ public final class BackupReader implements AutoCloseable {
 
     private String readLine() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        for (int next = in.readByte(); next != '\n'; next = in.readByte()) {
+        for (int next = in.require(1).get(); next != '\n'; next = in.require(1).get()) {
             line.write(next);
             if (line.size() > LINE_BYTES_MAX) {
                 throw invalidDescription();
@@ -146,10 +141,8 @@ public final class BackupReader implements AutoCloseable {
                     taker.take(decoder.next());
                 }
             }
-            byte[] expected = digest.digest();
-            digested.on(false);
             // Reading the end also verifies the checksum of gzip.
-            if (!MessageDigest.isEqual(expected, in.readNBytes(expected.length)) || in.read() >= 0) {
+            if (!in.endsWithChecksum()) {
                 throw InvalidBackupException.damaged("its checksum is wrong");
             }
             return znodes;
@@ -173,6 +166,6 @@ public final class BackupReader implements AutoCloseable {
     /** Closes the stream. */
     @Override
     public void close() throws IOException {
-        in.close();
+        content.close();
     }
 }

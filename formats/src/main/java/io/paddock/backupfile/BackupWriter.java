@@ -1,16 +1,14 @@
 package io.paddock.backupfile;
 
-import java.io.BufferedOutputStream;
 import java.io.DataOutput;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
-import java.util.zip.GZIPOutputStream;
+import java.util.concurrent.Executor;
 
 /**
  * Writes a backup to a stream. Without {@link #finish}, the result is one that readers refuse. Not thread-safe.
@@ -24,10 +22,8 @@ public final class BackupWriter {
     /** The first line of the decompressed file. */
     public static final String FIRST_LINE = "paddock-snapshot 1";
 
-    private static final int BUFFER_BYTES = 1 << 16;
-
     private final MessageDigest digest = checksum();
-    private final DataOutputStream out;
+    private final GzipPieces out;
 
     /**
      * Begins the backup.
@@ -35,9 +31,13 @@ public final class BackupWriter {
      * @param description lines {@code key=value}
      */
     public BackupWriter(OutputStream target, String description) throws IOException {
-        this.out = new DataOutputStream(
-                new DigestOutputStream(new GZIPOutputStream(new BufferedOutputStream(target, BUFFER_BYTES)), digest));
-        out.write((FIRST_LINE + "\n" + description + "\n").getBytes(StandardCharsets.UTF_8));
+        this(target, description, Runnable::run);
+    }
+
+    /** Begins a backup that other threads compress. They must run every task until {@link #finish} has returned. */
+    public BackupWriter(OutputStream target, String description, Executor compressors) throws IOException {
+        this.out = new GzipPieces(target, compressors);
+        write((FIRST_LINE + "\n" + description + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     static MessageDigest checksum() {
@@ -81,15 +81,21 @@ public final class BackupWriter {
 
     /** Adds encoded znodes. */
     public void add(byte[] part) throws IOException {
-        out.writeInt(part.length);
-        out.write(part);
+        write(ByteBuffer.allocate(Integer.BYTES + part.length)
+                .putInt(part.length)
+                .put(part)
+                .array());
+    }
+
+    private void write(byte[] bytes) throws IOException {
+        out.add(bytes);
+        digest.update(bytes);
     }
 
     /** Completes the backup and closes the stream. */
     public void finish() throws IOException {
-        out.writeInt(0);
-        out.flush();
-        out.write(digest.digest());
-        out.close();
+        add(new byte[0]);
+        out.add(digest.digest());
+        out.finish();
     }
 }

@@ -1,8 +1,8 @@
 package io.paddock.backupfile;
 
-import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * The stat of a znode in a backup, with the fields and the encoding of ZooKeeper's files.
@@ -22,17 +22,17 @@ public record SavedStat(
         long pzxid) {
     static final int BYTES = 60;
 
-    static SavedStat read(DataInput in) throws IOException {
+    static SavedStat read(ByteBuffer in) {
         return new SavedStat(
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readInt(),
-                in.readInt(),
-                in.readInt(),
-                in.readLong(),
-                in.readLong());
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getInt(),
+                in.getInt(),
+                in.getInt(),
+                in.getLong(),
+                in.getLong());
     }
 
     /** Encodes the stat. */

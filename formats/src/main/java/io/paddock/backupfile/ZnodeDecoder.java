@@ -1,7 +1,5 @@
 package io.paddock.backupfile;
 
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,15 +13,22 @@ final class ZnodeDecoder {
 
     private static final int SURROGATE_BYTES = 3;
 
-    private final DataInputStream in;
+    private final ChecksummedInput in;
     private final ReadingRules rules;
     private long leftInPart;
     /** The bytes that the limits still allow for the current field. */
     private long allowedBytes;
-    /** The current znode, for messages. */
+    /** For messages: the last path, and whether it is that of the current znode. */
     private String place = "/";
 
-    ZnodeDecoder(DataInputStream in, ReadingRules rules) {
+    private boolean hasPath;
+
+    /** Neighbours usually have the same ACL. The encoding is empty if it is unknown. */
+    private List<SavedAclEntry> lastAcl = List.of();
+
+    private byte[] lastAclEncoding = {};
+
+    ZnodeDecoder(ChecksummedInput in, ReadingRules rules) {
         this.in = in;
         this.rules = rules;
     }
@@ -41,19 +46,31 @@ final class ZnodeDecoder {
 
     SavedZnode next() throws IOException {
         allowedBytes = rules.pathAndDataBytesMax();
-        place = "after " + place;
+        hasPath = false;
         String path = readText();
         if (!path.startsWith("/")) {
             throw InvalidBackupException.damaged("it contains a znode without a path");
         }
         place = path;
+        hasPath = true;
         int length = readInt();
         byte[] data = length == NULL ? null : readBytes(length);
         take(SavedStat.BYTES);
-        return new SavedZnode(path, data, SavedStat.read(in), readAcl());
+        return new SavedZnode(path, data, SavedStat.read(in.require(SavedStat.BYTES)), readAcl());
     }
 
     private List<SavedAclEntry> readAcl() throws IOException {
+        if (lastAclEncoding.length > 0 && in.skip(lastAclEncoding)) {
+            take(lastAclEncoding.length);
+        } else {
+            long leftBefore = leftInPart;
+            lastAcl = List.copyOf(decodeAcl());
+            lastAclEncoding = in.last(leftBefore - leftInPart);
+        }
+        return lastAcl;
+    }
+
+    private List<SavedAclEntry> decodeAcl() throws IOException {
         allowedBytes = rules.aclBytesMax();
         int count = readInt();
         if (count > rules.aclEntriesMax()) {
@@ -77,11 +94,7 @@ final class ZnodeDecoder {
         if (allowedBytes < 0) {
             throw tooLarge();
         }
-        byte[] bytes = in.readNBytes(length);
-        if (bytes.length < length) {
-            throw new EOFException();
-        }
-        return bytes;
+        return in.readBytes(length);
     }
 
     private void take(int bytes) throws IOException {
@@ -93,7 +106,8 @@ final class ZnodeDecoder {
 
     private InvalidBackupException tooLarge() {
         return InvalidBackupException.impossible(
-                place, "is larger than a jute.maxbuffer of " + rules.requestBytesMax() + " bytes allows");
+                hasPath ? place : "after " + place,
+                "is larger than a jute.maxbuffer of " + rules.requestBytesMax() + " bytes allows");
     }
 
     private String readText() throws IOException {

@@ -1,7 +1,6 @@
 package io.paddock.store;
 
 import io.paddock.path.ZnodePath;
-import io.paddock.tree.Bytes;
 import java.util.Arrays;
 import java.util.List;
 import org.rocksdb.ReadOptions;
@@ -41,12 +40,12 @@ final class RocksFrozenTree {
     }
 
     void read(String after, FrozenTree.Taker taker) throws RocksDBException {
-        visit(after, (iterator, options) -> take(iterator, options, taker));
+        visit(after, (iterator, longData) -> take(iterator, longData, taker));
     }
 
     /** The znode, its children and its deeper descendants are three ranges of keys. */
     void readSubtree(String root, FrozenTree.Taker taker) throws RocksDBException {
-        Visitor visitor = (iterator, options) -> take(iterator, options, taker);
+        Visitor visitor = (iterator, longData) -> take(iterator, longData, taker);
         if (ZnodePath.isRoot(root)) {
             visit("", visitor);
             return;
@@ -65,14 +64,14 @@ final class RocksFrozenTree {
     void readAcls(String after, FrozenTree.AclTaker taker) throws RocksDBException {
         visit(
                 after,
-                (iterator, options) -> taker.take(
+                (iterator, longData) -> taker.take(
                         KeyLayout.pathOf(iterator.key()),
-                        codec.decodeAll(iterator.value()).znode().acl()));
+                        codec.decode(iterator.value()).acl()));
     }
 
     /** Reads the record at the iterator, and returns whether to continue with the next one. */
     private interface Visitor {
-        boolean visit(RocksIterator iterator, ReadOptions options) throws RocksDBException;
+        boolean visit(RocksIterator iterator, LongDataScan longData) throws RocksDBException;
     }
 
     private void visit(String after, Visitor visitor) throws RocksDBException {
@@ -87,9 +86,10 @@ final class RocksFrozenTree {
         }
         try (Slice bound = new Slice(end);
                 ReadOptions options = options().setIterateUpperBound(bound);
-                RocksIterator iterator = database.newIterator(options)) {
+                RocksIterator iterator = database.newIterator(options);
+                LongDataScan longData = new LongDataScan(database, options)) {
             iterator.seek(first);
-            while (iterator.isValid() && visitor.visit(iterator, options)) {
+            while (iterator.isValid() && visitor.visit(iterator, longData)) {
                 iterator.next();
             }
             iterator.status();
@@ -97,14 +97,11 @@ final class RocksFrozenTree {
         }
     }
 
-    private boolean take(RocksIterator iterator, ReadOptions options, FrozenTree.Taker taker) throws RocksDBException {
+    private boolean take(RocksIterator iterator, LongDataScan longData, FrozenTree.Taker taker)
+            throws RocksDBException {
         String path = KeyLayout.pathOf(iterator.key());
         CachedZnode found = codec.decodeAll(iterator.value());
-        if (found.hasData()) {
-            return taker.take(path, found.znode(), found.data());
-        }
-        byte[] data = database.get(options, KeyLayout.ofPath(KeyLayout.DATA, path));
-        return taker.take(path, found.znode(), data == null ? Bytes.NULL : ZnodeCodec.decodeData(data));
+        return taker.take(path, found.znode(), found.hasData() ? found.data() : longData.dataOf(path));
     }
 
     /** Does nothing the second time. */

@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.apache.zookeeper.KeeperException;
 
 /** Saves the whole tree as of one moment, shows what a saved file contains, verifies and restores it, and converts it for ZooKeeper. */
@@ -28,6 +30,9 @@ final class SnapshotCommand implements ShellCommand {
 
     private static final long PERCENT = 100;
     private static final int SUBTREES = 10;
+
+    /** More would wait for the server. */
+    private static final int COMPRESSORS_MAX = 4;
     /** The default of {@code jute.maxbuffer}. */
     private static final int REQUEST_BYTES_MAX = 0xfffff;
 
@@ -118,8 +123,24 @@ final class SnapshotCommand implements ShellCommand {
 
     private static void copy(Invocation call, OtherSession server, Map<String, String> description, OutputStream out)
             throws IOException, KeeperException, InterruptedException {
+        ExecutorService compressors = Executors.newFixedThreadPool(
+                Math.min(COMPRESSORS_MAX, Runtime.getRuntime().availableProcessors()),
+                task -> new Thread(task, "backup-compressor"));
+        try {
+            copyParts(
+                    call,
+                    server,
+                    description,
+                    new BackupWriter(out, BackupDescription.of(description).text(), compressors));
+        } finally {
+            compressors.shutdownNow();
+        }
+    }
+
+    private static void copyParts(
+            Invocation call, OtherSession server, Map<String, String> description, BackupWriter writer)
+            throws IOException, KeeperException, InterruptedException {
         BackupDescription info = BackupDescription.of(description);
-        BackupWriter writer = new BackupWriter(out, info.text());
         long expected = Math.max(1, info.bytes() + info.znodes() * ZNODE_BYTES);
         long read = 0;
         byte[] part = part(server, description, 0);
