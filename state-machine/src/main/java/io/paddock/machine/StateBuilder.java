@@ -5,6 +5,7 @@ import io.paddock.path.ZnodePath;
 import io.paddock.session.Session;
 import io.paddock.session.SessionTable;
 import io.paddock.store.Position;
+import io.paddock.store.StateEditor;
 import io.paddock.store.StateStore;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.StateDigest;
@@ -19,7 +20,7 @@ import java.util.function.LongConsumer;
  * Fills an empty store with a tree from elsewhere, as if a single entry had created it. For one thread. Nobody else may
  * read the store until it is closed and opened again.
  */
-public final class StateBuilder {
+public final class StateBuilder implements StateEditor {
 
     private static final int ZNODES_AT_ONCE = 1_000;
     private static final int BYTES_AT_ONCE = 1 << 20;
@@ -59,12 +60,12 @@ public final class StateBuilder {
         published(path, znode, data.length());
     }
 
-    /** Returns a znode that was added, or {@link Znode#ABSENT}. May read the disk. */
+    @Override
     public Znode znode(String path) {
         return store.znode(path);
     }
 
-    /** Returns the data of a znode that was added. May read the disk. */
+    @Override
     public Bytes data(String path) {
         return store.data(path);
     }
@@ -74,7 +75,7 @@ public final class StateBuilder {
         replace(path, stat, store.znode(path).acl());
     }
 
-    /** Replaces the stat and the data of a znode that was added. */
+    @Override
     public void replace(String path, ZnodeStat stat, Bytes data) {
         Znode before = store.znode(path);
         Znode znode = new Znode(stat, before.acl(), StateDigest.ofData(data));
@@ -144,7 +145,7 @@ public final class StateBuilder {
         progress = listener;
     }
 
-    /** Adds the last applied batch of a server. */
+    @Override
     public void addOrigin(int server, long incarnation, long sequence) {
         store.publishOrigin(server, incarnation, sequence);
         digest += StateDigest.ofOrigin(server, incarnation, sequence);

@@ -192,7 +192,7 @@ final class GenerationEncoder implements AutoCloseable {
         }
     }
 
-    private static byte[] indexKey(long owner, String path) {
+    static byte[] indexKey(long owner, String path) {
         return ZnodeOwner.kindOf(owner) == ZnodeOwner.Kind.EPHEMERAL
                 ? KeyLayout.ephemeral(owner, path)
                 : KeyLayout.unusable(path);

@@ -157,7 +157,11 @@ public final class OperatorServices implements AutoCloseable {
             AuditLog audit) {
         BackupReading snapshots = new BackupReading(
                 () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
-        threads.timer().every(IDLE_SNAPSHOTS_MS, () -> threads.worker().execute(snapshots::closeIdle));
+        Runnable cleanUp = () -> {
+            snapshots.closeIdle();
+            replication.trial().discardUnused(System.nanoTime());
+        };
+        threads.timer().every(IDLE_SNAPSHOTS_MS, () -> threads.worker().execute(cleanUp));
         OperatorRights rights = new OperatorRights(settings.listed(), published, threads.rights());
         return new Operations(
                 rights::check, settings, threads.worker(), handlers(settings, ensemble, changes, snapshots), audit);

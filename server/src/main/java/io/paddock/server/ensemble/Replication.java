@@ -114,11 +114,11 @@ public final class Replication {
         sessions = new SessionDuties(
                 published, batcher, membership.owner(), membership.peers()::report, statistics, tickMs);
         unused = new UnusedZnodes(published, batcher, membership.owner(), config.znodes(), time.log());
-        restorer = new StateRestorer(data.unfinishedStore(), opener::openToFill);
+        trial = trial(config.limits(), data, opener);
+        restorer = new StateRestorer(data.unfinishedStore(), opener::openToFill, trial::take);
         long applied = published.machine().position().index();
         FatalEntries fatalEntries =
                 FatalEntries.open(data.root(), config.storage().skippedEntries(), applied, published::costOf);
-        trial = trial(config.limits(), data, opener);
         replica = new Replica(
                 data,
                 opener::open,

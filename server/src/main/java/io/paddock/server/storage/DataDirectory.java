@@ -69,7 +69,7 @@ public record DataDirectory(Path root, Path logRoot) {
         return root.resolve("restore.unfinished");
     }
 
-    /** A state that is built only to verify a backup. */
+    /** A state that is built to verify a backup, and then waits for its restore. */
     public Path trialStore() {
         return root.resolve("restore.trial");
     }

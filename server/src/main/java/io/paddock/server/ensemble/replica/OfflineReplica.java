@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Applies entries to a copy of a stopped server's store, which stays unchanged. Owned by one thread. */
@@ -84,7 +85,7 @@ public final class OfflineReplica implements ReplicatedState, AutoCloseable {
 
     private void restore(Batch batch) {
         try {
-            if (new StateRestorer(work.unfinishedStore(), opener)
+            if (new StateRestorer(work.unfinishedStore(), opener, (version, target) -> Optional.empty())
                     .build(machine, store, batch, work.store(number + 1))) {
                 openNext();
             }

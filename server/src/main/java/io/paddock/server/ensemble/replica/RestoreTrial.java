@@ -3,39 +3,45 @@ package io.paddock.server.ensemble.replica;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.backupfile.InvalidBackupException;
 import io.paddock.machine.CoordinationMachine;
-import io.paddock.machine.StateBuilder;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
-import io.paddock.server.storage.backup.BackupRestore;
 import io.paddock.server.storage.backup.CurrentTree;
+import io.paddock.server.storage.backup.PreparedTree;
 import io.paddock.server.storage.backup.TrialVerdict;
 import io.paddock.server.storage.backup.TrialVerdict.Stage;
 import io.paddock.server.storage.backup.UploadNeeds;
 import io.paddock.server.storage.backup.UploadedFile;
 import io.paddock.store.Position;
 import io.paddock.store.StateStore;
+import io.paddock.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finds out whether this server can restore an upload, while it goes on serving: checks the file, builds the tree in a
- * folder of its own, opens it, and deletes it. Nothing of this is in the log, so the limits of this server may decide.
+ * directory of its own, and opens it. Nothing of this is in the log, so the limits of this server may decide.
  *
- * <p>Thread-safe. One trial runs at a time, and the verdict of the last one is kept.
+ * <p>Thread-safe. One trial runs at a time, and the verdict of the last one is kept. A tree that has passed waits for
+ * the log entry that restores it.
  */
 public final class RestoreTrial {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreTrial.class);
     private static final TrialVerdict RUNNING = new TrialVerdict(Stage.RUNNING, "");
-    /** The store may be compacted while it is written. */
-    private static final int TREES = 2;
+    /** An entry that comes later builds the tree again. */
+    private static final long KEPT_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
     /**
      * The limits of ordinary writes on this server.
@@ -45,11 +51,19 @@ public final class RestoreTrial {
      */
     public record Limits(int requestBytesMax, long tableBytesMax) {}
 
+    private record Kept(long version, PreparedTree tree, long sinceNanos) {}
+
     private final CurrentTree tree;
     private final Supplier<Position> position;
     private final Path work;
     private final Replica.StoreOpener opener;
     private final Limits limits;
+
+    /** Held while {@link #work} is in use. Only a new trial waits for it. */
+    private final Lock files = new ReentrantLock();
+
+    /** Guarded by {@link #files}. */
+    private Optional<Kept> kept = Optional.empty();
 
     @GuardedBy("this")
     private long version = UploadedFile.NONE;
@@ -98,39 +112,45 @@ public final class RestoreTrial {
 
     private TrialVerdict run(long wanted) {
         LOG.info("verifying the uploaded backup, as an operator requested");
+        files.lock();
         try {
             try {
                 return new TrialVerdict(Stage.PASSED, verify(wanted).obstacleInFormat3());
             } finally {
-                DataDirectory.delete(work);
+                if (kept.isEmpty()) {
+                    DataDirectory.delete(work);
+                }
             }
         } catch (InvalidBackupException | CancellationException refused) {
             return new TrialVerdict(Stage.REFUSED, refused.getMessage());
         } catch (IOException | RuntimeException failed) {
             // In the apply thread, the same exception would stop the server at every start.
             return new TrialVerdict(Stage.REFUSED, SystemErrors.explain(failed));
+        } finally {
+            files.unlock();
         }
     }
 
     private UploadNeeds verify(long wanted) throws IOException {
+        kept = Optional.empty();
         DataDirectory.delete(work);
         PrivateFiles.createFolders(work);
         requireVersion(wanted);
-        UploadNeeds needs = UploadNeeds.of(tree, limits.requestBytesMax(), work);
-        requireRoom(needs);
-        CurrentTree unchanged = new UnchangedUpload(tree, wanted);
-        Path folder = work.resolve("store");
-        Position now = position.get();
-        try (StateStore next = opener.open(folder)) {
-            BackupRestore.build(
-                    unchanged, now, BackupRestore.Procedure.VERIFIED, new StateBuilder(next, now.term(), now.index()));
-        }
+        UploadNeeds needs = new UploadNeeds(
+                limits.requestBytesMax(),
+                limits.tableBytesMax(),
+                Files.getFileStore(work).getUsableSpace());
+        PreparedTree prepared = PreparedTree.verified(new UnchangedUpload(tree, wanted), needs, work);
+        Path folder = work.resolve("completed");
+        prepared.complete(tree, position.get(), withoutOrigins -> {}, folder);
         try (StateStore built = opener.open(folder)) {
             LOG.info(
                     "verified a backup with {} znodes",
                     CoordinationMachine.open(built).position().znodes());
         }
+        DataDirectory.delete(folder);
         requireVersion(wanted);
+        kept = Optional.of(new Kept(wanted, prepared, System.nanoTime()));
         return needs;
     }
 
@@ -140,15 +160,43 @@ public final class RestoreTrial {
         }
     }
 
-    private void requireRoom(UploadNeeds needs) throws IOException {
-        if (needs.tableBytes() > limits.tableBytesMax()) {
-            throw InvalidBackupException.impossible("its containers, TTL znodes and quotas take " + needs.tableBytes()
-                    + " bytes of heap, and paddock.clientBytesMax allows " + limits.tableBytesMax());
+    /** Moves the tree of this version of the upload to {@code target}, if it is ready. Deletes that of another one. */
+    public Optional<PreparedTree> take(long wanted, Path target) throws IOException {
+        if (!files.tryLock()) {
+            return Optional.empty();
         }
-        long freeBytes = Files.getFileStore(work).getUsableSpace();
-        if (TREES * needs.storedBytes() > freeBytes) {
-            throw InvalidBackupException.impossible("it takes up to " + TREES * needs.storedBytes()
-                    + " bytes of disk space, and " + freeBytes + " are free");
+        try {
+            Optional<Kept> taken = kept.filter(found -> found.version() == wanted && Files.isDirectory(work));
+            kept = Optional.empty();
+            if (taken.isPresent()) {
+                Files.move(work, target, StandardCopyOption.ATOMIC_MOVE);
+            } else {
+                DataDirectory.delete(work);
+            }
+            return taken.map(found -> new PreparedTree(target, found.tree().savedZxid()));
+        } finally {
+            files.unlock();
         }
+    }
+
+    /** Deletes the waiting tree if its upload has changed, or no restore has followed. Does nothing if none waits. */
+    public void discardUnused(long nowNanos) {
+        if (!files.tryLock()) {
+            return;
+        }
+        try {
+            if (kept.isPresent() && isUnused(kept.get(), nowNanos)) {
+                kept = Optional.empty();
+                DataDirectory.delete(work);
+            }
+        } catch (IOException | CancellationException | StoreException failed) {
+            LOG.info("could not delete {}, which the next start does: {}", work, SystemErrors.explain(failed));
+        } finally {
+            files.unlock();
+        }
+    }
+
+    private boolean isUnused(Kept waiting, long nowNanos) {
+        return nowNanos - waiting.sinceNanos() > KEPT_NANOS_MAX || UploadedFile.version(tree) != waiting.version();
     }
 }

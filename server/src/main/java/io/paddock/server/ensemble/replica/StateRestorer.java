@@ -7,16 +7,20 @@ import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.StateBuilder;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
-import io.paddock.server.storage.backup.BackupRestore;
-import io.paddock.server.storage.backup.BackupRestore.Procedure;
 import io.paddock.server.storage.backup.CurrentTree;
+import io.paddock.server.storage.backup.PreparedTree;
+import io.paddock.server.storage.backup.RestoreOfFormat3;
 import io.paddock.server.storage.backup.UploadedFile;
 import io.paddock.store.Position;
+import io.paddock.store.StateEditor;
 import io.paddock.store.StateStore;
 import io.paddock.store.WriteBehindStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,13 +36,21 @@ public final class StateRestorer {
 
     private final Path work;
     private final Replica.StoreOpener opener;
+    private final Trials trials;
     private volatile String refusal = "";
+
+    /** Provides the result of an earlier trial. */
+    public interface Trials {
+        /** See {@link RestoreTrial#take}. */
+        Optional<PreparedTree> take(long version, Path target) throws IOException;
+    }
 
     /**
      * @param work a folder for the unfinished store
      * @param opener opens an empty store there
      */
-    public StateRestorer(Path work, Replica.StoreOpener opener) {
+    public StateRestorer(Path work, Replica.StoreOpener opener, Trials trials) {
+        this.trials = trials;
         this.work = work;
         this.opener = opener;
     }
@@ -62,21 +74,40 @@ public final class StateRestorer {
         DataDirectory.delete(work);
         PrivateFiles.claimFolder(work);
         Position position = machine.position();
-        try (StateStore next = opener.open(work)) {
-            StateBuilder state = new StateBuilder(next, position.term(), position.index());
-            addOrigins(machine, batch, upload, state);
-            BackupRestore.build(tree, position, isVerified(batch) ? Procedure.VERIFIED : Procedure.OF_FORMAT_3, state);
+        Path built = work.resolve("store");
+        Consumer<StateEditor> origins = state -> addOrigins(machine, batch, upload, state);
+        try {
+            if (isVerified(batch)) {
+                prepare(tree, batch.incarnation()).complete(tree, position, origins, built);
+            } else {
+                buildInFormat3(tree, position, origins, built);
+            }
             refusal = "";
         } catch (InvalidBackupException damaged) {
             LOG.warn("the backup was not restored: {}", damaged.getMessage());
             refusal = damaged.getMessage();
         }
         if (refusal.isEmpty()) {
-            WriteBehindStore.restoreFrom(work, target);
+            WriteBehindStore.restoreFrom(built, target);
             LOG.info("restored the backup in {} ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         }
         DataDirectory.delete(work);
         return refusal.isEmpty();
+    }
+
+    private PreparedTree prepare(CurrentTree tree, long version) throws IOException {
+        Path directory = work.resolve("prepared");
+        Optional<PreparedTree> ofTrial = trials.take(version, directory);
+        return ofTrial.isPresent() ? ofTrial.get() : PreparedTree.of(tree, Files.createDirectory(directory));
+    }
+
+    private void buildInFormat3(CurrentTree tree, Position position, Consumer<StateEditor> origins, Path directory)
+            throws IOException {
+        try (StateStore next = opener.open(directory)) {
+            StateBuilder state = new StateBuilder(next, position.term(), position.index());
+            origins.accept(state);
+            RestoreOfFormat3.build(tree, position, state);
+        }
     }
 
     private static boolean isVerified(Batch batch) {
@@ -92,7 +123,7 @@ public final class StateRestorer {
         return !isRefused && UploadedFile.version(tree) == batch.incarnation();
     }
 
-    private static void addOrigins(CoordinationMachine machine, Batch batch, long upload, StateBuilder state) {
+    private static void addOrigins(CoordinationMachine machine, Batch batch, long upload, StateEditor state) {
         boolean isVerified = isVerified(batch);
         machine.forEachOrigin((server, incarnation, sequence) -> {
             if (isVerified ? !RestoreBatch.isOrigin(server) : server != RestoreBatch.ORIGIN) {

@@ -7,8 +7,8 @@ import io.paddock.tree.Znode;
 import java.util.concurrent.CancellationException;
 
 /**
- * A changing tree that returns no part of an upload that is newer than a version. So a second reading cannot meet bytes
- * that the first one did not check; it gets a {@link CancellationException}.
+ * A changing tree that returns no part of an upload that is newer than a version. So a reader cannot mix the bytes of two
+ * versions; it gets a {@link CancellationException}.
  */
 record UnchangedUpload(CurrentTree tree, long version) implements CurrentTree {
 

@@ -18,7 +18,9 @@ import java.util.List;
 /** Encodes znodes for backups, and converts the saved ones back. */
 public final class TreeRecords {
 
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private static final List<SavedAclEntry> OPEN = List.copyOf(saved(Acl.OPEN));
+
+    private final ByteArrayOutputStream bytes = new UnlockedBytes();
     private final DataOutputStream out = new DataOutputStream(bytes);
 
     /** Returns the length in bytes so far. */
@@ -42,7 +44,8 @@ public final class TreeRecords {
 
     /** Returns a znode as files contain it. */
     public static SavedZnode saved(String path, Znode znode, Bytes data) {
-        return new SavedZnode(path, data.isNull() ? null : data.array(), saved(znode.stat()), saved(znode.acl()));
+        List<SavedAclEntry> acl = znode.acl().isOpen() ? OPEN : saved(znode.acl());
+        return new SavedZnode(path, data.isNull() ? null : data.array(), saved(znode.stat()), acl);
     }
 
     /** Returns an ACL as files contain it. */
@@ -84,9 +87,38 @@ public final class TreeRecords {
 
     /** Returns the ACL of a saved znode, and the shared object for the most frequent one. */
     static Acl aclOf(SavedZnode znode) {
-        List<AclEntry> entries = znode.acl().stream()
+        if (znode.acl().size() == 1 && znode.acl().get(0).equals(OPEN.get(0))) {
+            return Acl.OPEN;
+        }
+        return new Acl(znode.acl().stream()
                 .map(entry -> new AclEntry(entry.permissions(), entry.scheme(), entry.id()))
-                .toList();
-        return entries.equals(Acl.OPEN.entries()) ? Acl.OPEN : new Acl(entries);
+                .toList());
+    }
+
+    static Bytes dataOf(SavedZnode znode) {
+        return znode.data() == null ? Bytes.NULL : Bytes.of(znode.data());
+    }
+
+    /** Saves the lock that its superclass takes for each field, and for each byte of an {@code int}. */
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // for one thread
+    private static final class UnlockedBytes extends ByteArrayOutputStream {
+        @Override
+        public void write(int next) {
+            if (count < buf.length) {
+                buf[count++] = (byte) next;
+            } else {
+                super.write(next);
+            }
+        }
+
+        @Override
+        public void write(byte[] more, int offset, int length) {
+            if (length <= buf.length - count) {
+                System.arraycopy(more, offset, buf, count, length);
+                count += length;
+            } else {
+                super.write(more, offset, length);
+            }
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.paddock.server.storage.backup;
 import io.paddock.acl.Acl;
 import io.paddock.backupfile.BackupCheck;
 import io.paddock.backupfile.BackupReader;
+import io.paddock.backupfile.InvalidBackupException;
 import io.paddock.backupfile.ReadingRules;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.machine.CoordinationMachine;
@@ -10,7 +11,7 @@ import io.paddock.path.ZnodePath;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The resources for restoring an upload, measured with little memory before a server builds anything. */
+/** Measures the resources for restoring one upload, and compares them with the limits of a server. Not thread-safe. */
 public final class UploadNeeds {
 
     /** A stored znode without its path, data and ACL. */
@@ -28,37 +29,64 @@ public final class UploadNeeds {
     /** Earlier releases hold a whole part, and the paths and ACLs of a thousand znodes. */
     private static final long HELD_BYTES_OF_FORMAT_3 = 16 << 20;
 
+    /** The store may be compacted while it is written. */
+    private static final int TREES = 2;
+
+    private final int requestBytesMax;
+    private final long tableBytesMax;
+    private final long freeBytes;
+
+    /** The size on disk, without compression. */
     private long storedBytes;
+
+    /** The heap that containers, TTL znodes and quotas take while the tree is open. */
     private long tableBytes;
+
     private long namesBytes;
     private long pathAndAclBytes;
     private String parent = "";
     private boolean hasConfig;
     private String obstacle = "";
 
-    private UploadNeeds() {}
+    /**
+     * @param requestBytesMax the value of {@code jute.maxbuffer}
+     * @param tableBytesMax the memory budget
+     * @param freeBytes the free disk space
+     */
+    public UploadNeeds(int requestBytesMax, long tableBytesMax, long freeBytes) {
+        this.requestBytesMax = requestBytesMax;
+        this.tableBytesMax = tableBytesMax;
+        this.freeBytes = freeBytes;
+    }
 
     /**
-     * Checks the current upload, and measures it.
+     * Checks the current upload, and returns its zxid.
      *
-     * @param requestBytesMax the value of {@code jute.maxbuffer}
-     * @param scratch a folder for a temporary file
-     * @throws io.paddock.backupfile.InvalidBackupException if it cannot be restored
+     * @param scratch a directory for a temporary file
+     * @param taker receives the znodes while they fit. The rest is only measured, for the message
+     * @throws InvalidBackupException if it cannot be restored
      */
-    public static UploadNeeds of(CurrentTree current, int requestBytesMax, Path scratch) throws IOException {
-        UploadNeeds needs = new UploadNeeds();
+    long check(CurrentTree current, Path scratch, BackupReader.Taker taker) throws IOException {
+        long zxid;
         try (BackupReader backup =
                 new BackupReader(new UploadedFile(current), ReadingRules.forRequestsOf(requestBytesMax))) {
-            BackupCheck.run(backup, ZnodePath::isLegal, scratch, needs::count);
-            // The number of the next upload must have 18 digits too.
-            if (backup.number("zxid") >= BackupRestore.ZXID_BOUND_OF_FORMAT_3 / 2) {
-                needs.obstacle = "such a high zxid";
-            }
+            BackupCheck.run(backup, ZnodePath::isLegal, scratch, znode -> {
+                count(znode);
+                if (fitsHeap() && fitsDisk()) {
+                    taker.take(znode);
+                }
+            });
+            zxid = backup.number("zxid");
         }
-        if (!needs.hasConfig || !current.znode(ZnodePath.CONFIG).exists()) {
-            needs.obstacle = "a tree without " + ZnodePath.CONFIG;
+        requireRoom();
+        // The number of the next upload must have 18 digits too.
+        if (zxid >= RestoreOfFormat3.ZXID_BOUND / 2) {
+            obstacle = "such a high zxid";
         }
-        return needs;
+        if (!hasConfig || !current.znode(ZnodePath.CONFIG).exists()) {
+            obstacle = "a tree without " + ZnodePath.CONFIG;
+        }
+        return zxid;
     }
 
     private void count(SavedZnode znode) {
@@ -70,11 +98,19 @@ public final class UploadNeeds {
             obstacle = "such long paths, ACLs or data";
         }
         if (znode.isEphemeral()) {
+            // Its path waits in a temporary file.
+            storedBytes += path.length();
             return;
         }
         storedBytes += ZNODE_BYTES + path.length() + acl.heapBytes() + znode.length();
         tableBytes += CoordinationMachine.tableBytes(path, znode.stat().owner());
-        countName(path);
+        if (obstacle.isEmpty()) {
+            countName(path);
+            checkCharacters(acl);
+        }
+    }
+
+    private void checkCharacters(Acl acl) {
         if (acl.entries().stream().anyMatch(entry -> entry.id().codePoints().anyMatch(c -> c > Character.MAX_VALUE))) {
             obstacle = "an ACL with a character beyond U+FFFF";
         }
@@ -94,17 +130,26 @@ public final class UploadNeeds {
         }
     }
 
-    /** Returns the size of the tree on disk, without compression. */
-    public long storedBytes() {
-        return storedBytes;
+    private boolean fitsHeap() {
+        return tableBytes <= tableBytesMax;
     }
 
-    /** Returns the heap that its containers, TTL znodes and quotas take while the tree is open. */
-    public long tableBytes() {
-        return tableBytes;
+    private boolean fitsDisk() {
+        return TREES * storedBytes <= freeBytes;
     }
 
-    /** Returns what {@link BackupRestore.Procedure#OF_FORMAT_3} may restore wrongly, or an empty text. */
+    private void requireRoom() throws InvalidBackupException {
+        if (!fitsHeap()) {
+            throw InvalidBackupException.impossible("its containers, TTL znodes and quotas take " + tableBytes
+                    + " bytes of heap, and paddock.clientBytesMax allows " + tableBytesMax);
+        }
+        if (!fitsDisk()) {
+            throw InvalidBackupException.impossible(
+                    "it takes up to " + TREES * storedBytes + " bytes of disk space, and " + freeBytes + " are free");
+        }
+    }
+
+    /** Returns what {@link RestoreOfFormat3} may restore wrongly, or an empty text. */
     public String obstacleInFormat3() {
         return obstacle;
     }

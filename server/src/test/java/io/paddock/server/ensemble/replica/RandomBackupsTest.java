@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.command.Command;
 import io.paddock.command.RestoreBatch;
 import io.paddock.server.ensemble.replica.RestoringServer.Seen;
+import io.paddock.server.storage.backup.TrialVerdict;
+import io.paddock.store.StoreCheck;
 import io.paddock.store.StoreSettings;
 import io.paddock.tree.ZnodeStat;
 import java.io.IOException;
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Saves random trees, and restores them on servers with different, tiny caches. */
+/** Saves random trees, and restores them on servers with different, tiny caches. Only the first one has a trial. */
 @Tag("long")
 final class RandomBackupsTest {
 
@@ -46,12 +48,18 @@ final class RandomBackupsTest {
         for (StoreSettings caches : caches(new Random(SEED + shape.name().hashCode()))) {
             try (RestoringServer server = new RestoringServer(folder.resolve("s" + digests.size()), caches, TIME_MS)) {
                 long upload = server.upload(file);
+                if (digests.isEmpty()) {
+                    assertThat(server.verify(new RestoreTrial.Limits(0xfffff, Long.MAX_VALUE))
+                                    .stage())
+                            .isEqualTo(TrialVerdict.Stage.PASSED);
+                }
                 server.apply(RestoreBatch.ofVerified(server.version()));
 
                 assertThat(server.machine().lastRestore())
                         .as("seed %d, %s", SEED, caches)
                         .isEqualTo(new RestoreBatch.Outcome(upload, true));
                 assertSame(server, expected, closedAt);
+                assertThat(server.store().check(StoreCheck.COMPLETE)).isEmpty();
                 digests.add(server.machine().position().digest());
             }
         }

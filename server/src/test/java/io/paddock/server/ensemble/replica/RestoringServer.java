@@ -28,9 +28,11 @@ import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -49,6 +51,7 @@ final class RestoringServer implements AutoCloseable {
     private final long timeMs;
     private StateStore store;
     private CoordinationMachine machine;
+    private Optional<RestoreTrial> trial = Optional.empty();
     private int stores;
     private long index;
     private long sequence;
@@ -100,7 +103,10 @@ final class RestoringServer implements AutoCloseable {
     void apply(byte[] encoded) throws IOException {
         Batch batch = CommandCodec.decodeBatch(encoded);
         Path next = folder.resolve("store-" + ++stores);
-        StateRestorer restorer = new StateRestorer(folder.resolve("unfinished"), this::open);
+        StateRestorer restorer = new StateRestorer(
+                folder.resolve("unfinished"),
+                this::open,
+                (version, target) -> trial.isPresent() ? trial.get().take(version, target) : Optional.empty());
         if (RestoreBatch.restores(batch.server())
                 && machine.isNext(batch)
                 && restorer.build(machine, store, batch, next)) {
@@ -138,13 +144,26 @@ final class RestoringServer implements AutoCloseable {
         return UploadedFile.version(CurrentTree.in(store));
     }
 
-    /** Runs the trial of the upload, and checks that it leaves no files. */
+    /** Runs the trial of the upload, and checks that a refusal leaves no files. */
     TrialVerdict verify(RestoreTrial.Limits limits) {
-        Path work = folder.resolve("trial");
-        RestoreTrial trial = new RestoreTrial(CurrentTree.in(store), machine::position, work, this::open, limits);
-        assertThat(trial.verdictOn(version(), Runnable::run).stage()).isEqualTo(TrialVerdict.Stage.RUNNING);
-        assertThat(work).doesNotExist();
-        return trial.verdictOn(version(), Runnable::run);
+        trial = Optional.of(
+                new RestoreTrial(CurrentTree.in(store), machine::position, trialDirectory(), this::open, limits));
+        assertThat(trial().verdictOn(version(), Runnable::run).stage()).isEqualTo(TrialVerdict.Stage.RUNNING);
+        TrialVerdict verdict = trial().verdictOn(version(), Runnable::run);
+        assertThat(Files.exists(trialDirectory())).isEqualTo(verdict.stage() == TrialVerdict.Stage.PASSED);
+        return verdict;
+    }
+
+    RestoreTrial trial() {
+        return trial.orElseThrow();
+    }
+
+    Path trialDirectory() {
+        return folder.resolve("trial");
+    }
+
+    StateStore store() {
+        return store;
     }
 
     SortedMap<String, Seen> read() {

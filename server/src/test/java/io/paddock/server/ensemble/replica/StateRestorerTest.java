@@ -1,21 +1,30 @@
 package io.paddock.server.ensemble.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.backupfile.ForgedBackup;
 import io.paddock.command.Command;
 import io.paddock.command.RestoreBatch;
 import io.paddock.command.RestoreBatch.Outcome;
+import io.paddock.server.storage.backup.CurrentTree;
+import io.paddock.server.storage.backup.PreparedTree;
 import io.paddock.server.storage.backup.TrialVerdict;
 import io.paddock.server.storage.backup.TrialVerdict.Stage;
+import io.paddock.server.storage.backup.UploadNeeds;
+import io.paddock.store.Position;
+import io.paddock.store.StoreCheck;
 import io.paddock.store.StoreSettings;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The trial of an upload, and the batches that restore or refuse it. */
 final class StateRestorerTest {
@@ -106,6 +115,83 @@ final class StateRestorerTest {
 
         assertThat(server.read()).doesNotContainKey("/a");
         assertThat(server.machine().lastRestore()).isEqualTo(new Outcome(upload, false));
+    }
+
+    /** The expected numbers come from 0.3.0, which builds the whole store when it applies the entry. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withAndWithoutATrialTheStateIsThatOfEarlierReleases(boolean hasTrial) throws IOException {
+        server.upload(new ForgedBackup()
+                .with("/a", 300, 0)
+                .with("/a/container", 256, Long.MIN_VALUE)
+                .with("/a/own", 5, ForgedBackup.SESSION)
+                .withAcl("/a-", "name")
+                .with("/zookeeper/config", 400, 0)
+                .with("/zookeeper/config/note")
+                .with("/zookeeper/config/own", 0, ForgedBackup.SESSION)
+                .with("/zookeeper/quota/a")
+                .with("/zookeeper/quota/a/zookeeper_limits")
+                .with("/zookeeper/quota/a/zookeeper_stats", 300, 0)
+                .with("/zookeeper/restore")
+                .with("/zookeeper/restore/0000000000")
+                .bytes());
+        if (hasTrial) {
+            assertThat(server.verify(LIMITS).stage()).isEqualTo(Stage.PASSED);
+        }
+        server.write(new Command.SetData("/zookeeper/config", Bytes.of(new byte[500]), -1));
+
+        server.apply(RestoreBatch.ofVerified(server.version()));
+
+        assertThat(server.machine().position())
+                .isEqualTo(new Position(1, 4, 909_980_467_200_001L, TIME_MS, 55_944_367_029_825_028L, 11, 1243));
+        assertThat(server.machine().unused(time -> 1, 0, 9)).containsExactly("/a/container");
+        assertThat(server.store().check(StoreCheck.COMPLETE)).isEmpty();
+        assertThat(server.trialDirectory()).doesNotExist();
+    }
+
+    @Test
+    void theTreeOfATrialIsNotUsedForAChangedUpload() throws IOException {
+        server.upload(new ForgedBackup().with("/tried").bytes());
+        server.verify(LIMITS);
+        Bytes other = Bytes.of(new ForgedBackup().with("/other").bytes());
+        server.write(new Command.SetData("/zookeeper/restore/0000000000", other, -1));
+
+        server.apply(RestoreBatch.ofVerified(server.version()));
+
+        assertThat(server.read()).containsKey("/other").doesNotContainKey("/tried");
+        assertThat(server.trialDirectory()).doesNotExist();
+    }
+
+    @Test
+    void theTreeOfATrialIsDeletedWithItsUpload() throws IOException {
+        verdictOn(new ForgedBackup());
+
+        server.trial().discardUnused(System.nanoTime());
+
+        assertThat(server.trialDirectory()).doesNotExist();
+    }
+
+    @Test
+    void theTreeOfATrialWaitsForAnHourAndIsThenBuiltAgain() throws IOException {
+        server.upload(new ForgedBackup().with("/a").bytes());
+        server.verify(LIMITS);
+
+        server.trial().discardUnused(System.nanoTime());
+        assertThat(server.trialDirectory()).exists();
+        server.trial().discardUnused(System.nanoTime() + TimeUnit.MINUTES.toNanos(61));
+        assertThat(server.trialDirectory()).doesNotExist();
+        server.apply(RestoreBatch.ofVerified(server.version()));
+
+        assertThat(server.read()).containsKey("/a");
+    }
+
+    @Test
+    void aTreeThatNeedsMoreThanHalfOfTheFreeSpaceIsRefused() throws IOException {
+        server.upload(new ForgedBackup().with("/a", 60_000, 0).bytes());
+        UploadNeeds needs = new UploadNeeds(LIMITS.requestBytesMax(), LIMITS.tableBytesMax(), 100_000);
+
+        assertThatThrownBy(() -> PreparedTree.verified(CurrentTree.in(server.store()), needs, folder))
+                .hasMessageEndingWith("bytes of disk space, and 100000 are free");
     }
 
     @Test

@@ -155,11 +155,8 @@ final class BackupRestoreTest {
 
     private void restore(WriteBehindStore into) throws IOException {
         Position position = machine.position();
-        BackupRestore.build(
-                CurrentTree.in(store),
-                position,
-                BackupRestore.Procedure.OF_FORMAT_3,
-                new StateBuilder(into, position.term(), position.index()));
+        RestoreOfFormat3.build(
+                CurrentTree.in(store), position, new StateBuilder(into, position.term(), position.index()));
     }
 
     @Test
