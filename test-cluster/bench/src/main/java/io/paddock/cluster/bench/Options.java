@@ -89,7 +89,7 @@ final class Options {
     @Option(names = "--watchers", paramLabel = "N", description = "sessions that watch, in the row watch" + DEFAULT)
     private int watchers = 10_000;
 
-    @Option(names = "--znodes", paramLabel = "N", description = "for load, snapshot, takeover, steady" + DEFAULT)
+    @Option(names = "--znodes", paramLabel = "N", description = "the size of the tree in special runs" + DEFAULT)
     private int znodes = 1_000_000;
 
     @Option(names = "--heap", paramLabel = "SIZE", description = "the -Xmx of each started server" + DEFAULT)
@@ -203,6 +203,9 @@ final class Options {
                     special == Special.TAKEOVER && against.equals("zookeeper"),
                     "--special takeover migrates from ZooKeeper, so it does not take --against zookeeper");
         }
+        refuseIf(
+                special == Special.BACKUP && against.equals("zookeeper"),
+                "--special backup needs Paddock, so it does not take --against zookeeper");
         refuseIf(hasTls && special != Special.STEADY, "--tls is only for --special steady");
         refuseIf(
                 special == Special.STEADY && keyspace().valueBytes() > SteadyPlan.VALUE_BYTES_MAX,

@@ -3,6 +3,8 @@ package io.paddock.cluster.bench.load;
 import io.paddock.cluster.bench.measure.BenchFailure;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Loads a very large number of znodes into servers and reads them back. Owned by one thread. */
@@ -32,11 +34,22 @@ public final class BulkRun {
      * @throws BenchFailure when a znode cannot be created
      */
     public Duration load() {
+        return load(unchanged -> {});
+    }
+
+    /** Like {@link #load()}. {@code values} may change the bytes of the value before each znode is created. */
+    public Duration load(Consumer<byte[]> values) {
         try (LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT)) {
             loop.open(SESSIONS, OPEN_TIMEOUT);
             loop.perform(
                     "creating " + root, session -> session == 0 ? CreateWork.one(root) : Work.NONE, 1, OPEN_TIMEOUT);
-            return work(loop, "loading " + znodes + " znodes", false);
+            return work(
+                    loop,
+                    "loading " + znodes + " znodes",
+                    session -> BulkWork.creating(root, znodes, SESSIONS, session, () -> {
+                        values.accept(value);
+                        return value;
+                    }));
         }
     }
 
@@ -48,16 +61,15 @@ public final class BulkRun {
     public Duration readBack() {
         try (LoadLoop loop = LoadLoop.of(ground.addresses(), SESSION_TIMEOUT)) {
             loop.open(SESSIONS, OPEN_TIMEOUT);
-            return work(loop, "reading back " + znodes + " znodes", true);
+            return work(
+                    loop,
+                    "reading back " + znodes + " znodes",
+                    session -> BulkWork.reading(root, znodes, SESSIONS, session, value));
         }
     }
 
-    private Duration work(LoadLoop loop, String what, boolean isReading) {
-        List<BulkWork> shares = IntStream.range(0, SESSIONS)
-                .mapToObj(session -> isReading
-                        ? BulkWork.reading(root, znodes, SESSIONS, session, value)
-                        : BulkWork.creating(root, znodes, SESSIONS, session, value))
-                .toList();
+    private Duration work(LoadLoop loop, String what, IntFunction<BulkWork> share) {
+        List<BulkWork> shares = IntStream.range(0, SESSIONS).mapToObj(share).toList();
         long start = System.nanoTime();
         loop.perform(what, shares::get, DEPTH, TIMEOUT);
         long took = System.nanoTime() - start;

@@ -1,5 +1,7 @@
 package io.paddock.cluster.bench.load;
 
+import java.util.function.Supplier;
+
 /**
  * Creates or reads one session's share of a very large number of znodes. They lie in folders of 1000. With n sessions,
  * each session takes every n-th folder. Owned by the loop's thread.
@@ -14,7 +16,7 @@ final class BulkWork implements Work {
     private final String root;
     private final int znodes;
     private final int sessions;
-    private final byte[] value;
+    private final Supplier<byte[]> value;
     private final boolean isReading;
     private int folder;
     private int inFolder;
@@ -22,7 +24,7 @@ final class BulkWork implements Work {
     private byte[] znodePrefix;
     private long wrongLengths;
 
-    private BulkWork(String root, int znodes, int sessions, int session, byte[] value, boolean isReading) {
+    private BulkWork(String root, int znodes, int sessions, int session, Supplier<byte[]> value, boolean isReading) {
         this.root = root;
         this.znodes = znodes;
         this.sessions = sessions;
@@ -32,13 +34,13 @@ final class BulkWork implements Work {
     }
 
     /** Returns work that creates the folders and znodes. */
-    static BulkWork creating(String root, int znodes, int sessions, int session, byte[] value) {
+    static BulkWork creating(String root, int znodes, int sessions, int session, Supplier<byte[]> value) {
         return new BulkWork(root, znodes, sessions, session, value, false);
     }
 
     /** Returns work that reads the znodes and compares the lengths of their data. */
     static BulkWork reading(String root, int znodes, int sessions, int session, byte[] value) {
-        return new BulkWork(root, znodes, sessions, session, value, true);
+        return new BulkWork(root, znodes, sessions, session, () -> value, true);
     }
 
     private void enter(int newFolder) {
@@ -59,20 +61,22 @@ final class BulkWork implements Work {
         }
         int place = inFolder++;
         if (place < 0) {
-            out.create(xid, folderPrefix, folder, value, FLAGS_PERSISTENT);
+            out.create(xid, folderPrefix, folder, value.get(), FLAGS_PERSISTENT);
             return Kind.OTHER;
         }
         if (isReading) {
             out.getData(xid, znodePrefix, number, false);
             return Kind.READ;
         }
-        out.create(xid, znodePrefix, number, value, FLAGS_PERSISTENT);
+        out.create(xid, znodePrefix, number, value.get(), FLAGS_PERSISTENT);
         return Kind.WRITE;
     }
 
     @Override
     public void replied(Kind kind, int error, int bytes) {
-        if (kind == Kind.READ && error == 0 && bytes != REPLY_HEAD_BYTES + Integer.BYTES + value.length + STAT_BYTES) {
+        if (kind == Kind.READ
+                && error == 0
+                && bytes != REPLY_HEAD_BYTES + Integer.BYTES + value.get().length + STAT_BYTES) {
             wrongLengths++;
         }
     }

@@ -25,6 +25,8 @@ public enum Special {
     FEED("writes to three servers with and without 10,000 readers of changes, which must not miss any"),
     /** Copies subtrees. */
     COPY("the shell copies 100,000 znodes and a tenth of them in every way: times and their ratio"),
+    /** Saves and restores a backup. */
+    BACKUP("clients create very many znodes on three servers, and the shell saves and restores them: times"),
     /** Migrates from ZooKeeper. */
     TAKEOVER("three ZooKeepers with many znodes migrate to Paddock: the time until their sessions write again"),
     /** Sends a modest load on a schedule. */
@@ -71,6 +73,7 @@ public enum Special {
             case SNAPSHOT -> new SnapshotStall(plan).run();
             case FEED -> new ChangeFeedBenchmark(plan).run();
             case COPY -> new SubtreeCopies(plan).run();
+            case BACKUP -> new BackupTimes(plan).run();
             case TAKEOVER -> new Takeover(plan).run();
             case STEADY -> new SteadyRun(plan.steady(), plan.progress()).run(plan.sides(), plan.rounds());
         };

@@ -28,10 +28,12 @@ final class SubtreeCopies {
     private static final int SESSION_TIMEOUT_MS = 30_000;
 
     private final SpecialPlan plan;
+    private final TimedShell shell;
     private final Facts facts = new Facts();
 
     SubtreeCopies(SpecialPlan plan) {
         this.plan = plan;
+        this.shell = new TimedShell(plan.home(), plan.progress());
     }
 
     Facts run() throws InterruptedException {
@@ -58,7 +60,7 @@ final class SubtreeCopies {
             plant(client.zookeeper(), "/large", FACTOR * groups);
         }
         // Builds the shell if necessary, and warms up the server.
-        seconds(address, "cp", "-r", "/small", "/warm");
+        shell.seconds(address, "cp", "-r", "/small", "/warm");
         Map<String, Double> small = copies(address, "/small");
         Map<String, Double> large = copies(address, "/large");
         small.forEach((command, seconds) -> {
@@ -89,35 +91,20 @@ final class SubtreeCopies {
         Path file = Files.createTempFile("paddock-bench-", ".yaml");
         try {
             Map<String, Double> times = new LinkedHashMap<>();
-            times.put("cp", seconds(address, "cp", "-r", root, root + "-copy"));
-            times.put("mv", seconds(address, "mv", root + "-copy", root + "-moved"));
-            times.put("mirror", seconds(address, "mirror", root + "-moved", root + "-mirror", "--yes", "--no-backup"));
-            times.put("export", seconds(address, "export", root + "-mirror", file.toString()));
+            times.put("cp", shell.seconds(address, "cp", "-r", root, root + "-copy"));
+            times.put("mv", shell.seconds(address, "mv", root + "-copy", root + "-moved"));
+            times.put(
+                    "mirror",
+                    shell.seconds(address, "mirror", root + "-moved", root + "-mirror", "--yes", "--no-backup"));
+            times.put("export", shell.seconds(address, "export", root + "-mirror", file.toString()));
             times.put(
                     "apply",
-                    seconds(address, "apply", file.toString(), "--root", root + "-last", "--yes", "--no-backup"));
+                    shell.seconds(address, "apply", file.toString(), "--root", root + "-last", "--yes", "--no-backup"));
             // Fails unless the end of the chain equals the original.
-            times.put("diff", seconds(address, "diff", root, root + "-last"));
+            times.put("diff", shell.seconds(address, "diff", root, root + "-last"));
             return times;
         } finally {
             Files.delete(file);
         }
-    }
-
-    private double seconds(String address, String... words) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of(plan.home().resolve("bin/shell.sh").toString(), "-s", address));
-        command.addAll(List.of(words));
-        long begin = System.nanoTime();
-        Process shell = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        String remarks = new String(shell.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (shell.waitFor() != 0) {
-            throw new BenchFailure(String.join(" ", words) + " exited with " + shell.exitValue() + ": " + remarks);
-        }
-        double seconds = (System.nanoTime() - begin) / 1e9;
-        plan.progress().printf("%s: %.1f s%n", String.join(" ", words), seconds);
-        return seconds;
     }
 }
