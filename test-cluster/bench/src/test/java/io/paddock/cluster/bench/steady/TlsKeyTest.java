@@ -22,7 +22,8 @@ final class TlsKeyTest {
         }
         SteadyPlan plan = new SteadyPlan(Duration.ZERO, Duration.ZERO, Duration.ZERO, 1, 10, 10, true);
 
-        try (LocalEnsemble ensemble = LocalEnsemble.start(settings); SteadyLoad load = new SteadyLoad(plan, key::handlers)) {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
+                SteadyLoad load = new SteadyLoad(plan, key::handlers)) {
             load.connect(List.of(ensemble.server(1).address()));
             load.createSmallTree();
             load.fill();
