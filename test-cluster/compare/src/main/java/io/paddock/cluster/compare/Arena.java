@@ -81,9 +81,8 @@ public final class Arena {
         }
         Sandbox sandbox = new Sandbox(reason -> skipped.merge(reason, 1L, Long::sum));
         try {
-            for (Target target : targets) {
-                sandbox.createOn(target);
-            }
+            sandbox.createOn(left);
+            sandbox.createOn(right);
             return playOn(targets, Optional.of(sandbox), mode, play);
         } finally {
             // The user must learn of a znode that remains, so that failure replaces an earlier one.

@@ -109,6 +109,9 @@ final class Replay {
             steps += part.size();
         }
         if (finding.isPresent()) {
+            // If a server has died, the cleanup fails before the caller has the result.
+            Difference found = finding.get().difference();
+            progress.accept("The sides differ in step " + found.stepNumber() + ": " + found.signature());
             throw new DifferentException();
         }
         part.clear();

@@ -159,7 +159,7 @@ final class ReplayCommand implements Subcommand {
         if (shrink.equals("no")) {
             return List.of(difference);
         }
-        out.println("The sides differ. Looking for a short script ...");
+        out.println("Looking for a short script ...");
         try {
             Optional<Script> script = new Excerpts(arena, traffic, finding).shrink();
             if (script.isEmpty()) {

@@ -59,7 +59,8 @@ final class Sandbox {
     }
 
     /** Creates the znode, and finds out what the servers' settings allow. */
-    void createOn(Target target) throws UnfinishedRunException, InterruptedException {
+    void createOn(Contestant side) throws UnfinishedRunException, InterruptedException {
+        Target target = side.target();
         try (RawClient client = RawClient.openSessionOnce(target.server(0), TIMEOUT_MS)) {
             if (client.session().timeoutMs() < TIMEOUT_NEEDED_MS) {
                 throw new IOException("its maxSessionTimeout must be at least " + TIMEOUT_NEEDED_MS);
@@ -68,7 +69,9 @@ final class Sandbox {
             require(
                     call(client, Requests.create(1, path, "", 0)),
                     "it must let a client without credentials create " + path + ", and must not be the other side");
-            targets.add(target);
+            if (side.isShared()) {
+                targets.add(target);
+            }
             hasTtls &= call(client, TTL_PROBE.request(2, new SymbolValues(path, 0))) == 0;
             try (RawClient shortest = RawClient.openSessionOnce(target.server(0), 1)) {
                 timeoutMinMs = Math.max(timeoutMinMs, shortest.session().timeoutMs());
@@ -125,7 +128,7 @@ final class Sandbox {
         }
     }
 
-    /** Deletes the znode on each side, over new connections. Fails with the remedy if one remains. */
+    /** Deletes the znode on each shared side, over new connections. Fails with the remedy if one remains. */
     void close() throws IOException {
         List<String> failed = new ArrayList<>();
         try {

@@ -153,7 +153,7 @@ final class Stage implements AutoCloseable {
                         .toList()));
     }
 
-    /** Saves the time to delete a large tree from servers that are discarded anyway. A sandbox still deletes it. */
+    /** Saves the time to delete a large tree from servers that are discarded anyway. A sandbox deletes it from others. */
     void keepTree() {
         keepsTree = true;
     }
@@ -162,8 +162,10 @@ final class Stage implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try {
-            if (sandbox.isEmpty() && !keepsTree) {
+            if (sandbox.isEmpty()) {
                 TreeWalk.delete(control, "/zookeeper/quota" + root);
+            }
+            if (!keepsTree) {
                 TreeWalk.delete(control, root);
             }
             call(CLOSE_SESSION);

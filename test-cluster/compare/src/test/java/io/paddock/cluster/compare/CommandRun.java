@@ -7,6 +7,7 @@ import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,7 +29,7 @@ record CommandRun(int status, String output) {
 
     /** Records an application, which gets the address of the proxy. */
     static CommandRun recording(ServerProcess server, Application application, Object... arguments) throws Exception {
-        InetSocketAddress proxy = new InetSocketAddress("127.0.0.1", FreePorts.next());
+        InetSocketAddress proxy = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.next());
         List<Object> line =
                 new ArrayList<>(List.of("record", "--server", server.connectString(), "--listen", text(proxy)));
         line.addAll(List.of(arguments));
