@@ -349,11 +349,11 @@ public final class RaftNode implements AutoCloseable {
             enterAgain("has fetched a snapshot: restarting replication from it");
         }
         followGuard();
-        leaderChanges.look();
+        long pauseMs = leaderChanges.look(isCurrent());
         DivisionInfo info = division().getInfo();
         while (true) {
             long term = info.getCurrentTerm();
-            RoleMonitor.Role role = new RoleMonitor.Role(!hasEnded, leader(), term, info.isLeaderReady());
+            RoleMonitor.Role role = new RoleMonitor.Role(!hasEnded, leader(), term, info.isLeaderReady(), pauseMs);
             if (info.getCurrentTerm() == term) {
                 return role;
             }

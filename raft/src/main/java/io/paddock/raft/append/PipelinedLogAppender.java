@@ -23,7 +23,6 @@ import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.server.raftlog.RaftLog;
 import io.paddock.ratis.server.raftlog.RaftLogIOException;
 import io.paddock.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
-import io.paddock.ratis.util.AwaitForSignal;
 import io.paddock.ratis.util.LifeCycle;
 import java.io.IOException;
 import java.util.Comparator;
@@ -69,7 +68,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
     private final int id;
     private final int leaderId;
     private final RaftLog log;
-    private final AppenderSignal signal;
+
     private final PeerLink link;
     private final BatchedFollowers batched;
     private final Predicate<Quorum> mayWait;
@@ -125,7 +124,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
         this.notifications = new CommitNotifications(state, early, follower);
         this.batched = batched;
         this.mayWait = batched.mayWait(this, leaderId);
-        this.signal = new AppenderSignal(follower.getName());
+
         this.link = ((SocketRpc) server.getRaftServer().getServerRpc()).takeLink(follower.getPeer());
         link.onReceipt(follower::updateLastRpcResponseTime);
     }
@@ -137,7 +136,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
             while (isRunning()) {
                 long waitMs = step();
                 getLeaderState().checkHealth(getFollower());
-                signal.await(waitMs, TimeUnit.MILLISECONDS);
+                getEventAwaitForSignal().await(waitMs, TimeUnit.MILLISECONDS);
             }
         } finally {
             batched.remove(this);
@@ -217,7 +216,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
     @Override
     public void notifyLogAppender() {
         if (!isSentAtOnce()) {
-            signal.signal();
+            getEventAwaitForSignal().signal();
         }
     }
 
@@ -577,11 +576,6 @@ public final class PipelinedLogAppender extends LogAppenderBase
     @Override
     public Comparator<Long> getCallIdComparator() {
         return (left, right) -> Long.signum(left - right);
-    }
-
-    @Override
-    public AwaitForSignal getEventAwaitForSignal() {
-        return signal;
     }
 
     @Override

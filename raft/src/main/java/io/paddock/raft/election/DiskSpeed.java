@@ -67,15 +67,15 @@ public final class DiskSpeed {
     @GuardedBy("this")
     private boolean isSlow;
 
-    /** Called by the role thread at each check. Returns the longest fsync since the previous one. */
-    synchronized long look(long nowMs) {
+    /** Called by the role thread at each check, with the time until its next one. Returns the longest fsync since the previous one. */
+    synchronized long look(long nowMs, long pauseMs) {
         if (nowMs - NOTABLE_MS >= lookDueMs) {
             pauses.add(new Pause(lookDueMs, nowMs));
             if (pauses.size() > PAUSES_MAX) {
                 pauses.remove();
             }
         }
-        lookDueMs = nowMs + RoleMonitor.LOOK_MS;
+        lookDueMs = nowMs + pauseMs;
         long longest = longestMs;
         longestMs = 0;
         return longest;

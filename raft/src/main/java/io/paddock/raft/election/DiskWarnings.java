@@ -20,8 +20,8 @@ final class DiskWarnings {
         this.directory = directory;
     }
 
-    void look(long thresholdMs, long nowMs) {
-        long longestMs = speed.look(nowMs);
+    void look(long thresholdMs, long nowMs, long pauseMs) {
+        long longestMs = speed.look(nowMs, pauseMs);
         if (longestMs > thresholdMs && nowMs >= quietUntilMs) {
             quietUntilMs = nowMs + QUIET_MS;
             LOG.warn(

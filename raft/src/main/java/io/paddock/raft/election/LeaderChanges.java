@@ -10,6 +10,7 @@ import io.paddock.raft.transport.FollowerNote;
 import io.paddock.ratis.protocol.ClientId;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.server.raftlog.RaftLog;
 import io.paddock.ratis.server.raftlog.segmented.UnflushedEntries;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +45,9 @@ public final class LeaderChanges {
     /** The last one, empty when there was none; the role thread. */
     private String diskWarning = "";
 
+    /** The role thread. */
+    private long lastFlushed;
+
     /**
      * @param division returns the current run of Ratis
      * @param callIds returns a number that {@code client} has not used
@@ -73,10 +77,23 @@ public final class LeaderChanges {
         return speed;
     }
 
-    /** Checks whether other servers should take over. The role thread, several times per second. */
-    public void look() {
+    /**
+     * Checks whether other servers should take over, and returns the time until the next check. The role thread.
+     *
+     * @param isSettled whether this server leads or has caught up
+     */
+    public long look(boolean isSettled) {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-        warnings.look(state.fsyncWarningMs(), nowMs);
+        RaftLog log = division.get().getRaftLog();
+        boolean isIdle = isSettled && log.getFlushIndex() == lastFlushed && !UnflushedEntries.areIn(log);
+        lastFlushed = log.getFlushIndex();
+        long pauseMs = isIdle ? RoleMonitor.IDLE_LOOK_MS : RoleMonitor.LOOK_MS;
+        warnings.look(state.fsyncWarningMs(), nowMs, pauseMs);
+        lookAtDisk(nowMs);
+        return pauseMs;
+    }
+
+    private void lookAtDisk(long nowMs) {
         StalledDiskDetector.View view;
         try {
             view = StalledDiskDetector.View.of(division.get());

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /**
  * Reports changes of the leader and of this server's role to the state, in order, from its own thread.
  *
- * <p>Ratis has callbacks from many threads, some of which hold its locks, and none when the leader becomes unknown. So
+ * <p>Ratis has callbacks from many threads, some of which hold its locks, and none for some changes. So
  * these callbacks only wake this thread, which compares the current state with the last one. It also does so several
  * times per second without a callback.
  */
@@ -19,8 +19,11 @@ public final class RoleMonitor {
 
     static final long LOOK_MS = 100;
 
-    /** The current state. */
-    public record Role(boolean isAlive, OptionalInt leader, long term, boolean isLeaderReady) {}
+    /** The pause while a server has a leader, and its log is flushed and does not grow. */
+    static final long IDLE_LOOK_MS = 500;
+
+    /** The current state, and the time until the next check. */
+    public record Role(boolean isAlive, OptionalInt leader, long term, boolean isLeaderReady, long pauseMs) {}
 
     private final Supplier<Role> look;
     private final ReplicatedState state;
@@ -28,7 +31,7 @@ public final class RoleMonitor {
     private final Thread thread;
     private volatile boolean woken;
     private volatile boolean closed;
-    private Role last = new Role(true, OptionalInt.empty(), 0, false);
+    private Role last = new Role(true, OptionalInt.empty(), 0, false, LOOK_MS);
 
     public RoleMonitor(Supplier<Role> look, ReplicatedState state, FatalHandler fatal) {
         this.look = look;
@@ -61,7 +64,7 @@ public final class RoleMonitor {
     /** A redundant check does no harm. */
     private boolean awaitWake() {
         if (!woken && !closed) {
-            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
+            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(last.pauseMs()));
         }
         woken = false;
         return !closed;

@@ -29,15 +29,15 @@ final class DiskSpeedTest {
 
     @Test
     void timeWithoutACpuDoesNotCountWhicheverThreadWakesFirst() {
-        disk.look(nowMs);
+        disk.look(nowMs, RoleMonitor.LOOK_MS);
         for (int i = 0; i < 40; i++) {
             nowMs += 3_000;
             if (i % 2 == 0) {
-                disk.look(nowMs);
+                disk.look(nowMs, RoleMonitor.LOOK_MS);
             }
             disk.flushed(2_950, nowMs);
 
-            assertThat(disk.look(nowMs)).isEqualTo(50);
+            assertThat(disk.look(nowMs, RoleMonitor.LOOK_MS)).isEqualTo(50);
             assertThat(disk.isSuspect(nowMs)).isFalse();
         }
     }
@@ -75,7 +75,7 @@ final class DiskSpeedTest {
     private void pass(long ms) {
         for (long left = ms; left > 0; left -= RoleMonitor.LOOK_MS) {
             nowMs += Math.min(left, RoleMonitor.LOOK_MS);
-            disk.look(nowMs);
+            disk.look(nowMs, RoleMonitor.LOOK_MS);
         }
     }
 }

@@ -71,6 +71,8 @@ final class RoleChange {
             }
             LeaderElection.ConfAndTerm round = state.initElection$ratis(phase);
             VoteWait.roundBegins(state, phase);
+            // Ratis reports only new leaders, not the loss of one.
+            server.getStateMachine().event().notifyLeaderChanged(server.getMemberId(), null);
             return round;
         }
     }

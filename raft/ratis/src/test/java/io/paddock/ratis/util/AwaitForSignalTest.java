@@ -1,4 +1,4 @@
-package io.paddock.raft.append;
+package io.paddock.ratis.util;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class AppenderSignalTest {
+class AwaitForSignalTest {
 
-    private final AppenderSignal signal = new AppenderSignal("test");
+    private final AwaitForSignal signal = new AwaitForSignal("test");
 
     @Test
     void anEarlySignalEndsTheNextWait() throws InterruptedException {
