@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * Tracks the free disk space of the other voters. Each status request opens a connection, so it asks more
+ * Tracks the free disk space of the other voters. It asks more
  * often only as their space runs out. Owned by one thread.
  */
 final class VoterDisks {

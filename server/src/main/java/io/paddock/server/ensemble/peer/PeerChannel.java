@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections with the other servers on the second port. It listens, keeps a connection to the current leader, and
+ * The connections with the other servers on the second port. It listens, keeps connections for writes and for the status, and
  * opens short connections when necessary. Thread-safe.
  *
  * <p>Call {@link #start} first. Then start Raft with this object as its source of checkpoints.
@@ -50,6 +50,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     private final FatalHandler fatal;
     private final PeerTransport transport;
     private final LeaderLink link;
+    private final StatusLinks statusLinks;
     private final LeaderWait leaderWait;
     private final Acceptance acceptance;
     private final AddressBook book;
@@ -80,6 +81,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                 () -> Quorum.of(book.voters()), () -> admission.state().hasServed(), fatal);
         this.transport = new PeerTransport(settings, loops.first());
         this.link = new LeaderLink(transport.loop(), this::dialLeader, handler);
+        this.statusLinks = new StatusLinks(transport.loop(), this::dial);
         this.leaderWait = new LeaderWait(
                 transport.loop(),
                 book::addresses,
@@ -113,23 +115,46 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
 
     @Override
     public CompletionStage<PeerAnswer> probe(int peer) {
-        PeerCall call = PeerCall.statusRequest();
-        dial(peer, PeerMessage.Purpose.PROBE, call);
-        return call.welcome()
-                .whenComplete((welcome, failure) -> logRefusal(peer, failure))
-                .thenCombine(call.answer(), (welcome, answer) -> {
-                    PeerStatus status = PeerStatusCodec.decode(answer.array());
+        return requestStatus(peer)
+                .whenComplete((status, failure) -> logRefusal(peer, failure))
+                .thenCompose(bytes -> {
+                    PeerStatus status = PeerStatusCodec.decode(bytes.array());
                     if (admission.accepts(status.clusterId())) {
                         status.askerHost().ifPresent(book::ownHostIs);
                     }
                     return status.answer()
-                            .orElseGet(() -> new EarlierAnswers(
-                                            settings.serverId(),
-                                            admission.report(),
-                                            admission.settings().listed(),
-                                            admission::leaderEnd)
-                                    .of(welcome, status));
+                            .map(CompletableFuture::completedFuture)
+                            .orElseGet(() -> probeEarlierRelease(peer));
                 });
+    }
+
+    /** Such a server has a part of its answer in the welcome, which only a new connection gets. */
+    private CompletableFuture<PeerAnswer> probeEarlierRelease(int peer) {
+        PeerCall call = PeerCall.statusRequest();
+        dial(peer, PeerMessage.Purpose.PROBE, call);
+        return call.welcome().thenCombine(call.answer(), (welcome, answer) -> {
+            PeerStatus status = PeerStatusCodec.decode(answer.array());
+            return status.answer()
+                    .orElseGet(() -> new EarlierAnswers(
+                                    settings.serverId(),
+                                    admission.report(),
+                                    admission.settings().listed(),
+                                    admission::leaderEnd)
+                            .of(welcome, status));
+        });
+    }
+
+    private CompletableFuture<Bytes> requestStatus(int server) {
+        CompletableFuture<Bytes> answer = new CompletableFuture<>();
+        transport.onLoop(() -> book.addressOf(server)
+                .ifPresentOrElse(
+                        address -> statusLinks.request(target(server, address, PeerMessage.Purpose.PROBE), answer),
+                        () -> answer.completeExceptionally(unknownAddress(server))));
+        return answer;
+    }
+
+    private static IOException unknownAddress(int server) {
+        return new IOException("the address of server " + server + " is not known");
     }
 
     private void logRefusal(int peer, Throwable failure) {
@@ -208,9 +233,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
 
     /** Requests the {@link PeerHandler#status} of another server, and records its mark. Fails for a server of another ensemble. */
     public CompletionStage<PeerStatus> status(int server) {
-        PeerCall call = PeerCall.statusRequest();
-        dial(server, PeerMessage.Purpose.PROBE, call);
-        return call.answer()
+        return requestStatus(server)
                 .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .thenApply(status -> PeerStatusCodec.decode(status.array()))
                 .thenApply(status -> {
@@ -304,21 +327,29 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     private void dial(int server, PeerMessage.Purpose purpose, Conversation conversation) {
         Optional<PeerAddress> address = book.addressOf(server);
         if (address.isEmpty()) {
-            transport
-                    .loop()
-                    .execute(() ->
-                            conversation.ended(new IOException("the address of server " + server + " is not known")));
+            transport.loop().execute(() -> conversation.ended(unknownAddress(server)));
             return;
         }
         dial(server, address.get(), purpose, conversation);
     }
 
     private void dial(int server, PeerAddress address, PeerMessage.Purpose purpose, Conversation conversation) {
+        dial(target(server, address, purpose), conversation);
+    }
+
+    private void dial(StatusLinks.Target target, Conversation conversation) {
+        transport.connect(
+                target.address(),
+                new Initiator(target.hello(), target.server(), conversation, acceptance),
+                conversation::ended);
+    }
+
+    private StatusLinks.Target target(int server, PeerAddress address, PeerMessage.Purpose purpose) {
         // A server with a cluster ID identifies its peer first. Its duplicate could be a server of another ensemble.
         long previous = admission.clusterId() == ClusterId.NONE ? 0 : Long.MAX_VALUE;
         PeerMessage.Hello hello = new PeerMessage.Hello(
                 settings.cluster(), settings.serverId(), admission.incarnation(), previous, purpose);
-        transport.connect(address, new Initiator(hello, server, conversation, acceptance), conversation::ended);
+        return new StatusLinks.Target(server, address, hello);
     }
 
     /** The leader gets no writes of this start before it has confirmed it. */

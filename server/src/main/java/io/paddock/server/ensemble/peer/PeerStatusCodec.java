@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,20 +27,22 @@ import java.util.stream.Stream;
 public final class PeerStatusCodec {
 
     private static final int HEX = 16;
+    private static final int DECIMAL = 10;
     private static final Pattern RELEASE = line("release=(\\S{1,100}) format=(\\d{1,9})$");
     /** Later releases may add fields at the end. */
     private static final Pattern REPORT = line("phase=(STARTING|RUNNING|LEADING) lost=(\\w+) log=(\\w+)"
             + " term=(\\d{1,18}) voters=([\\d,]*) damaged=(\\w+) history=(\\p{XDigit}{1,16})");
     /** The number identifies the algorithm, so that digests of another one are never compared with these. */
-    private static final Pattern DIGEST = line("digest1 (-?\\d{1,18}) (-?\\d{1,18}) (\\p{XDigit}{1,16})$");
+    private static final String DIGEST = "digest1 ";
 
-    private static final Pattern FIGURE = line("figure (\\S+) (.*)$");
+    private static final String FIGURE = "figure ";
+    private static final String ANSWER = "admission ";
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
     private static final Pattern MARK = line("mark (\\d{1,9}) (\\d{1,18})$");
     private static final Pattern CLOCK = line("clock (\\d{1,18})$");
     private static final Pattern PRESENCE =
             line("ready=(\\w+) intent=(STAYING|WAITING|LEAVING) changing=(\\w+) committed=(-?\\d{1,18})");
-    private static final Pattern ANSWER = line("admission (.*)$");
+
     private static final Pattern ASKER_HOST = line("your-host (\\S{1,255})$");
     /** How running servers of 0.1.0 and 0.2.0 begin their status. Neither needs this line from later releases. */
     private static final Pattern EARLIER =
@@ -48,7 +51,7 @@ public final class PeerStatusCodec {
     private PeerStatusCodec() {}
 
     private static Pattern line(String pattern) {
-        return Pattern.compile("^" + pattern, Pattern.MULTILINE);
+        return Pattern.compile("^" + pattern);
     }
 
     /** Returns the bytes of a status. */
@@ -57,9 +60,9 @@ public final class PeerStatusCodec {
         status.release()
                 .ifPresent(release -> lines.add("release=" + release.version() + " format=" + release.format()));
         for (Sample sample : status.digests()) {
-            lines.add("digest1 " + sample.index() + " " + sample.term() + " " + Long.toHexString(sample.digest()));
+            lines.add(DIGEST + sample.index() + " " + sample.term() + " " + Long.toHexString(sample.digest()));
         }
-        new TreeMap<>(status.figures()).forEach((name, value) -> lines.add("figure " + name + " " + value));
+        new TreeMap<>(status.figures()).forEach((name, value) -> lines.add(FIGURE + name + " " + value));
         status.report().ifPresent(report -> lines.add(encode(report)));
         new TreeMap<>(status.marks()).forEach((server, mark) -> lines.add("mark " + server + " " + mark));
         status.clockMs().ifPresent(clockMs -> lines.add("clock " + clockMs));
@@ -67,7 +70,7 @@ public final class PeerStatusCodec {
                 .ifPresent(presence -> lines.add("ready=" + presence.isReady() + " intent=" + presence.intent()
                         + " changing=" + presence.changesMembers() + " committed=" + presence.committedIndex()));
         status.askerHost().ifPresent(host -> lines.add("your-host " + host));
-        status.answer().ifPresent(answer -> answer.encode().lines().forEach(line -> lines.add("admission " + line)));
+        status.answer().ifPresent(answer -> answer.encode().lines().forEach(line -> lines.add(ANSWER + line)));
         return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -81,33 +84,42 @@ public final class PeerStatusCodec {
 
     /** Returns the status in these bytes. */
     public static PeerStatus decode(byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        Optional<MatchResult> earlier = all(EARLIER, text).findFirst();
-        Optional<Release> release = all(RELEASE, text)
+        List<Sample> digests = new ArrayList<>();
+        Map<String, Object> figures = new HashMap<>();
+        List<String> answerLines = new ArrayList<>();
+        List<String> rest = new ArrayList<>();
+        // Patterns are too slow for these hundreds of lines: clients wait for the same event loop.
+        for (String line : new String(bytes, StandardCharsets.UTF_8).split("\n", -1)) {
+            if (line.startsWith(DIGEST)) {
+                sample(line).ifPresent(digests::add);
+            } else if (line.startsWith(FIGURE)) {
+                addFigure(line, figures);
+            } else if (line.startsWith(ANSWER)) {
+                answerLines.add(line.substring(ANSWER.length()));
+            } else {
+                rest.add(line);
+            }
+        }
+        Optional<Matcher> earlier = all(EARLIER, rest).findFirst();
+        Optional<Release> release = all(RELEASE, rest)
                 .map(line -> new Release(line.group(1), Integer.parseInt(line.group(2))))
                 .findFirst()
                 .or(() -> earlier.map(line -> Release.FIRST));
-        Optional<PeerReport> report = all(REPORT, text)
+        Optional<PeerReport> report = all(REPORT, rest)
                 .map(PeerStatusCodec::report)
                 .findFirst()
                 .or(() -> earlier.map(PeerStatusCodec::earlierReport));
-        List<Sample> digests = all(DIGEST, text)
-                .map(line -> new Sample(number(line, 1), number(line, 2), Long.parseUnsignedLong(line.group(3), HEX)))
-                .toList();
-        Map<String, Object> figures = new HashMap<>();
-        all(FIGURE, text).forEach(line -> figures.put(line.group(1), figure(line.group(2))));
         Map<Integer, Long> marks = new HashMap<>();
-        all(MARK, text).forEach(line -> marks.put(Integer.valueOf(line.group(1)), number(line, 2)));
+        all(MARK, rest).forEach(line -> marks.put(Integer.valueOf(line.group(1)), number(line, 2)));
         OptionalLong clockMs =
-                all(CLOCK, text).mapToLong(line -> number(line, 1)).findFirst();
+                all(CLOCK, rest).mapToLong(line -> number(line, 1)).findFirst();
         Optional<Presence> presence =
-                all(PRESENCE, text).map(PeerStatusCodec::presence).findFirst();
+                all(PRESENCE, rest).map(PeerStatusCodec::presence).findFirst();
         Optional<String> askerHost =
-                all(ASKER_HOST, text).map(line -> line.group(1)).findFirst();
-        Optional<PeerAnswer> answer = all(ANSWER, text)
-                .map(line -> line.group(1))
-                .reduce((lines, line) -> lines + "\n" + line)
-                .map(PeerAnswer::decode);
+                all(ASKER_HOST, rest).map(line -> line.group(1)).findFirst();
+        Optional<PeerAnswer> answer = answerLines.isEmpty()
+                ? Optional.empty()
+                : Optional.of(PeerAnswer.decode(String.join("\n", answerLines)));
         return new PeerStatus(release, report, digests, figures, marks, clockMs, presence, askerHost, answer);
     }
 
@@ -119,16 +131,39 @@ public final class PeerStatusCodec {
                 number(line, 4));
     }
 
-    private static Stream<MatchResult> all(Pattern line, String text) {
-        return line.matcher(text).results();
+    private static Stream<Matcher> all(Pattern line, List<String> lines) {
+        return lines.stream().map(line::matcher).filter(Matcher::lookingAt);
+    }
+
+    /** Returns nothing for a line of another form, which a later release may send. */
+    private static Optional<Sample> sample(String line) {
+        int term = line.indexOf(' ', DIGEST.length()) + 1;
+        int digest = line.indexOf(' ', term) + 1;
+        if (term == 0 || digest == 0) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new Sample(
+                    Long.parseLong(line, DIGEST.length(), term - 1, DECIMAL),
+                    Long.parseLong(line, term, digest - 1, DECIMAL),
+                    Long.parseUnsignedLong(line, digest, line.length(), HEX)));
+        } catch (NumberFormatException unknown) {
+            return Optional.empty();
+        }
     }
 
     private static long number(MatchResult line, int group) {
         return Long.parseLong(line.group(group));
     }
 
-    private static Object figure(String value) {
-        return NUMBER.matcher(value).matches() ? Long.valueOf(value) : value;
+    private static void addFigure(String line, Map<String, Object> figures) {
+        int end = line.indexOf(' ', FIGURE.length());
+        if (end > FIGURE.length()) {
+            String value = line.substring(end + 1);
+            figures.put(
+                    line.substring(FIGURE.length(), end),
+                    NUMBER.matcher(value).matches() ? Long.valueOf(value) : value);
+        }
     }
 
     private static PeerReport report(MatchResult line) {

@@ -134,6 +134,27 @@ class PeerChannelTest {
     }
 
     @Test
+    void statusRequestsAndProbesShareOneConnectionUntilThePeerRestarts() throws IOException {
+        try (TestPeer asking = TestPeer.start(2, all, directory)) {
+            for (int start = 0; start < 2; start++) {
+                try (TestPeer asked = TestPeer.start(1, all, directory)) {
+                    for (int round = 0; round < 3; round++) {
+                        asking.channel()
+                                .status(1)
+                                .thenCombine(asking.channel().probe(1), List::of)
+                                .toCompletableFuture()
+                                .join();
+                    }
+                    assertThat(asked.welcomes()).isEqualTo(1);
+                }
+            }
+            assertThatThrownBy(() ->
+                            asking.channel().status(1).toCompletableFuture().join())
+                    .hasCauseInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
     void aRequestToChangeMembersIsAnswered() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
                 TestPeer follower = TestPeer.start(2, all, directory).admitted()) {

@@ -31,6 +31,7 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final List<String> halts = new CopyOnWriteArrayList<>();
     private final AtomicInteger waits = new AtomicInteger();
+    private final AtomicInteger welcomes = new AtomicInteger();
     private final SnapshotFiles snapshots;
     private final EventLoops loops = EventLoops.start(1);
     private final PeerChannel channel;
@@ -196,6 +197,7 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
 
     @Override
     public Standing standing(int server) {
+        welcomes.incrementAndGet();
         return standing;
     }
 
@@ -236,5 +238,10 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
         admission.close();
         channel.close();
         loops.close();
+    }
+
+    /** Returns how many connections this server has accepted. */
+    int welcomes() {
+        return welcomes.get();
     }
 }
