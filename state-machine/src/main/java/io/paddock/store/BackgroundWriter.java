@@ -237,8 +237,9 @@ final class BackgroundWriter {
             return FOREVER_MS;
         }
         long ageMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - unflushedNanos);
-        if (ageMs < settings.flushMsMax() && disk.unflushedBytes() < settings.memtableBytes()) {
-            return settings.flushMsMax() - ageMs;
+        long waitMs = settings.flushMs(disk.unflushedBytes()) - ageMs;
+        if (waitMs > 0) {
+            return waitMs;
         }
         flushing = put;
         hasUnflushed = false;

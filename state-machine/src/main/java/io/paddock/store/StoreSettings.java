@@ -41,6 +41,8 @@ public record StoreSettings(
     private static final long MEMTABLE_BYTES_MIN = 4 * MIB;
     private static final long MORE_LONG_DATA_BYTES_MAX = 30 * MIB;
     private static final int SPARE_HEAP_SHARE = 16;
+    private static final int EARLY_FLUSH_SHARE = 4;
+    private static final int EARLY_FLUSH_SPEEDUP = 10;
 
     public StoreSettings {
         checkPositive("cacheBytesMax", cacheBytesMax);
@@ -73,6 +75,17 @@ public record StoreSettings(
                         Math.max(MEMTABLE_BYTES_MIN, (long) (DEFAULT.blockCacheBytes() * share)),
                         Math.max(MEMTABLE_BYTES_MIN, (long) (DEFAULT.memtableBytes() * share)),
                         DEFAULT.flushMsMax());
+    }
+
+    /**
+     * Returns the age at which so many written bytes are flushed. Only a heavy load, for which large files save compactions,
+     * fills the whole memtable. A moderate one needs less memory, and its flushes keep the disk from the log for less time.
+     */
+    long flushMs(long unflushedBytes) {
+        if (unflushedBytes >= memtableBytes) {
+            return 0;
+        }
+        return unflushedBytes >= memtableBytes / EARLY_FLUSH_SHARE ? flushMsMax / EARLY_FLUSH_SPEEDUP : flushMsMax;
     }
 
     /** Returns a copy with other limits for the caches on the heap. */
