@@ -104,29 +104,18 @@ unpack_libraries() {
   chmod -R a+rX "$PADDOCK_TARGET/native" 2>/dev/null || true
 }
 
-# Java archives the classes that a server has loaded when it stops. This one starts, serves two clients and stops.
+# Java archives the classes that a program has loaded when it exits. This one runs a small ensemble.
 archive_classes() {
-  local archive=$PADDOCK_TARGET/server.jsa work pid i status plan
+  local archive=$PADDOCK_TARGET/server.jsa work plan
   # This server runs next to others, so it takes no ports, files or large heap. The real start reports an invalid variable.
   plan=$(PADDOCK_NEXT_TO_ZOOKEEPER=yes JMXDISABLE=true SERVER_JVMFLAGS='' JVMFLAGS='' launcher jvm 2>/dev/null) || return 0
   eval "$plan"
   work=$(mktemp -d) || return 0
   # Java writes no archive while it uses another one.
   rm -f "$archive"
-  printf 'dataDir=%s\nclientPort=0\nclientPortAddress=127.0.0.1\n' "$work/data" >"$work/zoo.cfg"
-  planned_command "$PADDOCK_ROOT/conf/log4j2-daemon.properties" "$work/data" "$work"
-  "${SERVER_COMMAND[@]}" "-XX:ArchiveClassesAtExit=$archive.$$" io.paddock.server.Main "$work/zoo.cfg" </dev/null >/dev/null 2>&1 &
-  pid=$!
-  for ((i = 0; i < 300; i++)); do
-    if [ -f "$work/data/paddock.status" ] || ! kill -0 "$pid" 2>/dev/null; then break; fi
-    sleep 0.1
-  done
-  if [ -f "$work/data/paddock.status" ] && read -r status <"$work/data/paddock.status"; then
-    (exec 3<>"/dev/tcp/127.0.0.1/${status##*:}" && printf srvr >&3 && cat <&3) >/dev/null 2>&1 || true
-    "$JAVA" -cp "$(server_class_path)" io.paddock.server.request.wire.Rehearsal "${status##*:}" >/dev/null 2>&1 || true
-  fi
-  kill "$pid" 2>/dev/null || true
-  wait "$pid" 2>/dev/null || true
+  planned_command "$PADDOCK_ROOT/conf/log4j2-daemon.properties" "$work" "$work"
+  env PADDOCK_ROOT="$PADDOCK_ROOT" "${SERVER_COMMAND[@]}" -XX:TieredStopAtLevel=1 "-XX:ArchiveClassesAtExit=$archive.$$" \
+    io.paddock.server.ClassLoadingMain "$work/data" </dev/null >/dev/null 2>&1 || true
   # An empty file marks a failed attempt.
   if [ -f "$archive.$$" ]; then touch "$archive.$$"; else : >"$archive.$$"; fi
   mv -f "$archive.$$" "$archive"

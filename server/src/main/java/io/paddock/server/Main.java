@@ -73,15 +73,20 @@ public final class Main {
         }
         AtomicReference<Optional<Main>> begun = new AtomicReference<>(Optional.empty());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(begun.get()), "shutdown"));
+        Main main = new Main(prepareProcess());
+        begun.set(Optional.of(main));
+        main.run(arguments);
+    }
+
+    /** Sets system properties and initialises the log. */
+    static StartReport prepareProcess() {
         Properties properties = System.getProperties();
         DEFAULT_PROPERTIES.forEach(properties::putIfAbsent);
         NameCache.shorten(properties);
         StartReport report = StartReport.of(properties);
         PrintableLog.install();
         StartWarnings.passOnTo(report);
-        Main main = new Main(report);
-        begun.set(Optional.of(main));
-        main.run(arguments);
+        return report;
     }
 
     /** The shutdown thread. Without it, Java ends with status 143 after SIGTERM, which service managers report as a failure. */

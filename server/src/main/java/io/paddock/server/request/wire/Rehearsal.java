@@ -24,6 +24,7 @@ import org.apache.zookeeper.proto.MultiHeader;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.SetDataRequest;
+import org.apache.zookeeper.proto.SyncRequest;
 
 /**
  * Sends each kind of request once to the server whose classes are archived after a build, or to that of a trial.
@@ -43,16 +44,12 @@ public final class Rehearsal {
     private static final String PARENT = "/rehearsal";
     private static final String CHILD = PARENT + "/child";
 
-    private Rehearsal() {}
+    private static final String HEALTH = "/zookeeper/paddock/health";
 
-    /**
-     * The argument is a local port.
-     *
-     * @throws IOException if the server does not answer or refuses a request
-     */
-    public static void main(String[] arguments) throws IOException {
-        run(Integer.parseInt(arguments[0]));
-    }
+    /** The store creates a cache only for more than a few names. */
+    private static final String LONG_NAME = "x".repeat(5_000);
+
+    private Rehearsal() {}
 
     /** Sends the requests to a local port. */
     public static void run(int port) throws IOException {
@@ -61,7 +58,7 @@ public final class Rehearsal {
                 Client writing = new Client(port, moving.session)) {
             writing.ask(OpCode.CREATE, new CreateRequest(PARENT, DATA, OPEN, PERSISTENT));
             writing.ask(OpCode.CREATE, new CreateRequest(CHILD, DATA, OPEN, PERSISTENT));
-            watching.ask(OpCode.CREATE, new CreateRequest(CHILD, DATA, OPEN, EPHEMERAL_SEQUENTIAL));
+            watching.ask(OpCode.CREATE, new CreateRequest(CHILD + LONG_NAME, DATA, OPEN, EPHEMERAL_SEQUENTIAL));
             watching.ask(OpCode.GET_DATA, new GetDataRequest(CHILD, true));
             watching.ask(OpCode.GET_CHILDREN2, new GetChildren2Request(PARENT, true));
             writing.ask(OpCode.SET_DATA, new SetDataRequest(CHILD, DATA, ANY_VERSION));
@@ -70,6 +67,8 @@ public final class Rehearsal {
                     new MultiHeader(OpCode.DELETE.number(), false, ANY_VERSION),
                     new DeleteRequest(CHILD, ANY_VERSION),
                     new MultiHeader(ANY_VERSION, true, ANY_VERSION));
+            watching.ask(OpCode.SYNC, new SyncRequest(PARENT));
+            watching.ask(OpCode.GET_DATA, new GetDataRequest(HEALTH, false));
             watching.ask(OpCode.CLOSE_SESSION);
             writing.ask(OpCode.DELETE, new DeleteRequest(PARENT, ANY_VERSION));
             writing.ask(OpCode.CLOSE_SESSION);

@@ -19,8 +19,7 @@ final class RehearsalTest {
     @Test
     void theRehearsalServesItsClientsAndLeavesNoFiles() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1))) {
-            Rehearsal.main(
-                    new String[] {String.valueOf(ensemble.server(1).address().getPort())});
+            Rehearsal.run(ensemble.server(1).address().getPort());
 
             try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
                 assertThat(client.zookeeper().getChildren("/", false)).containsExactly("zookeeper");

@@ -1,0 +1,45 @@
+package io.paddock.server;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.launch.LaunchMain;
+import io.paddock.server.request.wire.Rehearsal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * {@code ClassLoadingMain FOLDER} uses the classes of the launcher, a leader and a follower, so that Java can archive them
+ * when it exits. Each missing class would delay every start, or the first clients.
+ */
+public final class ClassLoadingMain {
+
+    private static final int SERVERS = 2;
+    private static final long TIMEOUT_MS = 60_000;
+
+    private ClassLoadingMain() {}
+
+    /** Runs the program. */
+    public static void main(String[] arguments) {
+        FatalHandler fatal = (reason, cause) -> {
+            System.err.println(reason + ": " + cause);
+            Runtime.getRuntime().halt(1);
+        };
+        FutureTask<Optional<IOException>> trial = new FutureTask<>(() -> {
+            Main.prepareProcess();
+            return TrialEnsemble.run(
+                    Path.of(arguments[0]), SERVERS, config -> TrialStart.serving(config, fatal), Rehearsal::run);
+        });
+        new Thread(trial, "trial").start();
+        try {
+            trial.get(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .ifPresent(failure -> System.err.println("a request failed: " + failure));
+        } catch (ExecutionException | InterruptedException | TimeoutException failed) {
+            fatal.halt("the trial failed", failed);
+        }
+        LaunchMain.main(new String[] {"jvm", arguments[0]});
+    }
+}
