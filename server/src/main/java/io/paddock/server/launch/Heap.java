@@ -3,6 +3,7 @@ package io.paddock.server.launch;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,6 +12,12 @@ final class Heap {
     static final String USUAL = "1g";
 
     private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,18}) ?([kmgt]?)b?");
+
+    private static final String INITIAL = "64m";
+
+    private static final Predicate<String> SIZES_THE_HEAP = Pattern.compile(
+                    "-Xm[sn].*|-XX:(InitialHeap|MinHeap|New|MaxNew)Size=.*|.*RAMPercentage=.*")
+            .asMatchPredicate();
 
     private Heap() {}
 
@@ -60,11 +67,14 @@ final class Heap {
         if (!isOnlyALimit(environment) && isRelative(given)) {
             return List.of();
         }
-        if (isOnlyALimit(environment) || given.stream().anyMatch(option -> option.matches("-Xm[xs].*|.*HeapSize=.*"))) {
-            return List.of("-Xmx" + size);
-        }
-        // A heap that has its full size from the start is not collected whole before each growth.
-        return List.of("-Xmx" + size, "-Xms" + size);
+        return given.stream().anyMatch(SIZES_THE_HEAP)
+                ? List.of("-Xmx" + size)
+                : growingTo(size, maximum(given).orElse(size));
+    }
+
+    /** Java would begin with a 64th of the machine's memory, and fill a third of that before it collects. */
+    static List<String> growingTo(String size, String effectiveSize) {
+        return List.of("-Xmx" + size, "-Xms" + (bytes(effectiveSize) < bytes(INITIAL) ? effectiveSize : INITIAL));
     }
 
     static boolean isRelative(List<String> options) {

@@ -91,7 +91,7 @@ final class JvmPlanner {
         }
         List<String> given = usable(withoutZooKeepersResources(givenOptions()));
         String heap = Heap.nextToZooKeeper(environment, withheld);
-        List<String> size = List.of("-Xmx" + heap, "-Xms" + heap);
+        List<String> size = Heap.growingTo(heap, heap);
         if (given.stream().anyMatch(FILE_OF_OPTIONS)) {
             // Such a file may restrict access, so it stays, and later options override it.
             given.addAll(size);

@@ -25,7 +25,7 @@ final class JvmPlannerTest {
         JvmPlan plan = host.with("/data/takeover SERVER_JVMFLAGS=-Dkept=yes " + variables)
                 .jvmPlan();
 
-        assertThat(plan.defaults()).containsExactly("-Xmx" + heap, "-Xms" + heap, "-XX:+UseParallelGC");
+        assertThat(plan.defaults()).containsExactly("-Xmx" + heap, "-Xms64m", "-XX:+UseParallelGC");
         assertThat(plan.given()).containsExactly("-Dkept=yes");
     }
 
@@ -35,7 +35,7 @@ final class JvmPlannerTest {
                 .jvmPlan();
 
         assertThat(plan.variables()).containsEntry("_JAVA_OPTIONS", "-Dkept=yes");
-        assertThat(plan.given()).containsExactly("@options", "-Xmx1g", "-Xms1g", "-XX:-AlwaysPreTouch");
+        assertThat(plan.given()).containsExactly("@options", "-Xmx1g", "-Xms64m", "-XX:-AlwaysPreTouch");
         assertThat(plan.reports()).containsExactly("-Dpaddock.launcher.withheld=-Xms8g");
     }
 
@@ -56,7 +56,7 @@ final class JvmPlannerTest {
 
         JvmPlan plan = host.with("/data/takeover JVMFLAGS=@options").jvmPlan();
 
-        assertThat(plan.given()).containsExactly("@options", "-Xmx1g", "-Xms1g", "-XX:-AlwaysPreTouch");
+        assertThat(plan.given()).containsExactly("@options", "-Xmx1g", "-Xms64m", "-XX:-AlwaysPreTouch");
     }
 
     @Test
@@ -80,6 +80,21 @@ final class JvmPlannerTest {
         JvmPlan plan = host.withCpus(cpus).with("JVMFLAGS=" + option).jvmPlan();
 
         assertThat(plan.defaults()).endsWith(isSmall ? "-XX:MaxInlineLevel=5" : "-XX:+UseParallelGC");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JVMFLAGS=, -Xmx1g -Xms64m",
+        "PADDOCK_HEAP=48m, -Xmx48m -Xms48m",
+        "ZK_SERVER_HEAP=4000, -Xmx4000m -Xms64m",
+        "JVMFLAGS=-Xmx32m, -Xmx1g -Xms32m",
+        "JVMFLAGS=-Xmn200m, -Xmx1g",
+        "JVMFLAGS=-Xms512m, -Xmx1g"
+    })
+    void theHeapBeginsSmallUnlessTheOperatorSizesIt(String variable, String options) throws Exception {
+        assertThat(host.with(variable).jvmPlan().defaults())
+                .filteredOn(option -> option.startsWith("-Xm"))
+                .containsExactly(options.split(" ", -1));
     }
 
     @Test

@@ -207,7 +207,7 @@ class StartScriptsTest {
             value = {
                 "                        | -Xmx64m -Xms64m -XX:+UseParallelGC",
                 "-XX:+UseG1GC            | -Xmx64m -Xms64m -XX:+UseG1GC",
-                "-Xmx100m                | -Xmx64m -XX:+UseParallelGC -Xmx100m",
+                "-Xmx100m                | -Xmx64m -Xms64m -XX:+UseParallelGC -Xmx100m",
                 "-XX:+UseSerialGC        | -Xmx64m -Xms64m -XX:+UseSerialGC",
                 "-XX:MaxRAMPercentage=50 | -XX:+UseParallelGC -XX:MaxRAMPercentage=50",
             })
