@@ -42,11 +42,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private static final int RETRY_MS = 5;
     /** The amount that is taken from one client before others have their turn. */
     private static final int TURN_BYTES = 256 << 10;
-    /** While no requests are taken, this much is still read, so that the server notices pings. */
-    private static final int UNREAD_BYTES_MAX = 64 << 10;
-
-    private static final int SHARE_STEP_BYTES = 16 << 10;
-
     private enum State {
         FRESH,
         WAITING,
@@ -76,8 +71,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private String address = "";
     private ClientRefusals refusals;
     private RequestMemory memory;
-    private boolean isPaused;
-    private boolean isReading = true;
+    private FlowControl flow;
     private boolean isWorking;
     private boolean isTurnDue;
     private boolean isReadOnly;
@@ -94,7 +88,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         this.gate = gate;
         this.traffic = gate.traffic();
         this.large = new ClientLargeRequests(traffic.largeRequests());
-        this.share = new MemoryBudget.Share(gate.budget(), SHARE_STEP_BYTES);
+        this.share = new MemoryBudget.Share(gate.budget(), FlowControl.SHARE_STEP_BYTES);
     }
 
     /** Returns the pipeline with the requests. Thread-safe. */
@@ -145,6 +139,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         pipeline = gate.path().open(this, outbox, gate.nextOwner(), origin.identities());
         sender = new AnswerSender(ctx, outbox, pipeline, gate, reason -> refusals.refuse(Refusal.SLOW_READER, reason));
         memory = RequestMemory.of(gate, tasks, this::readLong);
+        flow = new FlowControl(gate, pipeline, tasks, this::resume);
         proof = new ClientProof(gate.access(), pipeline, address);
         Optional<Refusal> refusal = gate.admit(this);
         if (refusal.isPresent()) {
@@ -199,7 +194,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         isWorking = true;
         boolean isBehind = pipeline.isBehind();
-        if (state != State.CLOSING && !isPaused && isTaking() && dispatch() && !isBehind) {
+        if (state != State.CLOSING && !flow.isPaused() && isTaking() && dispatch() && !isBehind) {
             takeFrames();
             dispatch();
         }
@@ -212,7 +207,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         int begin = frames.bytes();
         int turnBytes = gate.budget().isCrowded() ? 0 : TURN_BYTES;
         int taken = 0;
-        hasMore = isQueueFull();
+        hasMore = flow.isQueueFull();
         while (!hasMore && state != State.CLOSING && takeFrame()) {
             hasMore = arrived.size() >= gate.limits().queuedMax() || begin - frames.bytes() >= turnBytes;
             taken++;
@@ -220,40 +215,18 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         pipeline.countReceived(taken, begin - frames.bytes() - taken * Integer.BYTES);
     }
 
-    private boolean isQueueFull() {
-        return gate.limits().isQueueFull(pipeline.waiting(), pipeline.waitingBytes())
-                || (pipeline.unreservedBytes() >= SHARE_STEP_BYTES
-                        && gate.budget().isCrowded());
-    }
-
     /** Passes requests to the pipeline, and answers those that need not wait. Returns false if some must still wait. */
     private boolean dispatch() {
         if (state == State.CLOSING || (arrived.isEmpty() && !pipeline.isBehind())) {
             return true;
         }
-        if (traffic.throttler().mustWait(gate.path().outstandingWrites())) {
-            pause(traffic.throttler().waitMs());
+        if (flow.pauseIfThrottled()) {
             return false;
         }
         int taken = pipeline.take(traffic.throttler().throttled(arrived));
         arrived.subList(0, taken).clear();
-        if (isServerFull()) {
-            pause(RETRY_MS);
-        }
-        return arrived.isEmpty() && !isPaused;
-    }
-
-    /**
-     * Like ZooKeeper 3.9.5, reads a client without waiting requests regardless of how much the others have in progress.
-     */
-    private boolean isServerFull() {
-        return pipeline.waiting() > 0
-                && gate.path().outstandingWrites() > gate.limits().outstandingMax();
-    }
-
-    private void pause(int retryMs) {
-        isPaused = true;
-        tasks.later(retryMs, this::resume);
+        flow.pauseIfServerIsFull();
+        return arrived.isEmpty() && !flow.isPaused();
     }
 
     private void resume() {
@@ -264,12 +237,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             refusals.refuse(Refusal.STALE_REQUESTS);
             return;
         }
-        if (isServerFull()) {
-            tasks.later(RETRY_MS, this::resume);
-            return;
+        if (flow.resume()) {
+            work();
         }
-        isPaused = false;
-        work();
     }
 
     /** Sends what the client reads, and schedules another turn if there is more. */
@@ -277,7 +247,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         sender.send();
         if (state == State.CLOSING) {
             endIfSent();
-        } else if (sender.isTaking() && !isPaused && mayGoOn()) {
+        } else if (sender.isTaking() && !flow.isPaused() && mayGoOn()) {
             nextTurn();
         }
         adjust();
@@ -286,7 +256,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** Returns whether there is more to do without waiting. */
     private boolean mayGoOn() {
         // A refused write may have waited for reads that have been answered since.
-        boolean isNextFree = arrived.isEmpty() ? hasMore && !isQueueFull() : pipeline.waiting() == 0;
+        boolean isNextFree = arrived.isEmpty() ? hasMore && !flow.isQueueFull() : pipeline.waiting() == 0;
         return sender.isBehind() || pipeline.isBehind() || isNextFree;
     }
 
@@ -317,13 +287,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Starts or stops reading, and reports how much memory the connection holds. */
     private void adjust() {
-        boolean isHeldBack = isPaused || memory.isAwaited() || (gate.budget().isCrowded() && frames.hasFrame());
-        boolean mayRead = !isHeldBack && (memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
-        pipeline.setReadingPaused(isHeldBack);
-        if (mayRead != isReading) {
-            isReading = mayRead;
-            context.channel().config().setAutoRead(mayRead);
-        }
+        flow.adjustReading(frames, memory);
         share.set(frames.capacity() + pipeline.unreservedBytes());
     }
 

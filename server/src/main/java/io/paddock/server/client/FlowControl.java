@@ -1,0 +1,90 @@
+package io.paddock.server.client;
+
+import io.netty.channel.Channel;
+import io.paddock.server.request.pipeline.RequestPipeline;
+
+/** Decides when a connection reads from its socket, and when it pauses. Owned by the event loop of the connection. */
+final class FlowControl {
+    /** The steps in which a connection reports its memory. */
+    static final int SHARE_STEP_BYTES = 16 << 10;
+
+    private static final int RETRY_MS = 5;
+
+    /** While no requests are taken, this much is still read, so that the server notices pings. */
+    private static final int UNREAD_BYTES_MAX = 64 << 10;
+
+    private final ClientGate gate;
+    private final RequestPipeline pipeline;
+    private final ConnectionTasks tasks;
+    private final Channel channel;
+    private final Runnable afterPause;
+
+    private boolean isPaused;
+    private boolean isReading = true;
+
+    /** @param afterPause runs when the time of a pause is over, which lasts until it calls {@link #resume} */
+    FlowControl(ClientGate gate, RequestPipeline pipeline, ConnectionTasks tasks, Runnable afterPause) {
+        this.gate = gate;
+        this.pipeline = pipeline;
+        this.tasks = tasks;
+        this.channel = tasks.context().channel();
+        this.afterPause = afterPause;
+    }
+
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Returns whether the client has as many unanswered requests as it may have. */
+    boolean isQueueFull() {
+        return gate.limits().isQueueFull(pipeline.waiting(), pipeline.waitingBytes())
+                || (pipeline.unreservedBytes() >= SHARE_STEP_BYTES
+                        && gate.budget().isCrowded());
+    }
+
+    /** Pauses, and returns true, if the request throttle admits no more requests. */
+    boolean pauseIfThrottled() {
+        RequestThrottler throttler = gate.traffic().throttler();
+        boolean mustWait = throttler.mustWait(gate.path().outstandingWrites());
+        if (mustWait) {
+            pause(throttler.waitMs());
+        }
+        return mustWait;
+    }
+
+    /**
+     * Like ZooKeeper 3.9.5, reads a client without waiting requests regardless of how much the others have in progress.
+     */
+    void pauseIfServerIsFull() {
+        if (pipeline.waiting() > 0
+                && gate.path().outstandingWrites() > gate.limits().outstandingMax()) {
+            pause(RETRY_MS);
+        }
+    }
+
+    /** Pauses, unless the connection is paused already. */
+    void pause(long pauseMs) {
+        if (!isPaused) {
+            isPaused = true;
+            tasks.later(pauseMs, afterPause);
+        }
+    }
+
+    /** Ends the pause. Returns false if another one begins at once. */
+    boolean resume() {
+        isPaused = false;
+        pauseIfServerIsFull();
+        return !isPaused;
+    }
+
+    /** Starts or stops reading. */
+    void adjustReading(RequestFrames frames, RequestMemory memory) {
+        boolean isHeldBack = isPaused || memory.isAwaited() || (gate.budget().isCrowded() && frames.hasFrame());
+        boolean mayRead = !isHeldBack && (memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
+        pipeline.setReadingPaused(isHeldBack);
+        if (mayRead != isReading) {
+            isReading = mayRead;
+            channel.config().setAutoRead(mayRead);
+        }
+    }
+}
