@@ -245,8 +245,8 @@ public final class PaddockServer implements AutoCloseable {
     private Listeners openListeners() throws IOException {
         Replication replication = replicated.replication();
         PublishedState published = replicated.published();
-        OperatorServices services =
-                new OperatorServices(config, membership, replication, published, replicated.connections(), fatal);
+        OperatorServices services = new OperatorServices(
+                config, membership, replication, published, replicated.connections(), threads.rights(), fatal);
         scope.own(Part.OPERATOR_SERVICES, services::close);
         ServerGate gate = gate(requestPath(services));
         ServerStatus status = new LiveStatus(
@@ -291,7 +291,7 @@ public final class PaddockServer implements AutoCloseable {
                         config.operators(),
                         ensemble,
                         changes,
-                        new OperatorServices.Threads(threads.operations(), threads.rights(), timer),
+                        new OperatorServices.Threads(threads.operations(), timer),
                         audit),
                 statistics,
                 audit,

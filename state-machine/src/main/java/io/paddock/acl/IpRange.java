@@ -4,7 +4,7 @@ package io.paddock.acl;
  * Addresses and ranges of addresses in the scheme {@code ip}, such as {@code 10.0.0.0/8}, {@code fe80::/10} or {@code
  * 10.1.2.3}.
  */
-final class IpRange {
+public final class IpRange {
 
     private static final byte[] NO_ADDRESS = {};
     private static final int IPV4_BYTES = 4;
@@ -14,7 +14,7 @@ final class IpRange {
     private IpRange() {}
 
     /** Returns whether {@code expression} is an address, optionally followed by a valid prefix length. */
-    static boolean isLegal(String expression) {
+    public static boolean isLegal(String expression) {
         byte[] address = addressOf(expression);
         return address.length > 0 && prefixBitsOf(expression, address.length * Byte.SIZE) != NO_BITS;
     }
@@ -23,7 +23,7 @@ final class IpRange {
      * Returns whether the range {@code expression} contains the address {@code remote}. Invalid arguments match
      * nothing.
      */
-    static boolean matches(String expression, String remote) {
+    public static boolean matches(String expression, String remote) {
         byte[] range = addressOf(expression);
         byte[] address = parse(remote);
         if (range.length == 0 || range.length != address.length) {

@@ -22,6 +22,9 @@ public final class ZnodePath {
     /** The parent of the parts of a snapshot that an operator uploads to restore it. */
     public static final String UPLOAD = "/zookeeper/restore";
 
+    /** The znode with the limits that operators have set for clients. */
+    public static final String CLIENT_LIMITS = "/zookeeper/paddock/client-limits";
+
     /** The minimum number of digits in the name of a sequential znode. */
     private static final int SUFFIX_DIGITS = 10;
 

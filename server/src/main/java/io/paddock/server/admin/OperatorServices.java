@@ -3,6 +3,10 @@ package io.paddock.server.admin;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.raft.FatalHandler;
+import io.paddock.server.admin.clients.LimitChanges;
+import io.paddock.server.admin.clients.LimitLoader;
+import io.paddock.server.admin.clients.LimitReport;
+import io.paddock.server.admin.clients.SessionPages;
 import io.paddock.server.admin.disk.DiskGuard;
 import io.paddock.server.admin.health.HealthMonitor;
 import io.paddock.server.admin.load.LoadReport;
@@ -58,6 +62,7 @@ import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.backup.Backups;
 import io.paddock.server.storage.backup.Series;
 import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.session.Owner;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +88,10 @@ public final class OperatorServices implements AutoCloseable {
     private final ConnectionTable connections;
     private final Backups backups;
     private final DiskGuard disks;
+    private final OperatorRights rights;
+
+    /** Loads the client limits, which must not wait for the requests of a flooding client. */
+    private final ExecutorService limits;
     /** Exists once this server can ask the other members. */
     private volatile Optional<Overview> overview = Optional.empty();
 
@@ -96,17 +105,21 @@ public final class OperatorServices implements AutoCloseable {
      * The threads for requests on reserved paths.
      *
      * @param worker a single thread that runs them
-     * @param rights a single thread that scans the tree for the permissions of their clients
      */
-    public record Threads(Executor worker, Executor rights, ServerTimer timer) {}
+    public record Threads(Executor worker, ServerTimer timer) {}
 
-    /** Creates the services of a server that has joined its ensemble. */
+    /**
+     * Creates the services of a server that has joined its ensemble.
+     *
+     * @param scans a single thread that scans the tree for the permissions of clients
+     */
     public OperatorServices(
             ServerConfig config,
             Membership membership,
             Replication replication,
             PublishedState published,
             ConnectionTable connections,
+            Executor scans,
             FatalHandler fatal) {
         this.id = membership.id();
         this.peers = membership.peers();
@@ -124,6 +137,8 @@ public final class OperatorServices implements AutoCloseable {
                 new NamedThreads("restore", fatal),
                 new ThreadPoolExecutor.DiscardPolicy());
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
+        this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
+        this.rights = new OperatorRights(config.operators().listed(), published, scans);
         this.backups = Backups.schedule(
                 config.backups(),
                 id,
@@ -162,7 +177,7 @@ public final class OperatorServices implements AutoCloseable {
             replication.trial().discardUnused(System.nanoTime());
         };
         threads.timer().every(IDLE_SNAPSHOTS_MS, () -> threads.worker().execute(cleanUp));
-        OperatorRights rights = new OperatorRights(settings.listed(), published, threads.rights());
+        new LimitLoader(published, connections, rights::isNamed, threads.timer(), limits).start();
         return new Operations(
                 rights::check, settings, threads.worker(), handlers(settings, ensemble, changes, snapshots), audit);
     }
@@ -170,15 +185,8 @@ public final class OperatorServices implements AutoCloseable {
     private Function<ReservedRequest, Handler> handlers(
             OperatorSettings settings, EnsembleDuties ensemble, Optional<ChangeFeed> changes, BackupReading snapshots) {
         Upload upload = new Upload(() -> published.znode(ZnodePath.UPLOAD), new SystemZnodes(published)::areOpenTo);
-        RestoreCoordinator coordinator = new RestoreCoordinator(
-                new PublishedTree(published),
-                published::machine,
-                version ->
-                        overview.map(all -> all.inquiries().verdictsOn(version)).orElseGet(TreeMap::new),
-                replication.proposer(),
-                restores);
-        RestoreRequest restore =
-                new RestoreRequest(published::machine, coordinator, replication.restorer()::refusal, upload);
+        RestoreRequest restore = restoreRequest(upload);
+        LimitChanges limiting = new LimitChanges(published, replication.batcher(), new Owner(id, 0), limits);
         LeadershipMove leadership = new LeadershipMove(id, replication.raft());
         ChildPages children = new ChildPages(new ChildNames(published));
         ClientAddresses servers = new ClientAddresses(
@@ -188,6 +196,10 @@ public final class OperatorServices implements AutoCloseable {
                 (wanted, sender) -> Answer.of(ensemble.formats().finalizeUpgrade(wanted.argument()));
             case EXPIRE_SESSION ->
                 (wanted, sender) -> Answer.of(replication.sessions().expire(wanted.argument()));
+            case SET_LIMIT -> (wanted, sender) -> Answer.of(limiting.set(wanted.argument(), sender));
+            case REMOVE_LIMIT -> (wanted, sender) -> Answer.of(limiting.remove(wanted.argument()));
+            case LIMITS -> (wanted, sender) -> reading(all -> all.limits().get().lines());
+            case SESSIONS -> (wanted, sender) -> sessions(wanted.argument());
             case MOVE_LEADER -> (wanted, sender) -> Answer.of(leadership.run(wanted.argument()));
             case BACKUP ->
                 (wanted, sender) -> {
@@ -216,6 +228,22 @@ public final class OperatorServices implements AutoCloseable {
         };
     }
 
+    private RestoreRequest restoreRequest(Upload upload) {
+        RestoreCoordinator coordinator = new RestoreCoordinator(
+                new PublishedTree(published),
+                published::machine,
+                version ->
+                        overview.map(all -> all.inquiries().verdictsOn(version)).orElseGet(TreeMap::new),
+                replication.proposer(),
+                restores);
+        return new RestoreRequest(published::machine, coordinator, replication.restorer()::refusal, upload);
+    }
+
+    private Answer sessions(String argument) {
+        return overview.map(all -> new SessionPages(all.sessions(), all.inquiries()).read(argument))
+                .orElse(Answer.of(ErrorCode.OPERATION_TIMEOUT));
+    }
+
     private Answer reading(Function<Overview, String> text) {
         return overview.map(text).map(Answer::of).orElse(Answer.of(ErrorCode.OPERATION_TIMEOUT));
     }
@@ -223,8 +251,10 @@ public final class OperatorServices implements AutoCloseable {
     /** On the client port, only four-letter commands that are off by default list other clients. So they need an operator. */
     private static String load(Overview all, Sender sender) {
         LoadReport report = all.load().read(sender.identities());
-        return "operator=" + sender.isOperator() + "\n"
-                + (sender.isOperator() ? report : report.withoutClients()).lines();
+        LoadReport shown = sender.isOperator() ? report : report.withoutClients();
+        return "operator=" + sender.isOperator() + "\n" + shown.lines()
+                + new SessionPages(all.sessions(), all.inquiries())
+                        .connections(all.sessions().among(shown.connectedSessions()));
     }
 
     /** Creates the figures of this server, for operators here and at other servers. */
@@ -254,11 +284,23 @@ public final class OperatorServices implements AutoCloseable {
                 load::describe,
                 peers::ask);
         HealthMonitor health = new HealthMonitor(
-                members, replication.admission(), () -> published.machine().format(), growth()::reason);
+                members,
+                replication.admission(),
+                () -> published.machine().format(),
+                growth()::reason,
+                () -> connections.activeLimits().size());
         LoadReports reports = new LoadReports(
                 () -> inquiries.askAll(new Question(Question.Topic.LOAD, "")), new ZnodePermissions(published));
-        overview = Optional.of(
-                new Overview(members, sessions, replication.elections(), backups, inquiries, health, reports));
+        overview = Optional.of(new Overview(
+                members,
+                sessions,
+                replication.elections(),
+                backups,
+                inquiries,
+                health,
+                reports,
+                () -> LimitReport.of(published, inquiries),
+                rights));
         timer.every(RequestSamples.PERIOD_MS, load::collect);
         timer.every(HealthMonitor.PERIOD_MS, () -> health.checkIn(monitoring));
         disks.start();
@@ -270,11 +312,12 @@ public final class OperatorServices implements AutoCloseable {
     public void close() {
         restores.shutdownNow();
         monitoring.shutdownNow();
+        limits.shutdownNow();
         backups.close();
         disks.close();
         try {
             // A check of the health reads the state of Raft and the store, which close next.
-            for (ExecutorService threads : List.of(restores, monitoring)) {
+            for (ExecutorService threads : List.of(restores, monitoring, limits)) {
                 boolean unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException interrupted) {

@@ -1,12 +1,15 @@
 package io.paddock.server.admin;
 
+import io.paddock.server.admin.clients.LimitReport;
 import io.paddock.server.admin.health.HealthMonitor;
 import io.paddock.server.admin.load.LoadReports;
+import io.paddock.server.admin.operations.OperatorRights;
 import io.paddock.server.admin.status.Inquiries;
 import io.paddock.server.admin.status.MemberFigures;
 import io.paddock.server.admin.status.SessionOverview;
 import io.paddock.server.ensemble.replica.Elections;
 import io.paddock.server.storage.backup.Backups;
+import java.util.function.Supplier;
 
 /** Everything that the HTTP API reports about the ensemble. */
 public record Overview(
@@ -16,4 +19,6 @@ public record Overview(
         Backups backups,
         Inquiries inquiries,
         HealthMonitor health,
-        LoadReports load) {}
+        LoadReports load,
+        Supplier<LimitReport> limits,
+        OperatorRights rights) {}

@@ -3,6 +3,7 @@ package io.paddock.server.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.local.LocalChannel;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -42,6 +43,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private static final int RETRY_MS = 5;
     /** The amount that is taken from one client before others have their turn. */
     private static final int TURN_BYTES = 256 << 10;
+
     private enum State {
         FRESH,
         WAITING,
@@ -72,6 +74,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private ClientRefusals refusals;
     private RequestMemory memory;
     private FlowControl flow;
+    private LimitCheck limit;
     private boolean isWorking;
     private boolean isTurnDue;
     private boolean isReadOnly;
@@ -140,6 +143,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         sender = new AnswerSender(ctx, outbox, pipeline, gate, reason -> refusals.refuse(Refusal.SLOW_READER, reason));
         memory = RequestMemory.of(gate, tasks, this::readLong);
         flow = new FlowControl(gate, pipeline, tasks, this::resume);
+        limit = new LimitCheck(gate, pipeline, flow, refusals);
         proof = new ClientProof(gate.access(), pipeline, address);
         Optional<Refusal> refusal = gate.admit(this);
         if (refusal.isPresent()) {
@@ -212,6 +216,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             hasMore = arrived.size() >= gate.limits().queuedMax() || begin - frames.bytes() >= turnBytes;
             taken++;
         }
+        hasMore |= flow.isPaused();
         pipeline.countReceived(taken, begin - frames.bytes() - taken * Integer.BYTES);
     }
 
@@ -330,8 +335,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             refusals.refuse(Refusal.LARGE_REQUESTS, length);
             return false;
         }
+        // The HTTP API applies the limits to its callers itself.
+        boolean isLimited = limit.applies() && !(context.channel() instanceof LocalChannel);
+        if (isLimited && !isWithinLimit(length)) {
+            return false;
+        }
         if (!memory.isHeldFor(length) || !frames.hasFrame(length)) {
             return false;
+        }
+        if (isLimited) {
+            limit.taken();
         }
         ByteBuf frame = frames.next();
         if (state == State.FRESH) {
@@ -341,6 +354,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         memory.take().release();
         return true;
+    }
+
+    /** Needs only the header, so that a large request holds no memory while it waits. */
+    private boolean isWithinLimit(int length) {
+        if (state == State.FRESH) {
+            return limit.admitsHandshake();
+        }
+        int header = dialect.headerBytes();
+        // A frame without a header closes the connection when it is taken.
+        return length < header || (frames.hasFrame(header) && limit.admits(OpCode.of(frames.opCode(header)), length));
     }
 
     /** Called when there is memory for a long request that is arriving. */

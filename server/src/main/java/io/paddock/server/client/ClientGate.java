@@ -1,6 +1,7 @@
 package io.paddock.server.client;
 
 import io.paddock.budget.MemoryBudget;
+import io.paddock.server.client.limit.ActiveLimits;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.pipeline.RequestPath;
@@ -18,6 +19,9 @@ public interface ClientGate {
 
     /** Returns the limits of connections. */
     ConnectionLimits limits();
+
+    /** Returns the limits that operators have set for users and addresses. */
+    ActiveLimits activeLimits();
 
     /** Returns the number for a new connection. */
     Owner nextOwner();

@@ -1,5 +1,6 @@
 package io.paddock.server.client;
 
+import io.paddock.server.client.limit.ActiveLimits;
 import io.paddock.server.ensemble.replica.ConnectedClients;
 import io.paddock.server.process.SocketBudget;
 import java.util.Collection;
@@ -18,6 +19,7 @@ public final class ConnectionTable implements ConnectedClients {
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private final Map<String, Integer> byAddress = new ConcurrentHashMap<>();
+    private volatile ActiveLimits activeLimits = ActiveLimits.NONE;
 
     /** An empty table that admits as many connections as {@code limits} and {@code sockets} allow. */
     public ConnectionTable(ConnectionLimits limits, SocketBudget sockets) {
@@ -28,6 +30,23 @@ public final class ConnectionTable implements ConnectedClients {
     /** The limits of all connections and of each. */
     public ConnectionLimits limits() {
         return limits;
+    }
+
+    /** The limits that operators have set for users and addresses. */
+    public ActiveLimits activeLimits() {
+        return activeLimits;
+    }
+
+    /** Replaces those limits. Disconnects blocked clients, which would otherwise get events until their next request. */
+    public void enforce(ActiveLimits active) {
+        activeLimits = active;
+        for (ClientConnection connection : connections) {
+            if (active.paceOf(connection.pipeline().identities())
+                    .filter(pace -> pace.limit().isBlock())
+                    .isPresent()) {
+                connection.sendAway("an operator has blocked the client", false);
+            }
+        }
     }
 
     /** Adds a connection, or returns the reason why it is refused. */

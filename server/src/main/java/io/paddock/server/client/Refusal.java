@@ -56,6 +56,7 @@ public enum Refusal {
             "Restore the connection to the other servers, or let the client accept read-only servers"),
     AUTHENTICATION(
             "its authentication failed: %s", "Correct its credentials, or the authentication settings of this server"),
+    BLOCKED("an operator has blocked %s", "Repair the client, then run the shell's 'limit remove'"),
     TLS_PLAIN_TEXT(
             "it sent plain text to a port that expects TLS",
             "Set zookeeper.client.secure=true in the client, or have it use clientPort"),

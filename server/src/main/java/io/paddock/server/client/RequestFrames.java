@@ -60,6 +60,11 @@ final class RequestFrames {
         return unread.getLong(unread.readerIndex() + Integer.BYTES);
     }
 
+    /** Returns the last field in the header of the next frame, which must have arrived. */
+    int opCode(int headerBytes) {
+        return unread.getInt(unread.readerIndex() + headerBytes);
+    }
+
     /** Returns whether a whole frame of this length has arrived. */
     boolean hasFrame(int length) {
         return unread.readableBytes() >= Integer.BYTES + length;

@@ -1,6 +1,7 @@
 package io.paddock.server.client;
 
 import io.paddock.budget.MemoryBudget;
+import io.paddock.server.client.limit.ActiveLimits;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.leader.SessionIds;
 import io.paddock.server.ensemble.replica.Leadership;
@@ -156,6 +157,11 @@ public final class ServerGate implements ClientGate {
     @Override
     public ConnectionLimits limits() {
         return connections.limits();
+    }
+
+    @Override
+    public ActiveLimits activeLimits() {
+        return connections.activeLimits();
     }
 
     @Override

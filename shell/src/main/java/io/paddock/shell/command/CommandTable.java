@@ -12,6 +12,7 @@ import java.util.Optional;
 public final class CommandTable {
     private static final List<String> NAMES = List.of(
             "4lw",
+            "acl",
             "addauth",
             "addWatch",
             "apply",
@@ -41,8 +42,10 @@ public final class CommandTable {
             "health",
             "help",
             "history",
+            "limit",
             "listquota",
             "lock",
+            "locks",
             "ls",
             "ls2",
             "mirror",
@@ -59,6 +62,7 @@ public final class CommandTable {
             "rm",
             "rmr",
             "rollback",
+            "sessions",
             "set",
             "setAcl",
             "setquota",
@@ -128,6 +132,7 @@ public final class CommandTable {
     private static ShellCommand additional(String name) {
         return switch (name) {
             case "4lw" -> new FourLetterWordCommand();
+            case "acl" -> new AclCommand();
             case "cd" -> new CdCommand();
             case "completion" -> new CompletionCommand();
             case "cp", "mv" -> new CopyCommand(name);
@@ -140,6 +145,9 @@ public final class CommandTable {
             case "pwd" -> new PwdCommand();
             case "rm" -> new RemoveCommand();
             case "expire-session" -> new ExpireSessionCommand();
+            case "limit" -> new LimitCommand();
+            case "locks" -> new LocksCommand();
+            case "sessions" -> new SessionsCommand();
             case "health" -> new HealthCommand();
             case "move-leader" -> new MoveLeaderCommand();
             case "snapshot" -> new SnapshotCommand();

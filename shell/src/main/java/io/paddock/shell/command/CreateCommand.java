@@ -4,6 +4,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.tree.AclText;
+import io.paddock.shell.tree.DigestHashes;
 import io.paddock.shell.tree.Parents;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +45,7 @@ final class CreateCommand implements ShellCommand {
         String path = mode.isSequential() ? sequentialPath(call) : call.path(0);
         byte[] data = call.count() > 1 ? DataArgument.read(call, 1) : null;
         List<ACL> acl = call.count() > 2 ? AclText.parse(call.argument(2)) : ZooDefs.Ids.OPEN_ACL_UNSAFE;
+        DigestHashes.warnings(acl).forEach(call.output()::remark);
         if (call.has("-p")) {
             Parents.create(call.zooKeeper(), path, acl);
         }
@@ -68,6 +70,7 @@ final class CreateCommand implements ShellCommand {
         String path = mode.isSequential() ? sequentialPath(call) : call.path(0);
         byte[] data = call.count() > 1 ? DataArgument.read(call, 1) : null;
         List<ACL> acl = call.count() > 2 ? AclText.parse(call.argument(2)) : ZooDefs.Ids.OPEN_ACL_UNSAFE;
+        DigestHashes.warnings(acl).forEach(call.output()::remark);
         return Op.create(path, data, acl, mode.toFlag(), ttl(call));
     }
 

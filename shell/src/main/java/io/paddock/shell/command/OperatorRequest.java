@@ -5,8 +5,10 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.ServerExtension;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -35,6 +37,22 @@ final class OperatorRequest {
         } catch (KeeperException.NoNodeException e) {
             throw unsupported(server);
         }
+    }
+
+    /** Like {@link #describe}, for lines whose keys repeat. */
+    static List<String> lines(OtherSession server, String name) throws KeeperException, InterruptedException {
+        try {
+            return new String(read(server, name), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } catch (KeeperException.NoNodeException unknown) {
+            throw unsupported(server);
+        }
+    }
+
+    /** Returns the values of the lines with this key. */
+    static Stream<String> values(List<String> lines, String key) {
+        return lines.stream().filter(line -> line.startsWith(key + "=")).map(line -> line.substring(key.length() + 1));
     }
 
     /** Returns the failure of a request that the server does not know. */

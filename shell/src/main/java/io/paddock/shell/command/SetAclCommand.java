@@ -5,6 +5,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.tree.AclText;
+import io.paddock.shell.tree.DigestHashes;
 import io.paddock.shell.tree.SubtreeReader.Detail;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ final class SetAclCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String path = DoubtfulPath.argument(call, 0);
         List<ACL> acl = AclText.parse(call.argument(1));
+        DigestHashes.warnings(acl).forEach(call.output()::remark);
         int version = call.version("-v");
         if (call.has("-R")) {
             setSubtree(call, path, acl, version);

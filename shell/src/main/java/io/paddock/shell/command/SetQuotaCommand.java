@@ -2,6 +2,7 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
+import io.paddock.shell.session.ServerExtension;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Quotas;
@@ -45,6 +46,13 @@ final class SetQuotaCommand implements ShellCommand {
             quota.createLimits(wanted);
         }
         warnIfFull(call, quota);
+        if (ServerExtension.ignoresQuotas(call.zooKeeper())) {
+            call.output()
+                    .remark(
+                            "Warning: this quota rejects no writes; the servers only log that it is exceeded. To enforce it, "
+                                    + (call.has("-N") || call.has("-B") ? "" : "use -N or -B, and ")
+                                    + "set enforceQuota=true on all servers");
+        }
         if (call.output().isJson()) {
             call.output().json(Json.object("path", Json.string(path)).and("limits", QuotaZnodes.json(quota.limits())));
         }

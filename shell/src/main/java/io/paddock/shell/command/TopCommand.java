@@ -1,9 +1,10 @@
 package io.paddock.shell.command;
 
+import static io.paddock.shell.command.OperatorRequest.values;
+
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.OtherSession;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,10 @@ final class TopCommand implements ShellCommand {
         /** Returns the session, the server and the address of a client. */
         String[] client() {
             return name.split(" ", -1);
+        }
+
+        long session() {
+            return Long.parseUnsignedLong(client()[0].substring("0x".length()), 16);
         }
 
         String[] cells(String... more) {
@@ -78,10 +83,11 @@ final class TopCommand implements ShellCommand {
         List<Row> clients = heaviest(values(lines, "client"), measure, count);
         List<Row> subtrees = heaviest(values(lines, "subtree"), measure, count);
         List<String> silent = values(lines, "silent").toList();
+        SessionClients known = new SessionClients(lines);
         if (call.output().isJson()) {
-            call.output().json(json(total, clients, subtrees, silent));
+            call.output().json(json(total, clients, subtrees, silent, known));
         } else {
-            print(call.output(), total, clients, subtrees);
+            print(call.output(), total, clients, subtrees, known);
         }
         if (!lines.contains("operator=true")) {
             call.output().remark("Only operators see the clients: log in with --auth");
@@ -95,18 +101,8 @@ final class TopCommand implements ShellCommand {
 
     private static List<String> read(Invocation call) throws KeeperException, InterruptedException {
         try (OtherSession server = call.session().openWithoutRoot()) {
-            try {
-                return new String(OperatorRequest.read(server, "top"), StandardCharsets.UTF_8)
-                        .lines()
-                        .toList();
-            } catch (KeeperException.NoNodeException unknown) {
-                throw OperatorRequest.unsupported(server);
-            }
+            return OperatorRequest.lines(server, "top");
         }
-    }
-
-    private static Stream<String> values(List<String> lines, String key) {
-        return lines.stream().filter(line -> line.startsWith(key + "=")).map(line -> line.substring(key.length() + 1));
     }
 
     private static List<Row> heaviest(Stream<String> values, int measure, int count) {
@@ -117,26 +113,34 @@ final class TopCommand implements ShellCommand {
                 .toList();
     }
 
-    private static void print(Output output, Row total, List<Row> clients, List<Row> subtrees) {
+    private static void print(Output output, Row total, List<Row> clients, List<Row> subtrees, SessionClients known) {
         Table paths = new Table("rrrl", "REQUESTS/S", "BYTES/S", "WATCHES", "SUBTREE");
         paths.add(total.cells("(all)"));
         subtrees.forEach(row -> paths.add(row.cells(row.name())));
         paths.print(output);
         if (!clients.isEmpty()) {
-            Table sessions = new Table("rrrlrl", "REQUESTS/S", "BYTES/S", "WATCHES", "SESSION", "SERVER", "ADDRESS");
-            clients.forEach(row -> sessions.add(
-                    row.cells(row.client()[0], row.client()[1], row.client()[2].isEmpty() ? "-" : row.client()[2])));
+            Table sessions = new Table(
+                    "rrrlrlrl", "REQUESTS/S", "BYTES/S", "WATCHES", "SESSION", "SERVER", "ADDRESS", "PORT", "USER");
+            clients.forEach(row -> sessions.add(row.cells(
+                    row.client()[0],
+                    row.client()[1],
+                    row.client()[2].isEmpty() ? "-" : row.client()[2],
+                    known.port(row.session()),
+                    known.users(row.session()))));
             output.line("");
             sessions.print(output);
         }
     }
 
     /** Has the fields of the HTTP API. */
-    private static Json json(Row total, List<Row> clients, List<Row> subtrees, List<String> silent) {
+    private static Json json(
+            Row total, List<Row> clients, List<Row> subtrees, List<String> silent, SessionClients known) {
         return Json.object("total", total.json())
                 .and(
                         "clients",
-                        Json.array(clients.stream().map(TopCommand::clientJson).toList()))
+                        Json.array(clients.stream()
+                                .map(row -> known.addTo(clientJson(row), row.session()))
+                                .toList()))
                 .and(
                         "subtrees",
                         Json.array(subtrees.stream()

@@ -73,7 +73,7 @@ public final class Permissions {
     }
 
     /** Returns whether this session has one permission on an existing znode, whose ACL is empty if it is unreadable. */
-    boolean allows(FetchedZnode znode, int permission) throws KeeperException, InterruptedException {
+    public boolean allows(FetchedZnode znode, int permission) throws KeeperException, InterruptedException {
         if (isGranted(znode.acl(), permission)) {
             return true;
         }

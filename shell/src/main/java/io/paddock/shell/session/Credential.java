@@ -37,7 +37,7 @@ public final class Credential {
     }
 
     /** Returns the id that the server derives from it. Only known for the scheme digest. */
-    Optional<Id> id() {
+    public Optional<Id> id() {
         if (!scheme.equals("digest")) {
             return Optional.empty();
         }

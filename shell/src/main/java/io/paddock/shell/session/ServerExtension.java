@@ -155,6 +155,24 @@ public final class ServerExtension {
         return of(client, "quotas.enforced").isPresent();
     }
 
+    /** Returns whether the server announces that it accepts writes beyond a hard quota. */
+    public static boolean ignoresQuotas(ZooKeeper client) throws KeeperException, InterruptedException {
+        return of(client, "product")
+                .filter(server -> "false".equals(server.features.get("quotas.enforced")))
+                .isPresent();
+    }
+
+    /** Returns the lines that describe these sessions to an operator. Fails with NoNode if the server does not offer that. */
+    public static List<String> sessions(ZooKeeper client, List<String> ids)
+            throws KeeperException, InterruptedException {
+        ServerExtension server = of(client, "product").orElseThrow(KeeperException.NoNodeException::new);
+        return new String(
+                        server.client.getServerData(FEATURES + "/sessions/" + String.join(",", ids)),
+                        StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+    }
+
     /** Returns the server's word for the kind of each znode, by path. Empty if the server does not offer that. */
     public static Map<String, String> kinds(ZooKeeper client, List<String> paths)
             throws KeeperException, InterruptedException {

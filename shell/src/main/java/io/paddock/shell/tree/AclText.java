@@ -55,7 +55,8 @@ public final class AclText {
                 .collect(Collectors.joining(","));
     }
 
-    private static int permissions(String letters) {
+    /** Reads letters such as {@code cdrwa}. */
+    public static int permissions(String letters) {
         int bits = 0;
         for (int at = 0; at < letters.length(); at++) {
             bits |= switch (letters.charAt(at)) {

@@ -36,6 +36,8 @@ public final class SubtreeReader {
         STAT,
         /** The stat and the data. */
         DATA,
+        /** The stat and the ACL. */
+        ACL,
         /** The ACL and the kind too. */
         ALL
     }
@@ -148,10 +150,11 @@ public final class SubtreeReader {
     }
 
     private Answers ask(String path, boolean isListing) {
+        boolean hasData = detail == Detail.DATA || detail == Detail.ALL;
         CompletableFuture<FetchedZnode> data = new CompletableFuture<>();
         CompletableFuture<List<ACL>> acl = new CompletableFuture<>();
         CompletableFuture<List<String>> children = new CompletableFuture<>();
-        if (detail != Detail.STAT) {
+        if (hasData) {
             zooKeeper.getData(
                     path,
                     watcherOrNull,
@@ -159,14 +162,14 @@ public final class SubtreeReader {
                             settle(data, rc, p, () -> new FetchedZnode(p, Content.ofNullable(bytes), List.of(), stat)),
                     null);
         }
-        if (detail == Detail.ALL) {
+        if (detail == Detail.ALL || detail == Detail.ACL) {
             zooKeeper.getACL(
                     path, new Stat(), (rc, p, ctx, list, stat) -> settle(acl, rc, p, () -> List.copyOf(list)), null);
         } else {
             acl.complete(List.of());
         }
         Children2Callback listed = (rc, p, ctx, names, stat) -> {
-            if (detail == Detail.STAT) {
+            if (!hasData) {
                 settle(data, rc, p, () -> new FetchedZnode(p, Content.NULL, List.of(), stat));
             }
             settle(children, rc, p, () -> List.copyOf(names));
@@ -176,7 +179,7 @@ public final class SubtreeReader {
         } else {
             children.complete(List.of());
         }
-        if (!isListing && detail == Detail.STAT) {
+        if (!isListing && !hasData) {
             zooKeeper.exists(
                     path,
                     watcherOrNull,

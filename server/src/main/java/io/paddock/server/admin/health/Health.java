@@ -31,12 +31,27 @@ public record Health(boolean isServing, int spareServers, String summary, List<P
 
     /** Returns a copy whose first problem is that the ensemble rejects growth. */
     Health rejectingGrowth(String reason) {
-        Problem problem = new Problem(
+        return with(new Problem(
                 Problem.Severity.CRITICAL,
                 "no-space",
                 OptionalInt.empty(),
                 "The ensemble rejects writes that add data, because " + reason + ".",
-                "Delete znodes, free disk space or enlarge the disks. Writes then resume by themselves.");
+                "Delete znodes, free disk space or enlarge the disks. Writes then resume by themselves."));
+    }
+
+    /** Returns a copy that mentions the client limits, if there are any. */
+    Health limiting(int limits) {
+        return limits == 0
+                ? this
+                : with(new Problem(
+                        Problem.Severity.NOTICE,
+                        "limited",
+                        OptionalInt.empty(),
+                        "Operators slow or block clients with " + Amounts.count(limits, "limit") + ".",
+                        "The shell's `limit` lists them, and `limit remove` ends one."));
+    }
+
+    private Health with(Problem problem) {
         return new Health(
                 isServing,
                 spareServers,

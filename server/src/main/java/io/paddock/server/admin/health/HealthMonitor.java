@@ -25,6 +25,7 @@ public final class HealthMonitor {
     private final Admission admission;
     private final MemberFigures members;
     private final IntSupplier format;
+    private final IntSupplier limits;
     private final Supplier<Optional<String>> noSpace;
     private final AtomicBoolean isChecking = new AtomicBoolean();
 
@@ -64,9 +65,15 @@ public final class HealthMonitor {
     /**
      * @param format returns the format that the ensemble writes
      * @param noSpace returns why this server rejects growth
+     * @param limits returns the number of client limits in force
      */
     public HealthMonitor(
-            MemberFigures members, Admission admission, IntSupplier format, Supplier<Optional<String>> noSpace) {
+            MemberFigures members,
+            Admission admission,
+            IntSupplier format,
+            Supplier<Optional<String>> noSpace,
+            IntSupplier limits) {
+        this.limits = limits;
         this.noSpace = noSpace;
         this.members = members;
         this.admission = admission;
@@ -77,7 +84,7 @@ public final class HealthMonitor {
     public Report check() {
         List<MemberFigures.Member> all = members.collect();
         Health found = HealthCheck.of(all, AdmissionCheck.of(all, admission), format.getAsInt(), Instant.now());
-        Health health = noSpace.get().map(found::rejectingGrowth).orElse(found);
+        Health health = noSpace.get().map(found::rejectingGrowth).orElse(found).limiting(limits.getAsInt());
         return new Report(health, dated(health.problems()));
     }
 

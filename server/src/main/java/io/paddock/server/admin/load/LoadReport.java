@@ -15,6 +15,14 @@ public record LoadReport(Load total, List<Client> clients, List<Subtree> subtree
     /** A znode with its descendants. The root stands only for itself. */
     public record Subtree(String path, Load load) {}
 
+    /** Returns the sessions of the clients that are connected. */
+    public List<Long> connectedSessions() {
+        return clients.stream()
+                .filter(client -> !client.address().isEmpty())
+                .map(Client::session)
+                .toList();
+    }
+
     /** Returns a copy without the clients. */
     public LoadReport withoutClients() {
         return new LoadReport(total, List.of(), subtrees, silentServers);

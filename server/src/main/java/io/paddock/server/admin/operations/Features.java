@@ -31,9 +31,7 @@ public final class Features {
         features.put("linearizable.reads", String.valueOf(config.requests().linearizableReads()));
         features.put("linearizable.sync", "true");
         features.put("product", "paddock");
-        if (config.znodes().enforcesQuota()) {
-            features.put("quotas.enforced", "true");
-        }
+        features.put("quotas.enforced", String.valueOf(config.znodes().enforcesQuota()));
         features.put("release", ProductVersion.release());
         features.put("server.id", String.valueOf(id));
         features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));

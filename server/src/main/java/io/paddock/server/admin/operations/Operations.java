@@ -108,6 +108,10 @@ public final class Operations implements OperatorActions {
             case UPLOAD, RESTORE, DESCRIBE_TREE -> settings.allowsRestores();
             case FINALIZE_UPGRADE,
                     EXPIRE_SESSION,
+                    SET_LIMIT,
+                    REMOVE_LIMIT,
+                    LIMITS,
+                    SESSIONS,
                     MOVE_LEADER,
                     REMOVE_RESERVED,
                     LAST_RESTORE,

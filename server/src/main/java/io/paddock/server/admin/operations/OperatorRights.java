@@ -18,7 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,8 @@ public final class OperatorRights {
     private static final int PASSED_MAX = 4;
     /** The store cannot close during the scan of a portion. */
     private static final int PORTION_ZNODES = 10_000;
+
+    private static final int WAIT_TIMEOUT_S = 2;
 
     private final Acl listed;
     private final PublishedState state;
@@ -59,18 +63,35 @@ public final class OperatorRights {
 
     /** Determines the rights of a client. Does not block; {@code then} may run at once or in another thread. */
     public void check(List<Identity> identities, Consumer<Sender> then) {
+        Rights named = byConfiguration(identities);
+        if (named != Rights.NONE || !listed.isEmpty()) {
+            then.accept(Sender.of(identities, named));
+        } else {
+            scans.execute(() -> then.accept(byAcls(identities)));
+        }
+    }
+
+    /** Returns whether a client is an operator, without a session. Returns false while a scan takes more than two seconds. */
+    public boolean isOperator(List<Identity> identities) {
+        CompletableFuture<Boolean> found = new CompletableFuture<>();
+        check(identities, sender -> found.complete(sender.isOperator()));
+        return found.completeOnTimeout(false, WAIT_TIMEOUT_S, TimeUnit.SECONDS).join();
+    }
+
+    /** Returns whether the configuration names a client as an operator. Does not block. */
+    public boolean isNamed(List<Identity> identities) {
+        return byConfiguration(identities) != Rights.NONE;
+    }
+
+    private Rights byConfiguration(List<Identity> identities) {
         // With skipACL, every client has an identity that passes all ACLs. It does not name anybody.
         List<Identity> proven = identities.stream()
                 .filter(identity -> !identity.equals(AccessPolicy.UNCHECKED))
                 .toList();
         if (proven.stream().anyMatch(identity -> identity.scheme().equals(AclScheme.SUPER))) {
-            then.accept(Sender.of(identities, Rights.SUPER));
-        } else if (!listed.isEmpty()) {
-            boolean isListed = AccessCheck.allowsEverything(listed, proven);
-            then.accept(Sender.of(identities, isListed ? Rights.LISTED : Rights.NONE));
-        } else {
-            scans.execute(() -> then.accept(byAcls(identities)));
+            return Rights.SUPER;
         }
+        return !listed.isEmpty() && AccessCheck.allowsEverything(listed, proven) ? Rights.LISTED : Rights.NONE;
     }
 
     private Sender byAcls(List<Identity> identities) {

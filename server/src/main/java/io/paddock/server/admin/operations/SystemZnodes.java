@@ -5,6 +5,7 @@ import io.paddock.acl.Acl;
 import io.paddock.acl.Identity;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.store.FrozenTree;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,6 +31,9 @@ public record SystemZnodes(PublishedState state) {
         boolean isReplaced = ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER)
                 && !path.equals(ZnodePath.CONFIG)
                 && !ZnodePath.isWithin(path, ZnodePath.UPLOAD);
-        return !isReplaced || AccessCheck.allowsEverything(acl, identities);
+        // Every operator may change the client limits.
+        boolean isOfLimits =
+                (path.equals(OperatorPaths.ROOT) || path.equals(ZnodePath.CLIENT_LIMITS)) && acl.equals(Acl.READ_ONLY);
+        return !isReplaced || isOfLimits || AccessCheck.allowsEverything(acl, identities);
     }
 }

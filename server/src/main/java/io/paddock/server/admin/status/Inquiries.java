@@ -1,5 +1,6 @@
 package io.paddock.server.admin.status;
 
+import io.paddock.clients.SessionClient;
 import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.process.SystemErrors;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks the members of the ensemble about their clients and backups, and answers their questions. Thread-safe. */
 public final class Inquiries {
@@ -28,7 +30,7 @@ public final class Inquiries {
     private static final int HEX = 16;
 
     /** So many clients fit into one answer. */
-    private static final int CLIENTS_MAX = 500;
+    private static final int CLIENTS_MAX = 100;
 
     private static final byte[] UNKNOWN = {};
 
@@ -84,28 +86,47 @@ public final class Inquiries {
     }
 
     /** Returns the clients of these sessions by session, as far as their servers answer. May wait for two seconds. */
-    public Map<Long, SessionOverview.Client> clientsOf(List<SessionOverview.Summary> ordered) {
-        List<CompletableFuture<Optional<Answer>>> asked = new ArrayList<>();
-        for (int begin = 0; begin < ordered.size(); begin += CLIENTS_MAX) {
-            List<SessionOverview.Summary> some = ordered.subList(begin, Math.min(ordered.size(), begin + CLIENTS_MAX));
-            Question question = new Question(
-                    Question.Topic.CLIENTS,
-                    some.get(0).id() + " " + some.get(some.size() - 1).id());
-            Set<Integer> servers =
-                    some.stream().map(SessionOverview.Summary::server).collect(Collectors.toSet());
-            if (servers.contains(self)) {
-                asked.add(CompletableFuture.completedFuture(Optional.of(own(question))));
+    public SortedMap<Long, SessionClient> clientsOf(List<SessionOverview.Summary> ordered) {
+        Map<Integer, List<Long>> byServer = ordered.stream()
+                .collect(Collectors.groupingBy(
+                        SessionOverview.Summary::server,
+                        Collectors.mapping(SessionOverview.Summary::id, Collectors.toList())));
+        List<CompletableFuture<List<SessionClient>>> asked = new ArrayList<>();
+        for (EnsembleMember member : status.members()) {
+            List<Long> ids = member.id() == self ? List.of() : byServer.getOrDefault(member.id(), List.of());
+            for (int begin = 0; begin < ids.size(); begin += CLIENTS_MAX) {
+                asked.add(askForClients(member.id(), ids.subList(begin, Math.min(ids.size(), begin + CLIENTS_MAX))));
             }
-            status.members().stream()
-                    .map(EnsembleMember::id)
-                    .filter(id -> id != self && servers.contains(id))
-                    .forEach(id -> asked.add(askOther(id, question)));
         }
-        return asked.stream()
-                .flatMap(answer -> answer.join().stream())
-                .flatMap(answer -> answer.items().stream())
-                .map(SessionOverview.Client::parse)
-                .collect(Collectors.toMap(SessionOverview.Client::session, client -> client, (one, other) -> one));
+        SortedMap<Long, SessionClient> clients = new TreeMap<>();
+        Stream.concat(
+                        sessions.clients(Set.copyOf(byServer.getOrDefault(self, List.of()))::contains),
+                        asked.stream().flatMap(answer -> answer.join().stream()))
+                .forEach(client -> clients.put(client.session(), client));
+        return clients;
+    }
+
+    private CompletableFuture<List<SessionClient>> askForClients(int server, List<Long> ids) {
+        String subject = ids.stream().map(String::valueOf).collect(Collectors.joining(" "));
+        return others.ask(server, new Question(Question.Topic.CONNECTIONS, subject).encoded())
+                .thenCompose(text -> text.length == 0
+                        ? askForAddresses(server, ids)
+                        : CompletableFuture.completedFuture(Answer.decoded(text).items().stream()
+                                .map(SessionClient::parse)
+                                .toList()))
+                .toCompletableFuture()
+                .completeOnTimeout(List.of(), WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(unreachable -> List.of());
+    }
+
+    /** Asks the question that release 0.3.0 knows. */
+    private CompletableFuture<List<SessionClient>> askForAddresses(int server, List<Long> ids) {
+        return askOther(server, new Question(Question.Topic.CLIENTS, ids.get(0) + " " + ids.get(ids.size() - 1)))
+                .thenApply(answer -> answer.map(Answer::items).orElse(List.of()).stream()
+                        .map(line -> line.split(" ", 3))
+                        .map(parts -> SessionClient.at(Long.parseLong(parts[0]), Integer.parseInt(parts[1]), parts[2]))
+                        .filter(client -> ids.contains(client.session()))
+                        .toList());
     }
 
     /** Returns the answer of a server, or nothing if it does not answer. May wait for two seconds. */
@@ -134,6 +155,8 @@ public final class Inquiries {
             case WATCHERS -> sessions.watchersOf(question.subject());
             case SESSION -> sessions.client(Long.parseUnsignedLong(question.subject(), HEX));
             case CLIENTS -> sessions.clientsIn(question.subject());
+            case CONNECTIONS -> sessions.connectionsOf(question.subject());
+            case LIMITED -> sessions.limitedBy(question.subject());
             case LOAD -> load.get();
             case BACKUPS -> backups();
             case RESTORE -> answerOf(trial.apply(Long.parseLong(question.subject())));

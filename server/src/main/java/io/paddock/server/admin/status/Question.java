@@ -8,7 +8,7 @@ import java.util.Optional;
  * A question that only one server can answer.
  *
  * @param subject a path for {@link Topic#WATCHERS}, the id of a session for {@link Topic#SESSION}, the version of the
- *     upload for {@link Topic#RESTORE}, the first and the last session for {@link Topic#CLIENTS}, otherwise empty
+ *     upload for {@link Topic#RESTORE}, the first and the last session for {@link Topic#CLIENTS}, otherwise see the topic
  */
 public record Question(Topic topic, String subject) {
 
@@ -20,6 +20,10 @@ public record Question(Topic topic, String subject) {
         SESSION,
         /** A line {@code SESSION WATCHES ADDRESS} for each client of this server in a range of sessions. */
         CLIENTS,
+        /** A {@link io.paddock.clients.SessionClient#line} for each session in the subject, which has spaces between them. */
+        CONNECTIONS,
+        /** For each user or address range in the lines of the subject, the number of connections that its limit matches. */
+        LIMITED,
         /** The clients and subtrees that cause the most load on this server. */
         LOAD,
         /** The backups that this server has saved. */

@@ -1,21 +1,27 @@
 package io.paddock.server.admin.status;
 
+import io.paddock.clients.SessionClient;
 import io.paddock.compact.Texts;
 import io.paddock.server.client.ConnectionTable;
+import io.paddock.server.client.limit.ClientName;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.session.Session;
 import io.paddock.session.SessionTable;
 import io.paddock.watch.WatchedPaths;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,18 +52,6 @@ public final class SessionOverview {
         }
     }
 
-    /** The client of a session, which is connected to a server. */
-    public record Client(long session, int watches, String address) {
-        String line() {
-            return session + " " + watches + " " + address;
-        }
-
-        static Client parse(String line) {
-            String[] parts = line.split(" ", 3);
-            return new Client(Long.parseLong(parts[0]), Integer.parseInt(parts[1]), parts[2]);
-        }
-    }
-
     /** @param connections those of this server */
     public SessionOverview(PublishedState state, ConnectionTable connections) {
         this.state = state;
@@ -65,14 +59,41 @@ public final class SessionOverview {
     }
 
     /** Returns the clients of this server that have one of these sessions. */
-    public Stream<Client> clients(LongPredicate isWanted) {
+    public Stream<SessionClient> clients(LongPredicate isWanted) {
         return connections.all().stream()
                 .filter(connection -> connection.pipeline().sessionId() != 0
                         && isWanted.test(connection.pipeline().sessionId()))
-                .map(connection -> new Client(
+                .map(connection -> new SessionClient(
                         connection.pipeline().sessionId(),
                         state.watches().pathCount(connection.pipeline()),
-                        connection.address()));
+                        connection.address(),
+                        connection.remoteAddress() instanceof InetSocketAddress inet ? inet.getPort() : 0,
+                        Math.max(0, System.currentTimeMillis() - connection.establishedMs()),
+                        ClientName.usersOf(connection.pipeline().identities())));
+    }
+
+    /** Answers {@link Question.Topic#CONNECTIONS}. */
+    Answer connectionsOf(String ids) {
+        Set<Long> wanted = Stream.of(ids.split(" ", -1)).map(Long::valueOf).collect(Collectors.toSet());
+        List<String> lines = clients(wanted::contains).map(SessionClient::line).toList();
+        return Answer.of(Map.of(), lines.size(), lines);
+    }
+
+    /** Answers {@link Question.Topic#LIMITED}. */
+    Answer limitedBy(String names) {
+        List<String> counts = names.lines()
+                .map(name -> ClientName.parse(name).map(this::countCovered).orElse(0L))
+                .map(String::valueOf)
+                .toList();
+        return Answer.of(Map.of(), counts.size(), counts);
+    }
+
+    private long countCovered(ClientName name) {
+        return connections.all().stream()
+                .filter(connection -> connections
+                        .activeLimits()
+                        .covers(name, connection.pipeline().identities()))
+                .count();
     }
 
     /** @param range the first and the last session */
@@ -80,7 +101,7 @@ public final class SessionOverview {
         long[] bounds =
                 Arrays.stream(range.split(" ", 2)).mapToLong(Long::parseLong).toArray();
         List<String> lines = clients(session -> session >= bounds[0] && session <= bounds[1])
-                .map(Client::line)
+                .map(client -> client.session() + " " + client.watches() + " " + client.address())
                 .toList();
         return Answer.of(Map.of(), lines.size(), lines);
     }
@@ -108,6 +129,16 @@ public final class SessionOverview {
             }
             return page;
         });
+    }
+
+    /** Returns those of these sessions that exist, ordered by id. */
+    public List<Summary> among(Collection<Long> ids) {
+        return read(sessions -> ids.stream()
+                .distinct()
+                .sorted()
+                .flatMap(id -> sessions.session(id).stream())
+                .map(session -> summary(session, sessions))
+                .toList());
     }
 
     private static Summary summary(Session session, SessionTable sessions) {
@@ -159,7 +190,10 @@ public final class SessionOverview {
         }
         Map<String, String> fields = Map.of(
                 "address",
-                clients(id -> id == session).map(Client::address).findFirst().orElse(""));
+                clients(id -> id == session)
+                        .map(SessionClient::address)
+                        .findFirst()
+                        .orElse(""));
         WatchedPaths<ConnectedClient> watches = read(sessions -> state.watches().allPathsOf(client));
         List<Iterable<String>> paths = new ArrayList<>(watches.own());
         paths.add(watches.shared());

@@ -40,19 +40,23 @@ final class Diagnosis {
         LoadReport report = exchange.overview().load().read(exchange.identities());
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("total", load(report.total()));
-        fields.put("clients", report.clients().stream().map(Diagnosis::client).toList());
+        ClientFields clients = ClientFields.of(exchange, report.connectedSessions());
+        fields.put(
+                "clients",
+                report.clients().stream().map(client -> client(client, clients)).toList());
         fields.put(
                 "subtrees", report.subtrees().stream().map(Diagnosis::subtree).toList());
         fields.put("silentServers", report.silentServers());
         return Json.reply(200, fields, Map.of());
     }
 
-    private static Map<String, Object> client(LoadReport.Client client) {
+    private static Map<String, Object> client(LoadReport.Client client, ClientFields clients) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("session", Json.hex(client.session()));
         fields.put("address", client.address());
         fields.put("server", client.server());
         fields.put("load", load(client.load()));
+        clients.addTo(fields, client.session());
         return fields;
     }
 

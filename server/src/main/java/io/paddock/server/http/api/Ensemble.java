@@ -89,22 +89,19 @@ final class Ensemble {
         boolean hasMore = page.size() > limit;
         Map<String, Object> fields = new LinkedHashMap<>();
         List<SessionOverview.Summary> shown = page.subList(0, Math.min(limit, page.size()));
-        Map<Long, SessionOverview.Client> clients =
-                exchange.overview().inquiries().clientsOf(shown);
+        ClientFields clients = new ClientFields(exchange, shown);
         fields.put(
                 "sessions",
-                shown.stream()
-                        .map(session -> summary(session, Optional.ofNullable(clients.get(session.id()))))
-                        .toList());
+                shown.stream().map(session -> summary(session, clients)).toList());
         fields.put("next", hasMore ? Json.hex(page.get(limit - 1).id()) : null);
         return Json.reply(200, fields, Map.of());
     }
 
-    private static Map<String, Object> summary(
-            SessionOverview.Summary session, Optional<SessionOverview.Client> client) {
+    private static Map<String, Object> summary(SessionOverview.Summary session, ClientFields clients) {
         Map<String, Object> fields = summary(session);
-        fields.put("address", client.map(SessionOverview.Client::address).orElse(""));
-        fields.put("watchCount", client.map(SessionOverview.Client::watches).orElse(0));
+        fields.put("address", clients.client(session.id()).address());
+        fields.put("watchCount", clients.client(session.id()).watches());
+        clients.addTo(fields, session.id());
         return fields;
     }
 
@@ -128,6 +125,10 @@ final class Ensemble {
         Optional<Answer> client = exchange.overview().inquiries().ask(server, question);
         fields.put("answers", client.isPresent());
         fields.put("address", client.map(found -> found.field("address")).orElse(""));
+        if (client.isPresent()) {
+            new ClientFields(exchange, List.of(session.summary()))
+                    .addTo(fields, session.summary().id());
+        }
         VisiblePaths visible = new VisiblePaths(exchange);
         fields.put("ephemerals", visible.of(session.ephemerals()));
         fields.put("watchCount", client.map(Answer::count).orElse(0));
@@ -162,7 +163,7 @@ final class Ensemble {
         return Json.NO_CONTENT;
     }
 
-    private static Call operation(String name, String argument) {
+    static Call operation(String name, String argument) {
         Bytes data = Bytes.of(argument.getBytes(StandardCharsets.UTF_8));
         return new Call.Write(new Command.SetData(OPERATIONS + name, data, ANY_VERSION));
     }

@@ -13,7 +13,9 @@ final class EnsembleRoutes {
     private EnsembleRoutes() {}
 
     static List<Route> all() {
-        return Stream.of(servers(), sessions(), backups()).flatMap(List::stream).toList();
+        return Stream.of(servers(), sessions(), clients(), backups())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<Route> servers() {
@@ -90,6 +92,51 @@ final class EnsembleRoutes {
                                 "Watchers",
                                 "The number of sessions, and up to 1000 per server. silentServers lists servers that did not answer."),
                         Ensemble::watchers));
+    }
+
+    private static List<Route> clients() {
+        return List.of(
+                read(
+                        "/v1/locks/{path}",
+                        "readLock",
+                        "Returns the holders and waiters among the children of a znode. Requires the permission r on it.",
+                        List.of(Parameter.PATH),
+                        Replies.json(
+                                200,
+                                "Lock",
+                                "The first 100 contenders in order. One that you may not read has no time and no session."),
+                        Locks::read),
+                read(
+                        ClientLimits.PATH,
+                        "listLimits",
+                        "Returns the limits for users and address ranges. Only for operators.",
+                        List.of(),
+                        Replies.json(
+                                200,
+                                "Limits",
+                                "The limits in force, with the number of connections that each matches."),
+                        ClientLimits::list),
+                new Route(
+                        new ApiOperation(
+                                "PUT",
+                                ClientLimits.PATH,
+                                "putLimit",
+                                "Slows or blocks a user or an address range on all servers. Only for operators.",
+                                List.of(),
+                                ApiOperation.Body.json(
+                                        "NewLimit", "The limit, which replaces one for the same client."),
+                                Replies.NONE),
+                        ClientLimits::put),
+                new Route(
+                        new ApiOperation(
+                                "DELETE",
+                                ClientLimits.PATH,
+                                "deleteLimit",
+                                "Removes a limit. Only for operators.",
+                                List.of(Parameter.CLIENT),
+                                ApiOperation.Body.NONE,
+                                Replies.NONE),
+                        ClientLimits::delete));
     }
 
     private static List<Route> backups() {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class EnsembleSchemas {
     private static final Schema SILENT =
             listOf(INT).meaning("The servers that do not answer, or run an older release.");
+    private static final Schema.Field CONNECTION = optional("connection", named("Connection"));
     private static final Schema BACKUPS = listOf(named("Backup"));
 
     /** The figures of a server that are numbers. */
@@ -53,6 +54,7 @@ final class EnsembleSchemas {
         servers(all);
         diagnosis(all);
         sessions(all);
+        clients(all);
         backups(all);
     }
 
@@ -124,7 +126,8 @@ final class EnsembleSchemas {
                         field("session", HEX),
                         field("address", TEXT),
                         field("server", INT),
-                        field("load", named("Load"))));
+                        field("load", named("Load")),
+                        CONNECTION));
         all.put("SubtreeLoad", object(field("path", TEXT), field("load", named("Load"))));
     }
 
@@ -140,7 +143,8 @@ final class EnsembleSchemas {
                         field(
                                 "address",
                                 TEXT.meaning("Empty if the client is not connected, or its server does not answer.")),
-                        field("watchCount", INT)));
+                        field("watchCount", INT),
+                        CONNECTION));
         all.put(
                 "Session",
                 object(
@@ -152,7 +156,8 @@ final class EnsembleSchemas {
                         field("address", TEXT),
                         field("ephemerals", listOf(TEXT)),
                         field("watchCount", INT),
-                        field("watches", listOf(TEXT))));
+                        field("watches", listOf(TEXT)),
+                        CONNECTION));
         all.put(
                 "Watchers",
                 object(
@@ -160,6 +165,38 @@ final class EnsembleSchemas {
                         field("sessionCount", INT),
                         field("sessions", listOf(HEX)),
                         field("silentServers", SILENT)));
+    }
+
+    private static void clients(Map<String, Schema> all) {
+        all.put(
+                "Connection",
+                object(
+                                field("users", listOf(TEXT)),
+                                field("port", INT.meaning("0 for a caller of this API.")),
+                                field("ageMs", LONG.meaning("The time since the client has connected.")))
+                        .meaning("Only operators get this."));
+        all.put(
+                "Lock",
+                object(
+                        field("path", TEXT),
+                        field("contenderCount", INT),
+                        field("contenders", listOf(named("Contender")))));
+        all.put(
+                "Contender",
+                object(
+                        field("name", TEXT),
+                        field("holds", FLAG),
+                        field("shared", FLAG.meaning("Whether it asks for a read lock.")),
+                        optional("created", TIME),
+                        optional("session", HEX),
+                        optional("address", TEXT),
+                        CONNECTION));
+        Schema.Field client =
+                field("client", TEXT.meaning("digest:USER, sasl:USER, x509:SUBJECT or ip:ADDRESS[/BITS]."));
+        Schema.Field rate = field("rate", INT.meaning("Requests per second on each server; 0 blocks."));
+        all.put("Limits", object(field("limits", listOf(named("Limit"))), field("silentServers", SILENT)));
+        all.put("Limit", object(client, rate, field("until", TIME.orNull()), field("connections", INT)));
+        all.put("NewLimit", object(client, rate, optional("seconds", INT.meaning("The time until it expires."))));
     }
 
     private static void backups(Map<String, Schema> all) {

@@ -99,6 +99,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 Route route = routes.find(request.method(), request.path());
                 Backend server = served.orElseThrow(() -> unavailable("this server is starting"));
                 Sessions.Key key = key(server, request);
+                ClientLimits.check(server.gate(), key.caller(), route.operation(), request.body().length);
                 Executor turns = route.operation().isStream()
                         ? Runnable::run
                         : server.sessions().of(key).turns();

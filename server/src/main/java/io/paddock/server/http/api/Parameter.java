@@ -6,6 +6,7 @@ import java.util.List;
 enum Parameter {
     PATH(Place.PATH, "path", Type.TEXT, "The path of the znode without the first slash, percent-encoded."),
     SESSION(Place.PATH, "session", Type.TEXT, "The id of the session, such as 0x100000a1b2c0003."),
+    CLIENT(Place.QUERY, "client", Type.TEXT, "The user or address range, such as digest:shop or ip:10.1.0.0/16."),
     LINEARIZABLE(
             Place.QUERY,
             "linearizable",

@@ -80,7 +80,7 @@ public final class EntryApplier {
         this.statistics = statistics;
         this.audit = audit;
         this.onOutdated = onOutdated;
-        this.events = new WatchEvents(state.watches(), wakeups, statistics);
+        this.events = new WatchEvents(state.watches(), wakeups, statistics, state::clientLimitsChanged);
     }
 
     /** Applies the next entry, which is at {@code index}. Returns what was decided and published. Between two entries, the

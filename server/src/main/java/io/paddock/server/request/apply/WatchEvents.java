@@ -2,6 +2,7 @@ package io.paddock.server.request.apply;
 
 import io.paddock.outcome.Change;
 import io.paddock.outcome.Outcome;
+import io.paddock.path.ZnodePath;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.request.ConnectedClient;
@@ -20,16 +21,26 @@ final class WatchEvents {
     private final WatchTable<ConnectedClient> watches;
     private final ClientWakeups wakeups;
     private final ServerStatistics statistics;
+    private final Runnable onClientLimits;
 
-    WatchEvents(WatchTable<ConnectedClient> watches, ClientWakeups wakeups, ServerStatistics statistics) {
+    /** @param onClientLimits the watch of this server itself, on {@link ZnodePath#CLIENT_LIMITS} */
+    WatchEvents(
+            WatchTable<ConnectedClient> watches,
+            ClientWakeups wakeups,
+            ServerStatistics statistics,
+            Runnable onClientLimits) {
         this.watches = watches;
         this.wakeups = wakeups;
         this.statistics = statistics;
+        this.onClientLimits = onClientLimits;
     }
 
     /** Queues the events for the changes of an outcome. */
     void send(Outcome outcome) {
         for (Change change : outcome.changes()) {
+            if (change.path().equals(ZnodePath.CLIENT_LIMITS)) {
+                onClientLimits.run();
+            }
             int notified = watches.trigger(change, new Sender(change));
             if (notified > 0) {
                 statistics.measured(timing(change.kind()), notified);

@@ -55,12 +55,14 @@ public final class ServerFeatures {
     /**
      * Returns a line {@code name=value} for each feature, ordered by name.
      *
-     * @param found the znode of the tree at this path. If it exists, clients must not rely on deleting subtrees
+     * @param found the znode of the tree at this path. Unless it is the read-only parent of the client limits, clients
+     *     must not rely on deleting subtrees if it exists
      */
     Bytes data(Znode found) {
         StringBuilder text = new StringBuilder();
+        boolean isForeign = found.exists() && !found.acl().equals(Acl.READ_ONLY);
         features.get().forEach((name, value) -> {
-            if (!(found.exists() && name.equals(TREE_ZNODES))) {
+            if (!(isForeign && name.equals(TREE_ZNODES))) {
                 text.append(name).append('=').append(value).append('\n');
             }
         });

@@ -47,6 +47,8 @@ public final class PublishedState {
     /** Written while the lock is held exclusively. A thread without the lock may read the previous value. */
     private volatile long zxid;
 
+    private volatile Runnable limitsListener = () -> {};
+
     /** @param budget counts the memory of watches and of the state machine's tables */
     public PublishedState(StateStore store, CoordinationMachine machine, MemoryBudget budget) {
         this.budget = budget;
@@ -134,6 +136,16 @@ public final class PublishedState {
         return grants;
     }
 
+    /** Sets the task that runs when the client limits may have changed. It runs under the lock, and must not block. */
+    public void followClientLimits(Runnable listener) {
+        limitsListener = listener;
+    }
+
+    /** Called when the znode with the client limits has changed. */
+    public void clientLimitsChanged() {
+        limitsListener.run();
+    }
+
     /** Returns the digests of recent entries. Requires the lock. */
     public DigestHistory digests() {
         return digests;
@@ -189,6 +201,7 @@ public final class PublishedState {
         zxid = newMachine.position().zxid();
         digests.clear();
         grants.revokeAll();
+        limitsListener.run();
 
         countTables();
     }

@@ -32,6 +32,7 @@ public final class OperatorPaths {
     private static final Command FORBIDDEN = new Command.Refused(ErrorCode.NO_AUTH);
     private static final String QUOTA_OF_ZOOKEEPER = QuotaPaths.limitsOf(ZnodePath.ZOOKEEPER);
     private static final String QUOTAS_OF_UPLOAD = ZnodePath.QUOTA + ZnodePath.UPLOAD;
+    private static final String QUOTAS_OF_ROOT = ZnodePath.QUOTA + ROOT;
 
     private OperatorPaths() {}
 
@@ -70,15 +71,20 @@ public final class OperatorPaths {
 
     /**
      * Returns a refusal in place of an ordinary write that would take a reserved path, or else the write. A quota on
-     * the upload could block a restore, so its path is reserved too.
+     * the upload or the client limits could block an operator, so their paths are reserved too.
      */
     public static Command guarded(Command write) {
         String path = pathOf(write);
         if (!path.startsWith(ZnodePath.ZOOKEEPER)) {
             return write;
         }
+        if (path.equals(ZnodePath.CLIENT_LIMITS)) {
+            // Its ACL does not protect it with skipACL.
+            return FORBIDDEN;
+        }
         boolean isReserved = ZnodePath.isWithin(path, ROOT)
                 || path.equals(QUOTA_OF_ZOOKEEPER)
+                || ZnodePath.isWithin(path, QUOTAS_OF_ROOT)
                 || ZnodePath.isWithin(path, QUOTAS_OF_UPLOAD);
         return isUpload(write) || isRemoval(write) || (isReserved && write.kind() == Command.Kind.CREATE)
                 ? FORBIDDEN
@@ -176,7 +182,7 @@ public final class OperatorPaths {
         }
         return Optional.of(
                 command.version() == ALWAYS_THE_TREE
-                        ? new Call.Write(tree)
-                        : new Call.Operate(ReservedRequest.DELETE_TREE, command.path(), tree));
+                        ? new Call.Write(guarded(tree))
+                        : new Call.Operate(ReservedRequest.DELETE_TREE, command.path(), guarded(tree)));
     }
 }

@@ -7,6 +7,10 @@ import java.util.Optional;
 public enum ReservedRequest {
     FINALIZE_UPGRADE(Verb.SET, "format", Senders.OPERATORS),
     EXPIRE_SESSION(Verb.SET, "expired-session", Senders.OPERATORS),
+    SET_LIMIT(Verb.SET, "limit", Senders.OPERATORS),
+    REMOVE_LIMIT(Verb.SET, "removed-limit", Senders.OPERATORS),
+    LIMITS(Verb.GET, "limits", Senders.OPERATORS),
+    SESSIONS(Verb.GET, "sessions", Senders.OPERATORS),
     MOVE_LEADER(Verb.SET, "leader", Senders.OPERATORS),
     BACKUP(Verb.SET, "backup", Senders.OPERATORS),
     SNAPSHOT(Verb.GET, "snapshot", Senders.OPERATORS),

@@ -1,7 +1,9 @@
-import {login, read} from './api.js';
+import {login, read, rights} from './api.js';
 import {size} from './bytes.js';
+import {endpoint, usersOf} from './clients.js';
 import {button, element, fill} from './dom.js';
 import {messageOf} from './failure.js';
+import {limitsSection, openLimit} from './limits.js';
 import {linkTo} from './paths.js';
 import {poll} from './polling.js';
 import {amount} from './units.js';
@@ -34,7 +36,8 @@ export function showLoad(place) {
       element('p.hint', {}, 'Estimates for the last half minute on all servers. Paths that ACLs hide from you count for their ancestors.')),
     element('div.measures', {role: 'group', 'aria-label': 'Order'}, ...choices),
     remark,
-    tables));
+    tables,
+    limitsSection(signal)));
 
   function draw() {
     choices.forEach(choice => { choice.ariaPressed = String(choice.dataset.measure === order); });
@@ -46,10 +49,7 @@ export function showLoad(place) {
       `The load of server ${found.silentServers.join(', ')} is missing, because it does not answer or runs an older release.`));
     fill(tables,
       table('Subtrees', found.subtrees, found.total, order, ({path}) => [element('a', {href: linkTo(path)}, breakable(path))]),
-      table('Clients', found.clients, found.total, order, ({session, address, server}) => [
-        element('a', {href: `#/sessions/${session}`}, session),
-        element('small', {}, `${address || 'disconnected'} · server ${server}`),
-      ]));
+      table('Clients', found.clients, found.total, order, clientName));
   }
 
   const load = async () => {
@@ -61,6 +61,15 @@ export function showLoad(place) {
   login.addEventListener('change', () => load().catch(showFailure), {signal});
   draw();
   return {go() {}, end: () => ending.abort()};
+}
+
+function clientName(client) {
+  const {session, address, server} = client;
+  return [
+    element('a', {href: `#/sessions/${session}`}, session),
+    address !== '' && rights().operator && button('Limit', () => openLimit(client), {class: 'link'}),
+    element('small', {}, [usersOf(client), endpoint(client) || 'disconnected', `server ${server}`].filter(Boolean).join(' · ')),
+  ];
 }
 
 /** @param nameOf returns the elements that name a row */

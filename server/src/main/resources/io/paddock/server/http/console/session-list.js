@@ -1,4 +1,5 @@
 import {read} from './api.js';
+import {endpoint, usersOf} from './clients.js';
 import {button, element, fill} from './dom.js';
 import {messageOf} from './failure.js';
 import {counted, duration} from './units.js';
@@ -15,8 +16,10 @@ const byNumber = (one, other) => one - other;
 /** The columns by the field of a session. Counts begin with the highest. */
 const COLUMNS = {
   session: {title: 'Session', compare: (one, other) => Number(BigInt(one) - BigInt(other))},
+  user: {title: 'User', compare: byText, format: user => user || '–'},
   address: {title: 'Address', compare: byText, format: address => address || '–'},
   server: {title: 'Server', compare: byNumber},
+  age: {title: 'Age', compare: byNumber, format: age => (age < 0 ? '–' : duration(age))},
   ephemeralCount: {title: 'Ephemerals', compare: byNumber, isCount: true},
   watchCount: {title: 'Watches', compare: byNumber, isCount: true},
   timeout: {title: 'Timeout', compare: byNumber, format: duration},
@@ -36,7 +39,7 @@ export class SessionList {
     this.more = element('p.more', {role: 'status'});
     this.filter = element('input', {
       type: 'search',
-      placeholder: 'Filter by address, session or “server 2”',
+      placeholder: 'Filter by user, address, session or “server 2”',
       'aria-label': 'Filter',
       spellcheck: 'false',
       'data-key': '/',
@@ -68,7 +71,7 @@ export class SessionList {
     try {
       do {
         const page = await read(`sessions?limit=${PAGE}${after ? `&after=${after}` : ''}`, {signal});
-        this.sessions.push(...page.sessions);
+        this.sessions.push(...page.sessions.map(withColumns));
         after = page.next;
         this.draw();
       } while (after && this.sessions.length < end);
@@ -98,8 +101,9 @@ export class SessionList {
     const wanted = this.filter.value.trim().toLowerCase();
     const {field, direction} = this.order;
     const found = this.sessions
-      .filter(({session, address, server}) => session.includes(wanted) || address.includes(wanted) || wanted === `server ${server}`)
+      .filter(({session, user, address, server}) => [session, user.toLowerCase(), address].some(text => text.includes(wanted)) || wanted === `server ${server}`)
       .sort((one, other) => direction * COLUMNS[field].compare(one[field], other[field]));
+    this.place.classList.toggle('anonymous', !this.sessions.some(({connection}) => connection));
     for (const head of this.heads) {
       head.ariaSort = head.dataset.field === field ? (direction > 0 ? 'ascending' : 'descending') : null;
     }
@@ -109,6 +113,10 @@ export class SessionList {
       found.length > ROWS_MAX && `And ${counted(found.length - ROWS_MAX, 'more session')}. Filter or sort to see them.`);
     this.mark(this.marked);
   }
+}
+
+function withColumns(found) {
+  return {...found, user: usersOf(found), address: endpoint(found), age: found.connection?.ageMs ?? -1};
 }
 
 function row(found) {

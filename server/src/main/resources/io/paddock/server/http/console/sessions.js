@@ -1,7 +1,9 @@
 import {login, read, rights, user, write} from './api.js';
+import {endpoint, usersOf} from './clients.js';
 import {notify, openDialog} from './dialog.js';
 import {button, element, fill} from './dom.js';
 import {messageOf} from './failure.js';
+import {openLimit} from './limits.js';
 import {openLogin, operatorsOnly} from './login.js';
 import {linkTo} from './paths.js';
 import {SessionList} from './session-list.js';
@@ -40,14 +42,14 @@ export function showSessions(place, address) {
     }
   }
 
-  login.addEventListener('change', () => go(shown), {signal});
+  login.addEventListener('change', () => { list.reload(); go(shown); }, {signal});
   list.reload();
   go(address);
   return {go, end: () => ending.abort()};
 }
 
 function sessionDetails(found, ended) {
-  const {session, server, answers, timeout, address, ephemerals, ephemeralCount, watches, watchCount} = found;
+  const {session, server, answers, timeout, ephemerals, ephemeralCount, watches, watchCount} = found;
   const end = () => openDialog({
     title: `End session ${session}`,
     content: element('p', {}, `Its ${ephemeralCount.toLocaleString()} ephemeral znodes are deleted, and its client must open another session.`),
@@ -61,26 +63,32 @@ function sessionDetails(found, ended) {
   });
   return [
     element('h1', {}, session),
-    element('p', {}, client(answers, address, server), ` The session expires after ${duration(timeout)} of silence.`),
-    actions(end),
+    element('p', {}, client(found), ` The session expires after ${duration(timeout)} of silence.`),
+    actions(found, end),
     paths('Ephemerals', ephemerals, ephemeralCount, 'None'),
     paths('Watches', watches, watchCount, answers ? 'None' : `Unknown, because server ${server} does not answer.`),
   ];
 }
 
-function actions(end) {
+function actions(found, end) {
   if (!user()) {
     return element('p.hint', {}, button('Log in', openLogin, {class: 'link'}), ' to end it.');
   }
-  return rights().operator ? element('div.actions', {}, button('End session', end, {class: 'danger'})) : operatorsOnly('end it');
+  if (!rights().operator) {
+    return operatorsOnly('end it');
+  }
+  return element('div.actions', {},
+    found.address !== '' && button('Limit client', () => openLimit(found)),
+    button('End session', end, {class: 'danger'}));
 }
 
-function client(answers, address, server) {
+function client(found) {
+  const {answers, address, server, connection} = found;
   if (!answers) {
     return `Its client was last connected to server ${server}, which does not answer.`;
   }
   return address
-    ? `A client at ${address}, connected to server ${server}.`
+    ? `${usersOf(found) || 'A client'} at ${endpoint(found)}, connected to server ${server}${connection ? ` for ${duration(connection.ageMs)}` : ''}.`
     : `Its client is not connected. It was last connected to server ${server}.`;
 }
 

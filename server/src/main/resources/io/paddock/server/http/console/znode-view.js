@@ -11,6 +11,7 @@ import {messageOf} from './failure.js';
 import {bestFormat, FORMATS} from './formats.js';
 import {openImport} from './import.js';
 import {languageOf} from './languages.js';
+import {showLock} from './locks.js';
 import {openLogin} from './login.js';
 import {ancestry, encoded, linkTo, nameOf} from './paths.js';
 import {poll} from './polling.js';
@@ -48,6 +49,7 @@ export class ZnodeView {
     const {signal} = this.loading;
     if (this.path !== path) {
       this.format = undefined;
+      this.lock = element('div.lock');
       this.watches = element('dd', {}, '…');
     }
     this.path = path;
@@ -79,6 +81,7 @@ export class ZnodeView {
       this.shown = loaded;
       this.draw(loaded, acl);
       this.showWatches(signal);
+      showLock(this.lock, loaded, signal);
       if (isFirst) {
         this.loaded(path);
       }
@@ -93,6 +96,7 @@ export class ZnodeView {
     } else if (stat.pzxid !== before.pzxid) {
       Object.assign(this.shown, {stat, nextSequence});
       fill(this.facts, ...facts(this.shown, this.watches));
+      showLock(this.lock, this.shown, signal);
     }
     if (stat.pzxid !== before.pzxid) {
       await this.updated(this.path);
@@ -142,6 +146,7 @@ export class ZnodeView {
         loaded.stat.dataLength > 0 && button('Download', () => saveFile(nameOf(loaded.path) || 'root', bytesOf(loaded)), {class: 'link'})),
       data,
       element('div.facts', {}, this.facts, access(acl, may('a') && (() => openAclForm(acl, again)))),
+      this.lock,
       revisionsSection(loaded.path, may('w') ? earlier => openEditor(loaded, again, earlier) : undefined, this.loading.signal));
   }
 

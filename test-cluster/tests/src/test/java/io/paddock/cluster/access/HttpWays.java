@@ -54,7 +54,7 @@ final class HttpWays {
     }
 
     static List<Way> all() {
-        return Stream.of(znodes(), trees(), sessions(), pages())
+        return Stream.of(znodes(), trees(), sessions(), clients(), pages())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -185,6 +185,32 @@ final class HttpWays {
                         Gate.HTTP_LOGIN,
                         Who.EVERYBODY,
                         (caller, server) -> withLease("DELETE", caller, server)));
+    }
+
+    private static List<Way> clients() {
+        return List.of(
+                route("GET /v1/locks/{path}", Who.READERS, server -> KAFKA),
+                route("GET /v1/limits", Who.OPERATORS, server -> ""),
+                new Way(
+                        "route PUT /v1/limits",
+                        Gate.HTTP_LOGIN,
+                        Who.OPERATORS,
+                        (caller, server) ->
+                                send(caller, server, "PUT /v1/limits", "{\"client\":\"digest:absent\",\"rate\":0}")),
+                route("DELETE /v1/limits", Who.OPERATORS, server -> {
+                    ReservedPathWays.set(server.root(), "limit", "rate=0 digest:absent");
+                    return "?client=digest:absent";
+                }),
+                new Way(
+                        "route GET /v1/sessions, the users",
+                        Gate.HTTP_LOGIN,
+                        Who.OPERATORS,
+                        (caller, server) -> containing("digest:", send(caller, server, "GET /v1/sessions", ""))),
+                new Way(
+                        "route GET /v1/top, the users",
+                        Gate.HTTP_LOGIN,
+                        Who.OPERATORS,
+                        (caller, server) -> containing("digest:", send(caller, server, "GET /v1/top", ""))));
     }
 
     private static List<Way> pages() {

@@ -29,7 +29,7 @@ final class ReservedPathWays {
     private ReservedPathWays() {}
 
     static List<Way> all() {
-        return Stream.of(ofOperators(), ofUploads(), ofAllClients())
+        return Stream.of(ofOperators(), ofClients(), ofUploads(), ofAllClients())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -57,6 +57,29 @@ final class ReservedPathWays {
                         (client, server) -> delete(client, ROOT + "/tree"),
                         Code.NONODE),
                 way("path RESTORE", Who.OPERATORS, (client, server) -> set(client, "restore", "1"), Code.NONODE));
+    }
+
+    private static List<Way> ofClients() {
+        String stored = ROOT + "/client-limits";
+        return List.of(
+                way("path SET_LIMIT", Who.OPERATORS, (client, server) -> set(client, "limit", "rate=0 digest:absent")),
+                way("path LIMITS", Who.OPERATORS, (client, server) -> get(client, "limits")),
+                way("opcode SET_DATA, the limits", Who.NOBODY, (client, server) -> client.setData(stored, NO_DATA, -1)),
+                way("opcode DELETE, the limits", Who.NOBODY, (client, server) -> delete(client, stored)),
+                way(
+                        "path DELETE_TREE, the limits",
+                        Who.NOBODY,
+                        (client, server) -> delete(client, ROOT + "/tree" + stored)),
+                way(
+                        "path REMOVE_LIMIT",
+                        Who.OPERATORS,
+                        (client, server) -> set(client, "removed-limit", "digest:absent"),
+                        Code.NONODE),
+                way("path SESSIONS", Who.OPERATORS, (client, server) -> get(client, "sessions")),
+                way(
+                        "path TOP, the users",
+                        Who.OPERATORS,
+                        (client, server) -> refusedUnless(get(client, "top").contains("digest:"), "")));
     }
 
     private static List<Way> ofUploads() {

@@ -118,7 +118,7 @@ final class LinearizableReadsTest {
             assertThat(text)
                     .contains("\nformat=5\nformat.supported=5\nlinearizable.reads=true\nlinearizable.sync=true\n")
                     .endsWith("\nserver.id=1\nttl=false\nznode.kinds=500\n")
-                    .contains("\nproduct=paddock\nrelease=");
+                    .contains("\nproduct=paddock\nquotas.enforced=false\nrelease=");
             assertThat(client.zookeeper().exists(FEATURES, false).getDataLength())
                     .isEqualTo(text.length());
             assertThat(client.zookeeper().getACL(FEATURES, null).get(0).getPerms())

@@ -17,7 +17,7 @@ final class ShellRows {
                             + " edit elect exit expire-session find get getAcl getAllChildrenNumber getEphemerals grep health"
                             + " help history listquota lock ls ls2 move-leader plan printwatches put pwd quit reconfig redo"
                             + " removewatches rm rmr set setAcl setquota snapshot stat status sync top tree txn upgrade version"
-                            + " wait-for watch whoami")
+                            + " wait-for watch whoami acl limit locks sessions")
                     .split(" ", -1));
 
     private final EmbeddedShell user;

@@ -1,0 +1,52 @@
+package io.paddock.clients;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the holders and waiters among the children of a lock or an election of Curator, kazoo or the shell. */
+public final class LockQueue {
+    private static final Pattern NAME =
+            Pattern.compile("(lock-|latch-|__lock__|__WRIT__|__READ__|__rlock__)(\\d{10}|-\\d{9,10})$");
+    private static final Set<String> READERS = Set.of("__READ__", "__rlock__");
+
+    /**
+     * A child that holds the lock or waits for it.
+     *
+     * @param isShared whether it asks for a read lock
+     */
+    public record Place(String name, boolean isShared, boolean isHolder) {}
+
+    private record Child(String name, boolean isShared, String number) {}
+
+    private LockQueue() {}
+
+    /** Returns whether a name or a path is that of a holder or waiter. */
+    public static boolean isContender(String name) {
+        return NAME.matcher(name).find();
+    }
+
+    /** Returns the contenders among these names, in the order in which they get the lock. */
+    public static List<Place> of(Collection<String> names) {
+        List<Child> children = new ArrayList<>();
+        for (String name : names) {
+            Matcher parts = NAME.matcher(name);
+            if (parts.find()) {
+                children.add(new Child(name, READERS.contains(parts.group(1)), parts.group(2)));
+            }
+        }
+        // The recipes compare the numbers as strings, also after an overflow.
+        children.sort(Comparator.comparing(Child::number).thenComparing(Child::name));
+        List<Place> places = new ArrayList<>();
+        boolean areAllShared = true;
+        for (Child child : children) {
+            areAllShared &= child.isShared();
+            places.add(new Place(child.name(), child.isShared(), areAllShared || places.isEmpty()));
+        }
+        return places;
+    }
+}

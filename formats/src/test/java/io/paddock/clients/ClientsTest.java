@@ -1,0 +1,42 @@
+package io.paddock.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClientsTest {
+    @Test
+    void contendersAreOrderedByNumberAndOtherChildrenAreSkipped() {
+        List<String> names = List.of(
+                "_c_a-lock-0000000012", "f0__lock__0000000003", "item-0000000001", "leases", "_c_b-latch-0000000007");
+
+        assertThat(LockQueue.of(names))
+                .containsExactly(
+                        new LockQueue.Place(names.get(1), false, true),
+                        new LockQueue.Place(names.get(4), false, false),
+                        new LockQueue.Place(names.get(0), false, false));
+    }
+
+    @Test
+    void readersShareALockUpToTheFirstWriter() {
+        List<String> names = List.of(
+                "_c_z-__READ__0000000001",
+                "a__rlock__0000000002",
+                "_c_a-__WRIT__0000000003",
+                "_c_a-__READ__0000000004");
+
+        assertThat(LockQueue.of(names)).extracting(LockQueue.Place::isHolder).containsExactly(true, true, false, false);
+        assertThat(LockQueue.of(names.subList(2, 4)))
+                .extracting(LockQueue.Place::isHolder)
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void theLineOfAClientKeepsItsFormatAndMayGetMoreFields() {
+        SessionClient client = new SessionClient(-7, 2, "::1", 4000, 15, List.of("x509:CN=a b,O=c", "sasl:d"));
+
+        assertThat(client.line()).isEqualTo("-7 2 ::1 4000 15\tx509:CN=a b,O=c\tsasl:d");
+        assertThat(SessionClient.parse(client.line().replace("15", "15 later"))).isEqualTo(client);
+    }
+}

@@ -1,0 +1,96 @@
+package io.paddock.server.admin.clients;
+
+import io.paddock.acl.Identity;
+import io.paddock.server.client.ConnectionTable;
+import io.paddock.server.client.limit.ActiveLimits;
+import io.paddock.server.client.limit.ClientLimit;
+import io.paddock.server.process.ServerTimer;
+import io.paddock.server.request.state.PublishedState;
+import io.paddock.store.StoreException;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes the stored limits to this server's connections: at the start, when they change, and when one expires. Thread-safe. */
+public final class LimitLoader {
+    private static final Logger LOG = LoggerFactory.getLogger(LimitLoader.class);
+
+    private final PublishedState state;
+    private final ConnectionTable connections;
+    private final Predicate<List<Identity>> isExempt;
+    private final ServerTimer timer;
+    private final Executor thread;
+    private final AtomicBoolean isDue = new AtomicBoolean();
+
+    /** The times for which the timer has a task. A later expiry gets one only when those have run. */
+    private final NavigableSet<Long> alarmsMs = new ConcurrentSkipListSet<>();
+
+    /**
+     * @param isExempt whether the configuration names a client as an operator
+     * @param thread has one thread
+     */
+    public LimitLoader(
+            PublishedState state,
+            ConnectionTable connections,
+            Predicate<List<Identity>> isExempt,
+            ServerTimer timer,
+            Executor thread) {
+        this.state = state;
+        this.connections = connections;
+        this.isExempt = isExempt;
+        this.timer = timer;
+        this.thread = thread;
+    }
+
+    /** Loads the limits, and follows them from now on. Call it before the client ports open and Raft starts. */
+    public void start() {
+        state.followClientLimits(this::loadSoon);
+        load();
+    }
+
+    private void loadSoon() {
+        if (isDue.compareAndSet(false, true)) {
+            try {
+                thread.execute(this::load);
+            } catch (RejectedExecutionException stopping) {
+                LOG.debug("not loading the client limits, because the server is stopping", stopping);
+            }
+        }
+    }
+
+    private void load() {
+        isDue.set(false);
+        try {
+            enforce(StoredLimits.read(state), System.currentTimeMillis());
+        } catch (StoreException failed) {
+            LOG.warn("cannot read the client limits, so the previous ones stay in force: {}", failed.getMessage());
+        }
+    }
+
+    private void enforce(StoredLimits stored, long nowMs) {
+        List<ClientLimit> limits = stored.inForce(nowMs);
+        connections.enforce(new ActiveLimits(limits, isExempt, System.nanoTime()));
+        limits.stream()
+                .mapToLong(ClientLimit::untilMs)
+                .filter(untilMs -> untilMs != 0)
+                .min()
+                .ifPresent(untilMs -> loadAt(untilMs, nowMs));
+    }
+
+    private void loadAt(long timeMs, long nowMs) {
+        if (alarmsMs.floor(timeMs) == null) {
+            alarmsMs.add(timeMs);
+            timer.later(TimeUnit.MILLISECONDS.toNanos(timeMs - nowMs), () -> {
+                alarmsMs.remove(timeMs);
+                loadSoon();
+            });
+        }
+    }
+}

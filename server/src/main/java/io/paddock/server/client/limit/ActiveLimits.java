@@ -1,0 +1,49 @@
+package io.paddock.server.client.limit;
+
+import io.paddock.acl.Identity;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The limits that this server enforces until they next change. Thread-safe; compared by identity. */
+public final class ActiveLimits {
+    /** No limits. */
+    public static final ActiveLimits NONE = new ActiveLimits(List.of(), identities -> false, 0);
+
+    /** The strictest first. */
+    private final List<Pace> paces;
+
+    private final Predicate<List<Identity>> isExempt;
+
+    /** @param isExempt whether the configuration names a client as an operator */
+    public ActiveLimits(List<ClientLimit> limits, Predicate<List<Identity>> isExempt, long nowNanos) {
+        this.paces = limits.stream()
+                .sorted(Comparator.comparingInt(ClientLimit::rate))
+                .map(limit -> new Pace(limit, nowNanos))
+                .toList();
+        this.isExempt = isExempt;
+    }
+
+    /** Returns whether there is no limit. */
+    public boolean isEmpty() {
+        return paces.isEmpty();
+    }
+
+    /** Returns the number of limits. */
+    public int size() {
+        return paces.size();
+    }
+
+    /** Returns whether a limit for this name would apply to a client. */
+    public boolean covers(ClientName name, List<Identity> identities) {
+        return name.matches(identities) && !isExempt.test(identities);
+    }
+
+    /** Returns the pace of the strictest limit that applies to a client. */
+    public Optional<Pace> paceOf(List<Identity> identities) {
+        return paces.stream()
+                .filter(pace -> covers(pace.limit().client(), identities))
+                .findFirst();
+    }
+}

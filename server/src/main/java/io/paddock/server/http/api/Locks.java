@@ -1,0 +1,76 @@
+package io.paddock.server.http.api;
+
+import io.paddock.acl.Permission;
+import io.paddock.clients.LockQueue;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.path.ZnodePath;
+import io.paddock.server.http.transport.HttpReply;
+import io.paddock.server.request.read.ChildNames;
+import io.paddock.tree.ZnodeOwner;
+import io.paddock.tree.ZnodeStat;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The operation that names the holders and waiters of a lock. */
+final class Locks {
+    /** The order of a queue is not that of its names, so all of them must be read. */
+    private static final int CHILDREN_MAX = 10_000;
+
+    private static final int SHOWN_MAX = 100;
+
+    private Locks() {}
+
+    static HttpReply read(Exchange exchange) throws Failure {
+        String path = exchange.path(false);
+        List<LockQueue.Place> queue = LockQueue.of(names(exchange, path));
+        List<LockQueue.Place> shown = queue.subList(0, Math.min(SHOWN_MAX, queue.size()));
+        Map<String, ZnodeStat> stats = new HashMap<>();
+        for (LockQueue.Place place : shown) {
+            String child = (ZnodePath.isRoot(path) ? "" : path) + "/" + place.name();
+            if ((exchange.permissions(child).orElse(0) & Permission.READ) != 0) {
+                exchange.storedStat(child).ifPresent(stat -> stats.put(place.name(), stat));
+            }
+        }
+        ClientFields clients = ClientFields.of(
+                exchange, stats.values().stream().map(ZnodeStat::owner).toList());
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("path", path);
+        fields.put("contenderCount", queue.size());
+        fields.put(
+                "contenders",
+                shown.stream().map(place -> contender(place, stats, clients)).toList());
+        return Json.reply(200, fields, Map.of());
+    }
+
+    private static List<String> names(Exchange exchange, String path) throws Failure {
+        ChildNames.Found children = exchange.children(path, "", CHILDREN_MAX + 1);
+        if (children.error() != ErrorCode.OK) {
+            throw Failure.of(children.error());
+        }
+        if (children.hasMore()) {
+            throw Failure.badRequest("the znode has too many children; use the shell's locks");
+        }
+        return children.names();
+    }
+
+    private static Map<String, Object> contender(
+            LockQueue.Place place, Map<String, ZnodeStat> stats, ClientFields clients) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", place.name());
+        fields.put("holds", place.isHolder());
+        fields.put("shared", place.isShared());
+        Optional<ZnodeStat> stat = Optional.ofNullable(stats.get(place.name()));
+        stat.ifPresent(known -> fields.put("created", known.ctimeMs()));
+        stat.map(ZnodeStat::owner)
+                .filter(owner -> ZnodeOwner.kindOf(owner) == ZnodeOwner.Kind.EPHEMERAL)
+                .ifPresent(session -> {
+                    fields.put("session", Json.hex(session));
+                    fields.put("address", clients.client(session).address());
+                    clients.addTo(fields, session);
+                });
+        return fields;
+    }
+}

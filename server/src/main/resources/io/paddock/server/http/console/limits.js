@@ -1,0 +1,95 @@
+import {login, read, rights, write} from './api.js';
+import {namesOf} from './clients.js';
+import {field, notify, openDialog} from './dialog.js';
+import {button, element, fill, titles} from './dom.js';
+import {messageOf} from './failure.js';
+import {operatorsOnly} from './login.js';
+import {poll} from './polling.js';
+import {moment} from './units.js';
+
+const POLL_MS = 3000;
+const EXPIRIES = {'In 15 minutes': 900, 'In an hour': 3600, 'In a day': 86_400, 'Never': 0};
+
+/** Sends "change" when this page has set or removed a limit. */
+const changes = new EventTarget();
+
+/** Opens the form for a limit, and suggests the names of a client. */
+export function openLimit(client = {}) {
+  const names = namesOf(client);
+  const name = element('input', {name: 'client', value: names[0] ?? '', list: 'client-names', required: true, spellcheck: 'false', autocomplete: 'off'});
+  const rate = element('input', {name: 'rate', type: 'number', min: 1, max: 1_000_000, value: '100', required: true});
+  const effect = element('select', {name: 'effect', onchange: () => { rate.disabled = effect.value === 'block'; }},
+    element('option', {value: 'slow'}, 'Slow: its requests wait, and it keeps its sessions'),
+    element('option', {value: 'block'}, 'Block: the servers close its connections'));
+  const expiry = element('select', {name: 'expiry'},
+    Object.entries(EXPIRIES).map(([text, seconds]) => element('option', {value: seconds, selected: seconds === 3600}, text)));
+  openDialog({
+    title: 'Limit a client',
+    content: [
+      field('User or address range', name, 'Such as digest:shop, sasl:kafka or ip:10.1.0.0/16. The super user and listed operators are exempt.'),
+      element('datalist', {id: 'client-names'}, names.map(value => element('option', {value}))),
+      field('Effect', effect),
+      field('Requests per second', rate, 'On each server, for all matching connections together.'),
+      field('Expires', expiry),
+    ],
+    action: 'Limit',
+    async submit() {
+      const json = {client: name.value.trim(), rate: rate.disabled ? 0 : Number(rate.value), seconds: Number(expiry.value) || undefined};
+      await write('PUT', 'limits', {json});
+      announce(`${rate.disabled ? 'Blocked' : 'Slowed'} ${json.client}`);
+    },
+  });
+}
+
+function announce(text) {
+  notify(text);
+  changes.dispatchEvent(new Event('change'));
+}
+
+/** Returns the list of limits, which stays current until `signal` is aborted. */
+export function limitsSection(signal) {
+  const place = element('section.cause.limits', {'aria-label': 'Limits'});
+  let shown;
+  const show = (...content) => fill(place,
+    element('div.bar', {}, element('h2', {}, 'Limits'), rights().operator && button('Limit a client', () => openLimit())), ...content);
+  const load = async () => {
+    const found = rights().operator ? await read('limits', {signal}) : null;
+    // Drawing the same again would take the focus from a button.
+    if (shown !== JSON.stringify(found)) {
+      shown = JSON.stringify(found);
+      show(found ? list(found) : operatorsOnly('slow or block clients'));
+    }
+  };
+  const showFailure = failure => {
+    shown = undefined;
+    show(element('p.error', {role: 'alert'}, messageOf(failure)));
+  };
+  poll(load, POLL_MS, signal, showFailure);
+  [login, changes].forEach(source => source.addEventListener('change', () => load().catch(showFailure), {signal}));
+  return place;
+}
+
+function list({limits, silentServers}) {
+  return [
+    limits.length === 0
+      ? element('p.hint', {}, 'No client is limited.')
+      : element('table', {}, titles('Client', 'Requests/s', 'Connections', 'Expires', ''), element('tbody', {}, limits.map(row))),
+    silentServers.length > 0 && element('p.warning', {},
+      `Server ${silentServers.join(', ')} does not answer, or runs an older release that enforces no limits.`),
+  ];
+}
+
+function row({client, rate, connections, until}) {
+  const remove = async () => {
+    await write('DELETE', `limits?client=${encodeURIComponent(client)}`);
+    announce(`Removed the limit of ${client}`);
+  };
+  const cells = [
+    client,
+    rate === 0 ? 'Blocked' : rate.toLocaleString(),
+    connections.toLocaleString(),
+    until ? moment(until) : 'Never',
+    button('Remove', remove, {class: 'link'}),
+  ];
+  return element('tr', {}, cells.map(cell => element('td', {}, cell)));
+}
