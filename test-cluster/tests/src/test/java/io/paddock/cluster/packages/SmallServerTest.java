@@ -7,6 +7,7 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,8 @@ final class SmallServerTest {
 
     private static void fill(int port) throws IOException, InterruptedException {
         String value = "x".repeat(1_000);
-        try (RawClient client = RawClient.openSession(new InetSocketAddress("127.0.0.1", port), SESSION_TIMEOUT_MS)) {
+        try (RawClient client = RawClient.openSession(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), SESSION_TIMEOUT_MS)) {
             for (int xid = 1; xid <= ZNODES; xid++) {
                 client.send(Requests.create(xid, "/n" + xid, value, 0));
                 if (xid % IN_FLIGHT == 0) {
