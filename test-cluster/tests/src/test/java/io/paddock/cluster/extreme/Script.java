@@ -134,6 +134,7 @@ final class Script {
     /** Returns short requests that reach much of what was created. */
     Stream<Operation> use() {
         return concat(List.of(
+                aboutClients(),
                 Stream.of(
                         Operation.read(OpCode.GET_CHILDREN, bottom),
                         Operation.ofPath(OpCode.GET_ALL_CHILDREN_NUMBER, root),
@@ -150,6 +151,19 @@ final class Script {
                         .map(path -> Operation.setData(path, "v"))),
                 leaves().limit(Math.min(CHANGED_MAX, shape.leaves() / 4))
                         .map(path -> Operation.setAcl(path, Operation.OPEN))));
+    }
+
+    /** The first client lists all sessions, and sets a generous limit through which the requests of all then pass. */
+    private Stream<Operation> aboutClients() {
+        String reserved = "/zookeeper/paddock/";
+        return Stream.of(
+                        Operation.setData(reserved + "limit", "rate=1000000 seconds=5 ip:127.0.0.0/8"),
+                        Operation.setData(reserved + "limit", "rate=0 sasl:n" + padding),
+                        Operation.read(OpCode.GET_DATA, reserved + "limits"),
+                        Operation.setData(reserved + "removed-limit", "sasl:n" + padding),
+                        Operation.read(OpCode.GET_DATA, reserved + "sessions"),
+                        Operation.read(OpCode.GET_DATA, reserved + "sessions/1" + ",1".repeat(shape.nameChars() / 2)))
+                .filter(operation -> root.endsWith("-0"));
     }
 
     /** Returns the same for the extensions of ClickHouse's Keeper, as the first requests of a connection. */

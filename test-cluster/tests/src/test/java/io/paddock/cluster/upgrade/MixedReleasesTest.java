@@ -9,6 +9,7 @@ import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Health and load while one server runs this build, and the others release 0.2.0. */
+/** Health, load and limits while one server runs this build, and the others an earlier release. */
 @Tag("nightly")
 final class MixedReleasesTest {
     @Test
@@ -28,11 +29,7 @@ final class MixedReleasesTest {
                 server.start();
             }
             ensemble.awaitServing();
-            ServerProcess upgraded = ensemble.server(1);
-            upgraded.stop();
-            upgraded.install(Optional.empty());
-            upgraded.start();
-            ensemble.awaitServing();
+            ServerProcess upgraded = upgrade(ensemble, 1);
 
             // An old server answers with the figures that it has collected for the previous question.
             Deadline.in(Duration.ofMinutes(1))
@@ -44,6 +41,41 @@ final class MixedReleasesTest {
             assertThat(shell(upgraded, "top")).contains("(all)", "The load of server 2, 3 is missing");
             assertThat(shell(ensemble.server(2), "top")).contains("older release");
         }
+    }
+
+    @Test
+    void release030StoresAndProtectsLimitsAndEnforcesThemAfterItsUpgrade() throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
+            for (ServerProcess server : ensemble.servers()) {
+                server.install(Optional.of(ReleasedBuild.of(ReleasedBuild.THIRD)));
+                server.start();
+            }
+            ensemble.awaitServing();
+            ServerProcess upgraded = upgrade(ensemble, 1);
+            ServerProcess old = ensemble.server(2);
+
+            assertThat(shell(upgraded, "limit", "block", "digest:shop"))
+                    .contains("blocked", "server 2, 3 does not answer, or runs an older release");
+            assertThat(shell(old, "limit", "remove", "digest:shop")).contains("older release");
+            assertThat(shell(old, "delete", "/zookeeper/paddock/client-limits")).contains("Insufficient permission");
+            try (OfficialClient client = OfficialClient.connect(old.connectString(), 30_000)) {
+                assertThat(shell(
+                                upgraded,
+                                "sessions",
+                                Long.toHexString(client.zookeeper().getSessionId())))
+                        .containsPattern("127.0.0.1 +-  -");
+            }
+            assertThat(shell(upgrade(ensemble, 2), "health", "-p")).contains("with 1 limit");
+        }
+    }
+
+    private static ServerProcess upgrade(LocalEnsemble ensemble, int id) throws Exception {
+        ServerProcess server = ensemble.server(id);
+        server.stop();
+        server.install(Optional.empty());
+        server.start();
+        ensemble.awaitServing();
+        return server;
     }
 
     private static String shell(ServerProcess server, String... words) {

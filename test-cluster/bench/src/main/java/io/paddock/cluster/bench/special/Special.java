@@ -23,6 +23,8 @@ public enum Special {
     SNAPSHOT("writes to one server that holds many znodes, without snapshots, with them as they come, and with many"),
     /** Reads changes. */
     FEED("writes to three servers with and without 10,000 readers of changes, which must not miss any"),
+    /** Limits a flooding client. */
+    LIMIT("the p99 latency of other clients before a flood, during it, and once the flooding user is slowed"),
     /** Copies subtrees. */
     COPY("the shell copies 100,000 znodes and a tenth of them in every way: times and their ratio"),
     /** Saves and restores a backup. */
@@ -72,6 +74,7 @@ public enum Special {
             case START -> new StartUp(plan).run();
             case SNAPSHOT -> new SnapshotStall(plan).run();
             case FEED -> new ChangeFeedBenchmark(plan).run();
+            case LIMIT -> new LimitedFlood(plan).run();
             case COPY -> new SubtreeCopies(plan).run();
             case BACKUP -> new BackupTimes(plan).run();
             case TAKEOVER -> new Takeover(plan).run();
