@@ -111,9 +111,14 @@ final class ReplayCommand implements Subcommand {
     }
 
     private Section replay(Traffic traffic, PrintStream out) throws InterruptedException {
-        // The root of the run lengthens each path.
-        List<String> jvmArguments =
-                List.of("-Xmx" + serverHeap, "-Djute.maxbuffer=" + 2 * RecordingProxy.REQUEST_BYTES_MAX);
+        List<String> jvmArguments = List.of(
+                "-Xmx" + serverHeap,
+                // These servers may run long enough to gain from the optimizing compiler.
+                "-XX:TieredStopAtLevel=4",
+                // One connection is busy at a time, so ZooKeeper's worker threads would only add thread switches.
+                "-Dzookeeper.nio.numWorkerThreads=0",
+                // The root of the run lengthens each path.
+                "-Djute.maxbuffer=" + 2 * RecordingProxy.REQUEST_BYTES_MAX);
         try (Contestant one = CompareMain.contestant(left, jvmArguments);
                 Contestant other = CompareMain.contestant(right, jvmArguments)) {
             Arena arena = new Arena(one, other, KnownDifferences.all());

@@ -90,9 +90,7 @@ final class LargeReplayTest {
 
     private static List<String> java(String classPath, String... program) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return Stream.concat(
-                        Stream.of(java, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath),
-                        Stream.of(program))
+        return Stream.concat(Stream.of(java, "-Xmx256m", "-XX:+UseSerialGC", "-cp", classPath), Stream.of(program))
                 .toList();
     }
 

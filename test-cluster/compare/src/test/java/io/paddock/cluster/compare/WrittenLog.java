@@ -26,7 +26,7 @@ final class WrittenLog {
         this.files = files;
     }
 
-    /** Each round has 100 transactions of its own session, and leaves {@code /ROUND} with 16 children. */
+    /** Each round has 100 transactions, and leaves {@code /ROUND} with 16 children. Every tenth has an ephemeral. */
     static Path into(Path directory, int rounds) throws IOException {
         FileTxnSnapLog files = new FileTxnSnapLog(directory.toFile(), directory.toFile());
         try {
@@ -44,8 +44,12 @@ final class WrittenLog {
 
     private void writeRound(int session) throws IOException {
         String parent = "/" + session;
+        boolean isEphemeral = session % 10 == 0;
         append(session, OpCode.CREATE, new CreateTxn(parent, DATA, ZooDefs.Ids.OPEN_ACL_UNSAFE, false, -1));
-        append(session, OpCode.CREATE, new CreateTxn(parent + "/owner", DATA, ZooDefs.Ids.OPEN_ACL_UNSAFE, true, -1));
+        append(
+                session,
+                OpCode.CREATE,
+                new CreateTxn(parent + "/owner", DATA, ZooDefs.Ids.OPEN_ACL_UNSAFE, isEphemeral, -1));
         for (int child = 0; child < 32; child++) {
             String path = parent + "/" + child;
             append(session, OpCode.CREATE, new CreateTxn(path, DATA, ZooDefs.Ids.READ_ACL_UNSAFE, false, -1));
@@ -57,7 +61,11 @@ final class WrittenLog {
             }
         }
         append(session, OpCode.SET_DATA, new SetDataTxn(parent, new byte[session % 100], 1));
-        append(session, OpCode.CLOSE_SESSION, null);
+        if (isEphemeral) {
+            append(session, OpCode.CLOSE_SESSION, null);
+        } else {
+            append(session, OpCode.DELETE, new DeleteTxn(parent + "/owner"));
+        }
     }
 
     private void append(long session, int type, Record body) throws IOException {
