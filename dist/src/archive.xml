@@ -31,6 +31,7 @@
         <include>bin/compare</include>
         <include>bin/import-zookeeper.sh</include>
         <include>bin/migrate.sh</include>
+        <include>bin/log.sh</include>
         <include>bin/recover.sh</include>
         <include>bin/shell.sh</include>
         <include>bin/paddock</include>

@@ -20,9 +20,11 @@ public record SavedStat(
         int aversion,
         long owner,
         long pzxid) {
-    static final int BYTES = 60;
+    /** The length of the encoding. */
+    public static final int BYTES = 60;
 
-    static SavedStat read(ByteBuffer in) {
+    /** Decodes a stat. */
+    public static SavedStat read(ByteBuffer in) {
         return new SavedStat(
                 in.getLong(),
                 in.getLong(),

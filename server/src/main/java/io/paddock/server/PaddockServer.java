@@ -285,7 +285,7 @@ public final class PaddockServer implements AutoCloseable {
                 replication.wakeups(),
                 replication.readMarks(config.requests().linearizableReads()),
                 new RecordLoader(threads.loaders(), threads.scans()),
-                new ServerFeatures(() -> Features.of(config, id, published, changes.isPresent())),
+                new ServerFeatures(() -> Features.of(config, id, published, changes.isPresent(), replication.past())),
                 reconfigurations,
                 services.requests(
                         config.operators(),

@@ -27,6 +27,7 @@ import io.paddock.server.admin.operations.SubtreeDeletion;
 import io.paddock.server.admin.operations.SystemZnodes;
 import io.paddock.server.admin.operations.Upload;
 import io.paddock.server.admin.operations.ZnodeKinds;
+import io.paddock.server.admin.past.PastReadings;
 import io.paddock.server.admin.status.ClientAddresses;
 import io.paddock.server.admin.status.Inquiries;
 import io.paddock.server.admin.status.MemberFigures;
@@ -63,6 +64,7 @@ import io.paddock.server.storage.backup.Backups;
 import io.paddock.server.storage.backup.Series;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.session.Owner;
+import io.paddock.store.Position;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +89,7 @@ public final class OperatorServices implements AutoCloseable {
     private final PublishedState published;
     private final ConnectionTable connections;
     private final Backups backups;
+    private final PastReadings past;
     private final DiskGuard disks;
     private final OperatorRights rights;
 
@@ -127,6 +130,7 @@ public final class OperatorServices implements AutoCloseable {
         this.published = published;
         this.connections = connections;
         this.disks = new DiskGuard(config.storage(), membership, replication, published, fatal);
+        this.past = new PastReadings(config, replication.past(), () -> positionOf(published), disks.limit(), fatal);
         // Discards the requests that arrive while this server stops.
         this.restores = new ThreadPoolExecutor(
                 0,
@@ -147,6 +151,16 @@ public final class OperatorServices implements AutoCloseable {
                 // A new server has no znodes until it has applied the first entry.
                 () -> replication.leadership().standing() != Leadership.Standing.ALONE && published.zxid() > 0,
                 Executors.newSingleThreadExecutor(new NamedThreads("backup", fatal)));
+    }
+
+    /** Waits for the end of the entry that is being published, whose replies may have left already. */
+    private static Position positionOf(PublishedState published) {
+        published.lock().lockShared();
+        try {
+            return published.machine().position();
+        } finally {
+            published.lock().unlockShared();
+        }
     }
 
     /** Returns the limit that rejects new data while disks are nearly full. */
@@ -207,6 +221,7 @@ public final class OperatorServices implements AutoCloseable {
                     return Answer.of(ErrorCode.OK);
                 };
             case SNAPSHOT -> (wanted, sender) -> snapshots.read(wanted.argument(), sender);
+            case PAST -> (wanted, sender) -> past.read(wanted.argument(), sender);
             case UPLOAD -> upload;
             case RESTORE -> (wanted, sender) -> Answer.of(restore.begin(wanted.argument(), sender));
             case DESCRIBE_TREE -> (wanted, sender) -> restore.describe(wanted.argument());
@@ -314,6 +329,7 @@ public final class OperatorServices implements AutoCloseable {
         monitoring.shutdownNow();
         limits.shutdownNow();
         backups.close();
+        past.close();
         disks.close();
         try {
             // A check of the health reads the state of Raft and the store, which close next.

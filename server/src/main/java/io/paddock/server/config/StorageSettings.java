@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  *     negative if it follows from the size of the disk
  * @param skippedEntries {@code paddock.skipEntries}: log entries to apply without effects, each as index and checksum
  * @param allowsWipedServer {@code paddock.allowWipedServer}: a server that lost its data may vote again under its id
+ * @param past the limits for old log segments and checkpoints
  */
 public record StorageSettings(
         Path dataDir,
@@ -27,7 +28,8 @@ public record StorageSettings(
         int logEntriesKept,
         long diskReserveBytes,
         List<String> skippedEntries,
-        boolean allowsWipedServer) {
+        boolean allowsWipedServer,
+        PastSettings past) {
     private static final int HEAP_PARTS = 4;
 
     static StorageSettings from(SettingSource source, Path dataDir, long heapBytesMax) throws ConfigException {
@@ -39,7 +41,8 @@ public record StorageSettings(
                 source.number("paddock.logEntriesKept"),
                 source.longNumber("paddock.diskReserveBytes", -1),
                 skippedEntries(source),
-                source.flag("paddock.allowWipedServer"));
+                source.flag("paddock.allowWipedServer"),
+                PastSettings.from(source));
     }
 
     private static List<String> skippedEntries(SettingSource source) throws ConfigException {

@@ -24,6 +24,7 @@ import io.paddock.server.ensemble.replica.StateRestorer;
 import io.paddock.server.ensemble.replica.VerifiedSnapshots;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.NamedThreads;
+import io.paddock.server.process.OnDemandThreads;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.audit.AuditLog;
@@ -34,10 +35,13 @@ import io.paddock.server.request.write.EntryLog;
 import io.paddock.server.request.write.WriteBatcher;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.server.storage.past.PastFiles;
+import io.paddock.server.storage.past.PastKeeper;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -65,6 +69,8 @@ public final class Replication {
     private final UnusedZnodes unused;
     private final StateRestorer restorer;
     private final RestoreTrial trial;
+    private final ExecutorService pastThread;
+    private final PastKeeper past;
     private final Replica replica;
     private final RaftNode raft;
     private final ConnectedClients connections;
@@ -119,24 +125,20 @@ public final class Replication {
         long applied = published.machine().position().index();
         FatalEntries fatalEntries =
                 FatalEntries.open(data.root(), config.storage().skippedEntries(), applied, published::costOf);
+        pastThread = OnDemandThreads.atMost(1, new NamedThreads("past", fatal));
+        past = newPast(config, timer, applied);
         replica = new Replica(
                 data,
                 opener::open,
                 restorer,
                 published,
-                new EntryApplier(
-                        published,
-                        batcher,
-                        wakeups,
-                        sessions,
-                        statistics,
-                        audit,
-                        newer -> membership.stopOutdated(newer, fatal)),
+                newApplier(audit),
                 leadership,
                 events(connections, config.requests()),
                 changes,
                 membership.formats(),
-                fatalEntries);
+                fatalEntries,
+                past);
         raft = newRaft();
     }
 
@@ -149,6 +151,26 @@ public final class Replication {
                 elections,
                 settings.leaderPriority(),
                 settings.fsyncWarningMs());
+    }
+
+    private EntryApplier newApplier(AuditLog audit) {
+        return new EntryApplier(
+                published,
+                batcher,
+                wakeups,
+                sessions,
+                statistics,
+                audit,
+                newer -> membership.stopOutdated(newer, fatal));
+    }
+
+    private PastKeeper newPast(ServerConfig config, ServerTimer timer, long applied) throws IOException {
+        return new PastKeeper(
+                PastFiles.in(DataDirectory.of(config), membership.raft().logDirectory()),
+                config.storage().past(),
+                applied,
+                System::currentTimeMillis,
+                (delayMs, task) -> timer.later(TimeUnit.MILLISECONDS.toNanos(delayMs), () -> pastThread.execute(task)));
     }
 
     private RaftNode newRaft() {
@@ -207,6 +229,7 @@ public final class Replication {
         leadership.holdBack(true);
         try {
             membership.admission().startRaft(raft, new Admitted());
+            past.logChanged();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IOException("the start was interrupted", stopped);
@@ -323,6 +346,11 @@ public final class Replication {
         return unused;
     }
 
+    /** Keeps old checkpoints and log segments. */
+    public PastKeeper past() {
+        return past;
+    }
+
     /** Applies entries. */
     public Replica replica() {
         return replica;
@@ -359,6 +387,9 @@ public final class Replication {
         } catch (IOException failed) {
             LOG.error("Raft did not stop cleanly; the next start repairs the store", failed);
             return false;
+        } finally {
+            past.close();
+            pastThread.shutdown();
         }
     }
 }

@@ -79,6 +79,21 @@ public record DataDirectory(Path root, Path logRoot) {
         return root.resolve("changes");
     }
 
+    /** Old checkpoints. */
+    public Path past() {
+        return root.resolve("past");
+    }
+
+    /** Old log segments. Without a {@code dataLogDir}, this is {@link #past}. */
+    public Path pastLog() {
+        return logRoot.resolve("past");
+    }
+
+    /** The scratch store and the results for requests about the past. */
+    public Path replay() {
+        return root.resolve("replay");
+    }
+
     public Path log() {
         return logRoot.resolve(RAFT);
     }
@@ -122,6 +137,7 @@ public record DataDirectory(Path root, Path logRoot) {
         DurableFiles.replace(root.resolve(LOG_PLACE), (place + "\n").getBytes(StandardCharsets.UTF_8));
         delete(unfinishedStore());
         delete(trialStore());
+        delete(replay());
         int newest = newestStore();
         for (Path old : stores()) {
             if (!old.equals(store(newest))) {

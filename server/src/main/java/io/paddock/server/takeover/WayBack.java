@@ -22,6 +22,7 @@ import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
 import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.past.PastFiles;
 import io.paddock.server.storage.zookeeper.Fence;
 import io.paddock.server.storage.zookeeper.ZooKeeperExport;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
@@ -53,7 +54,7 @@ final class WayBack {
 
     /** Only these concern the replicated state. Backups and log files stay. */
     private static final Pattern OWN = Pattern.compile(
-            "checkpoints|changes|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
+            "checkpoints|changes|replay|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
                     + "|diverged|store-is-damaged|recovery-order|store-is-behind|replacement|"
                     + TakeoverFiles.AUTHENTICATION + "|" + TakeoverFiles.DECISION);
 
@@ -321,6 +322,7 @@ final class WayBack {
     }
 
     private void setOwnFilesAside() throws IOException {
+        PastFiles.delete(data);
         List<Path> own = new ArrayList<>();
         try (Stream<Path> files = Files.list(data.root())) {
             files.filter(file -> OWN.matcher(file.getFileName().toString()).matches())

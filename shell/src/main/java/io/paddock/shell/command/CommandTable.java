@@ -46,6 +46,7 @@ public final class CommandTable {
             "listquota",
             "lock",
             "locks",
+            "log",
             "ls",
             "ls2",
             "mirror",
@@ -59,6 +60,7 @@ public final class CommandTable {
             "reconfig",
             "redo",
             "removewatches",
+            "restore",
             "rm",
             "rmr",
             "rollback",
@@ -163,6 +165,8 @@ public final class CommandTable {
             case "export" -> new ExportCommand();
             case "mirror" -> new MirrorCommand();
             case "plan" -> new PlanCommand();
+            case "log" -> new LogCommand();
+            case "restore" -> new RestoreCommand();
             case "rollback" -> new RollbackCommand();
             default -> null;
         };

@@ -1,35 +1,53 @@
 package io.paddock.shell.command;
 
+import io.paddock.past.Moment;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.DesiredTree;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanText;
+import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.tree.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
+import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 
 /** Prints the differences between two subtrees, or between a subtree and a source. */
 final class DiffCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
-        return ProvisionOptions.record(ProvisionOptions.source(Syntax.named(
+        return PastRequest.options(ProvisionOptions.record(ProvisionOptions.source(Syntax.named(
                                 "diff",
                                 "Prints the differences between two subtrees. Exits with status 2 if they differ.")
-                        .twoIsForDifferences()))
+                        .twoIsForDifferences())))
                 .argument(Syntax.PATH + " left", "a path, or HOST:PORT/path")
-                .argument(Syntax.PATH + " right", "a path, HOST:PORT/path, or @SOURCE as for plan")
+                .optional(
+                        Syntax.PATH + " right",
+                        "a path, HOST:PORT/path, or @SOURCE as for plan; with --at, the default is the left one as it is now")
                 .example("diff /app /app-old", "+ only right, - only left, ~ different")
                 .example("diff /app zk2:2181/app", "with another ensemble")
-                .example("diff /app @config.yaml", "with a source");
+                .example("diff /app @config.yaml", "with a source")
+                .example("diff /app --at 1h", "the changes of the last hour");
     }
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
+        Optional<Moment> at = PastRequest.at(call);
+        if (at.isEmpty() && call.count() < 2) {
+            throw call.usage("Missing required parameter: 'path right'");
+        }
         try (Place left = Place.of(call, call.argument(0))) {
             Scope scope = ProvisionOptions.scope(call, left.path(), "").withDataBytesMax(Integer.MAX_VALUE);
-            Plan plan = ProvisionOptions.differences(call, left.zooKeeper(), scope, right(call, call.argument(1)));
+            boolean isDeleted = call.count() < 2 && left.zooKeeper().exists(left.path(), false) == null;
+            DesiredTree right = isDeleted ? DesiredTree.empty() : right(call, call.argument(call.count() - 1));
+            Plan plan;
+            if (at.isPresent()) {
+                PastSubtree past = PastSubtree.of(call, left, at.get());
+                plan = new Planner(scope).differences(right, past.znodes(), past.markers());
+            } else {
+                plan = ProvisionOptions.differences(call, left.zooKeeper(), scope, right);
+            }
             if (call.output().isJson()) {
                 ProvisionOptions.print(call, plan);
             } else {

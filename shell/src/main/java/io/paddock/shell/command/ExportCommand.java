@@ -1,5 +1,6 @@
 package io.paddock.shell.command;
 
+import io.paddock.past.Moment;
 import io.paddock.shell.file.TargetFile;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
@@ -25,7 +26,8 @@ import org.apache.zookeeper.KeeperException;
 final class ExportCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
-        return Syntax.named("export", "Exports a subtree to a source, from which 'apply' recreates it exactly.")
+        return PastRequest.options(Syntax.named(
+                        "export", "Exports a subtree to a source, from which 'apply' recreates it exactly."))
                 .value("format", "yaml, json, properties or directory (default: by the target's name)", "--format")
                 .choices("format", List.of("yaml", "json", "properties", "directory"))
                 .value("file", "read this backup file instead of a server; the path ignores any chroot", "--from")
@@ -42,6 +44,7 @@ final class ExportCommand implements ShellCommand {
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
+        Optional<Moment> at = PastRequest.at(call);
         Optional<String> snapshot = call.value("--from");
         Optional<String> record = call.value("--record").map(call::absolute);
         if (snapshot.isPresent()) {
@@ -49,13 +52,22 @@ final class ExportCommand implements ShellCommand {
             Markers markers = Markers.of(List.of());
             Predicate<String> isMarker =
                     path -> ZnodePaths.name(path).equals(Marker.NAME) || record.equals(Optional.of(path));
-            Collection<FetchedZnode> saved = SavedSubtree.read(Path.of(snapshot.get()), root, isMarker, markers);
+            Collection<FetchedZnode> saved = SavedSubtree.read(Path.of(snapshot.get()), root, isMarker, markers)
+                    .znodes();
             export(call, root, saved, markers.andAmong(saved));
             return;
         }
         try (Place place = Place.of(call, call.argument(0))) {
-            Collection<FetchedZnode> read = read(call, place);
-            Markers markers = Markers.of(read).andAbove(place.zooKeeper(), place.path());
+            Collection<FetchedZnode> read;
+            Markers markers;
+            if (at.isPresent()) {
+                PastSubtree past = PastSubtree.of(call, place, at.get());
+                read = past.znodes().values();
+                markers = past.markers();
+            } else {
+                read = read(call, place);
+                markers = Markers.of(read).andAbove(place.zooKeeper(), place.path());
+            }
             if (record.isPresent()) {
                 markers.and(Subtree.read(call, place.zooKeeper(), record.get(), Detail.DATA, child -> false)
                         .get(record.get()));

@@ -1,12 +1,16 @@
 package io.paddock.shell.command;
 
+import io.paddock.past.Moment;
+import io.paddock.past.PastQuery;
 import io.paddock.shell.output.HexDump;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.session.ShellWatchKind;
+import io.paddock.shell.tree.FetchedZnode;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
@@ -14,7 +18,7 @@ import org.apache.zookeeper.data.Stat;
 final class GetCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
-        return Syntax.named("get", "Prints the data of a znode.")
+        return PastRequest.options(Syntax.named("get", "Prints the data of a znode."))
                 .flag("also print the stat", "-s")
                 .flag("leave a watch for the next change", "-w")
                 .flag("print the data in base64", "-b")
@@ -23,6 +27,7 @@ final class GetCommand implements ShellCommand {
                 .argument(Syntax.PATH, "the znode")
                 .optional("watch", "older spelling of -w")
                 .example("get -s /app/config", "the data and the stat")
+                .example("get --at 15m /app/config", "the data of 15 minutes ago")
                 .example("get --raw /app/logo", "the unchanged bytes, for a pipe");
     }
 
@@ -30,11 +35,23 @@ final class GetCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String path = call.path(0);
         boolean isWatching = call.has("-w") || DeprecatedWatchWord.isGiven(call, "[-s] [-w]");
+        Optional<Moment> at = PastRequest.at(call);
+        if (at.isPresent()) {
+            FetchedZnode znode = PastSubtree.read(
+                            call, call.zooKeeper(), new PastQuery(PastQuery.Kind.ZNODE, path, at.get()))
+                    .root();
+            print(call, path, znode.content().bytesOrNull(), znode.stat());
+            return;
+        }
         Stat stat = new Stat();
         byte[] data = call.zooKeeper().getData(path, isWatching, stat);
         if (isWatching) {
             call.session().watching(path, ShellWatchKind.DATA);
         }
+        print(call, path, data, stat);
+    }
+
+    private static void print(Invocation call, String path, byte[] data, Stat stat) {
         if (call.has("--raw")) {
             call.output().bytes(data == null ? new byte[0] : data);
         } else if (call.output().isJson()) {

@@ -1,5 +1,7 @@
 package io.paddock.shell.command;
 
+import io.paddock.past.Moment;
+import io.paddock.past.PastQuery;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.session.ServerExtension;
@@ -8,6 +10,7 @@ import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +28,7 @@ final class LsCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return Syntax.named(name, "Lists the children of a znode.")
+        return PastRequest.options(Syntax.named(name, "Lists the children of a znode."))
                 .flag("also print the stat", "-s")
                 .flag("leave a watch for the next change of the list", "-w")
                 .flag("list the whole subtree, one path per line", "-R")
@@ -40,16 +43,45 @@ final class LsCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String path = call.pathOrHere(0);
         boolean isWatching = call.has("-w") || DeprecatedWatchWord.isGiven(call, "[-s] [-w] [-R]");
+        Optional<Moment> at = PastRequest.at(call);
+        if (at.isPresent()) {
+            listPast(call, path, at.get());
+            return;
+        }
         if (call.has("-R")) {
             listSubtree(call, path, isWatching);
             return;
         }
         Listing listing = list(call.zooKeeper(), path, isWatching);
-        List<String> children = new ArrayList<>(listing.names());
         if (isWatching) {
             call.session().watching(path, ShellWatchKind.CHILDREN);
         }
-        Collections.sort(children);
+        print(call, path, listing);
+    }
+
+    private void listPast(Invocation call, String path, Moment at) throws KeeperException, InterruptedException {
+        PastQuery.Kind kind = call.has("-R") ? PastQuery.Kind.PATHS : PastQuery.Kind.CHILDREN;
+        PastSubtree past = PastSubtree.read(call, call.zooKeeper(), new PastQuery(kind, path, at));
+        if (kind == PastQuery.Kind.CHILDREN) {
+            print(
+                    call,
+                    path,
+                    new Listing(
+                            past.listed().stream().map(ZnodePaths::name).toList(),
+                            past.root().stat()));
+            return;
+        }
+        List<String> listed = new ArrayList<>();
+        list(call, path, false, listed);
+        past.listed().stream()
+                .sorted(Comparator.comparing(ZnodePaths::parent, ZnodePaths.ORDER)
+                        .thenComparing(ZnodePaths::name))
+                .forEach(below -> list(call, below, false, listed));
+        printPaths(call, path, listed);
+    }
+
+    private void print(Invocation call, String path, Listing listing) {
+        List<String> children = listing.names().stream().sorted().toList();
         boolean isWithStat = call.has("-s") || name.equals("ls2");
         if (call.output().isJson()) {
             Json json = Json.object("path", Json.string(path)).and("children", Json.strings(children));
@@ -95,6 +127,10 @@ final class LsCommand implements ShellCommand {
             Collections.reverse(children);
             children.forEach(open::push);
         }
+        printPaths(call, root, listed);
+    }
+
+    private static void printPaths(Invocation call, String root, List<String> listed) {
         if (call.output().isJson()) {
             call.output().json(Json.object("path", Json.string(root)).and("paths", Json.strings(listed)));
         }

@@ -18,6 +18,9 @@ final class OperatorRequest {
     private static final String LOG_IN =
             "Log in with --auth as the super user, or with an identity that paddock.operators lists on the servers";
 
+    static final String NO_OPERATOR = "Only an operator may do this. " + LOG_IN
+            + ". Without that setting, all permissions on every znode are enough";
+
     private OperatorRequest() {}
 
     /** Returns the features of a server by name. Empty if it is not a Paddock server. */
@@ -84,8 +87,7 @@ final class OperatorRequest {
         } else if (rights.getOrDefault("operator", "").equals("true")) {
             message = "Another client has protected a znode or an upload that this request needs. " + LOG_IN;
         } else {
-            message = "Only an operator may do this. " + LOG_IN
-                    + ". Without that setting, all permissions on every znode are enough";
+            message = NO_OPERATOR;
         }
         return new ShellFailure(ExitStatus.NOT_AUTHORISED, message);
     }

@@ -28,7 +28,7 @@ final class RollbackCommand implements ShellCommand {
                 .flag("undo it on these servers, although the file names others", "--here")
                 .flag(ProvisionOptions.NO_NUMBERS, "--no-numbers")
                 .flag("only print the plan", "--dry-run")
-                .argument("backup", "the file that 'apply' wrote")
+                .argument("backup", "the file that 'apply' or 'restore' wrote")
                 .example("rollback paddock-backup-20260101-120000-000.json", "");
     }
 
@@ -46,9 +46,10 @@ final class RollbackCommand implements ShellCommand {
                 ProvisionOptions.scope(call, RollbackFile.root(file), ProvisionOptions.nameOf(call.argument(0))));
         Planner planner = new Planner(unnamed);
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, call.zooKeeper(), planner);
+        boolean isOwned = RollbackFile.isOwned(file);
         // The subtree keeps its owner.
         Scope scope = asApplied.apply(ProvisionOptions.scope(
-                call, unnamed.root(), planner.owner(actual).orElse(unnamed.source())));
+                call, unnamed.root(), isOwned ? planner.owner(actual).orElse(unnamed.source()) : Scope.NO_OWNER));
         Set<RollbackFile.Option> options = EnumSet.noneOf(RollbackFile.Option.class);
         if (call.has("--force")) {
             options.add(RollbackFile.Option.FORCE);
@@ -58,9 +59,10 @@ final class RollbackCommand implements ShellCommand {
         }
         Plan plan = RollbackFile.undo(file, planner, actual, planner.markers(call.zooKeeper(), actual), options);
         PlanWriter writer = new PlanWriter(call);
-        Apply apply = planner.owner(actual).isEmpty() && plan.secrets().isEmpty()
-                ? writer.prepareWithoutMarker(call.zooKeeper(), scope, plan)
-                : writer.prepare(call.zooKeeper(), scope, plan, "rolled back");
+        Apply apply =
+                !isOwned || (planner.owner(actual).isEmpty() && plan.secrets().isEmpty())
+                        ? writer.prepareWithoutMarker(call.zooKeeper(), scope, plan)
+                        : writer.prepare(call.zooKeeper(), scope, plan, "rolled back");
         ProvisionOptions.announce(call, plan);
         if (call.has("--dry-run")) {
             if (!plan.isEmpty()) {

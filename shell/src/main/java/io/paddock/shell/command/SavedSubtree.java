@@ -1,5 +1,7 @@
 package io.paddock.shell.command;
 
+import io.paddock.backupfile.BackupDescription;
+import io.paddock.backupfile.SavedStat;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
@@ -19,21 +21,21 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
-/** Reads a subtree from a snapshot instead of a server. */
-final class SavedSubtree {
-    private SavedSubtree() {}
+/** A subtree from a backup instead of a server. */
+record SavedSubtree(BackupDescription backup, Collection<FetchedZnode> znodes) {
 
     /**
-     * Returns the znodes without those below {@code /zookeeper}, parents first. Their stats contain only the session
-     * and the sequence number. The markers of the whole snapshot are added to {@code markers}.
+     * Returns the znodes without those below {@code /zookeeper}, parents first. Their stats count no
+     * children. The markers of the whole snapshot are added to {@code markers}.
      *
      * @param isMarker decides by the path whether a znode is a marker
      * @throws ShellFailure if the snapshot cannot be read or does not contain the root of the subtree
      */
-    static Collection<FetchedZnode> read(Path snapshot, String root, Predicate<String> isMarker, Markers markers) {
+    static SavedSubtree read(Path snapshot, String root, Predicate<String> isMarker, Markers markers) {
         TreeMap<String, FetchedZnode> found = new TreeMap<>(ZnodePaths.ORDER);
+        BackupDescription backup;
         try {
-            new BackupInput(snapshot).read(saved -> {
+            backup = new BackupInput(snapshot).read(saved -> {
                 String path = saved.path();
                 if (isMarker.test(path)) {
                     markers.and(znode(saved));
@@ -48,20 +50,37 @@ final class SavedSubtree {
         if (!found.containsKey(root)) {
             throw ShellFailure.refused("The backup " + snapshot + " has no znode " + root);
         }
-        return found.values();
+        return new SavedSubtree(backup, found.values());
     }
 
     private static FetchedZnode znode(SavedZnode saved) {
-        Stat stat = new Stat();
-        long owner = saved.stat().owner();
-        stat.setEphemeralOwner(saved.isEphemeral() ? owner : 0);
+        FetchedZnode znode = znode(saved.path(), saved, 0);
         // As if all children had been deleted again.
-        stat.setCversion(2 * Math.max(0, saved.stat().childCreates()));
+        znode.stat().setCversion(2 * Math.max(0, saved.stat().childCreates()));
+        return znode;
+    }
+
+    /** Returns a znode with the stat that a client would have got. */
+    static FetchedZnode znode(String path, SavedZnode saved, int children) {
+        SavedStat of = saved.stat();
+        long owner = of.owner();
+        Stat stat = new Stat(
+                of.czxid(),
+                of.mzxid(),
+                of.ctimeMs(),
+                of.mtimeMs(),
+                of.version(),
+                2 * of.childCreates() - children,
+                of.aversion(),
+                saved.isEphemeral() ? owner : 0,
+                saved.length(),
+                children,
+                of.pzxid());
         List<ACL> acl = saved.acl().stream()
                 .map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())))
                 .toList();
         return new FetchedZnode(
-                saved.path(),
+                path,
                 Content.ofNullable(saved.data()),
                 acl,
                 stat,

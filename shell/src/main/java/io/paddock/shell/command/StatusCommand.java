@@ -6,6 +6,7 @@ import io.paddock.shell.output.Json;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 
 /** Prints a table of all servers. */
 final class StatusCommand implements ShellCommand {
@@ -42,8 +43,19 @@ final class StatusCommand implements ShellCommand {
                     .remark("STORE and FREE need the four-letter command mntr: set"
                             + " 4lw.commands.whitelist=mntr,srvr in zoo.cfg");
         }
+        if (isLong && !call.output().isJson() && servers.stream().anyMatch(ServerReport::isServing)) {
+            printReach(call);
+        }
         if (!servers.stream().allMatch(ServerReport::isServing)) {
             throw ShellFailure.silent(ExitStatus.NO_CONNECTION);
+        }
+    }
+
+    private static void printReach(Invocation call) throws InterruptedException {
+        try {
+            PastRequest.reach(call.zooKeeper()).ifPresent(call.output()::remark);
+        } catch (KeeperException e) {
+            call.output().remark("The reach of the past is unknown: " + e.getMessage());
         }
     }
 

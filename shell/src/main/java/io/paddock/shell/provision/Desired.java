@@ -52,7 +52,7 @@ record Desired(
         return new Desired(isContentGiven, content, isSecret, true, other, kind, sequence, where);
     }
 
-    Desired withoutNumber() {
-        return new Desired(isContentGiven, content, isSecret, isAclGiven, acl, kind, 0, where);
+    Desired withNumber(int number) {
+        return new Desired(isContentGiven, content, isSecret, isAclGiven, acl, kind, number, where);
     }
 }

@@ -65,7 +65,15 @@ public final class DesiredTree {
     /** Returns the same tree, which leaves all sequence numbers as they come. */
     public DesiredTree withoutNumbers() {
         NavigableMap<String, Desired> changed = new TreeMap<>(written);
-        changed.replaceAll((path, znode) -> znode.withoutNumber());
+        changed.replaceAll((path, znode) -> znode.withNumber(0));
+        return new DesiredTree(changed, subtreeAcls);
+    }
+
+    /** Returns the same tree, mounted on {@code root}, with at least these sequence numbers by absolute path. */
+    public DesiredTree withNumbers(String root, Map<String, Integer> numbers) {
+        NavigableMap<String, Desired> changed = new TreeMap<>(written);
+        changed.replaceAll((path, znode) ->
+                znode.withNumber(Math.max(znode.sequence(), numbers.getOrDefault(ZnodePaths.under(root, path), 0))));
         return new DesiredTree(changed, subtreeAcls);
     }
 
@@ -157,7 +165,7 @@ public final class DesiredTree {
     }
 
     /** Returns an empty tree. */
-    static DesiredTree empty() {
+    public static DesiredTree empty() {
         return new DesiredTree(emptyMap(), Map.of());
     }
 

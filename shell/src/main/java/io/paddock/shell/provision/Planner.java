@@ -156,6 +156,31 @@ public final class Planner {
         return new Plan(scope.root(), changes, List.of(), actual, desired.secrets(), false, warnings);
     }
 
+    /** Returns the plan that brings back an earlier state, whoever owns the subtree. Markers count as ordinary znodes. */
+    public Plan restoration(DesiredTree earlier, NavigableMap<String, FetchedZnode> actual, Markers markers) {
+        List<PlanStep> writes = new ArrayList<>();
+        earlier.znodes().forEach((relative, znode) -> {
+            String path = ZnodePaths.under(scope.root(), relative);
+            check(path, znode, actual);
+            add(writes, znode, markers.isSecret(path), path, actual.get(path));
+        });
+        List<String> warnings = new ArrayList<>();
+        List<PlanStep> changes = completed(writes, earlier, actual, warnings);
+        Set<String> inUse = ZnodePaths.withThoseAbove(actual.values().stream()
+                .filter(FetchedZnode::isEphemeral)
+                .map(FetchedZnode::path)
+                .toList());
+        List<String> newer = actual.keySet().stream()
+                .filter(path ->
+                        !inUse.contains(path) && !earlier.znodes().containsKey(ZnodePaths.relative(scope.root(), path)))
+                .toList();
+        if (scope.isPruning()) {
+            changes.addAll(removals(newer, actual, markers));
+        }
+        return new Plan(
+                scope.root(), changes, scope.isPruning() ? List.of() : newer, actual, List.of(), false, warnings);
+    }
+
     /** Adds the sequence numbers to the writes, and warns of kinds that they cannot change. */
     private List<PlanStep> completed(
             List<PlanStep> writes, DesiredTree desired, Map<String, FetchedZnode> actual, List<String> warnings) {

@@ -67,6 +67,7 @@ public final class RollbackFile {
                 + Json.object("servers", Json.string(servers))
                         .and("root", Json.string(plan.root()))
                         .and("record", Json.string(scope.hasMarkerOutside() ? scope.marker() : ""))
+                        .and("owned", Json.bool(!scope.source().equals(Scope.NO_OWNER)))
                         .and("protected", Json.strings(scope.protectedPaths()))
                         .and("changes", Json.array(changes));
         try {
@@ -102,6 +103,16 @@ public final class RollbackFile {
                 : paths.list().stream().map(SourceNode::text).toList();
     }
 
+    /** Returns false for the file of a restore, which writes no marker of its own. */
+    public static boolean isOwned(Path file) {
+        return isOwned(read(file));
+    }
+
+    private static boolean isOwned(SourceNode backup) {
+        SourceNode owned = backup.children().get("owned");
+        return owned == null || owned.text().equals("true");
+    }
+
     /** Returns the root of the subtree in a file. */
     public static String root(Path file) {
         return field(read(file), "root").text();
@@ -133,7 +144,7 @@ public final class RollbackFile {
             }
             boolean isRoot = undo.kind() == PlanStep.Kind.CREATE
                     && undo.path().equals(field(backup, "root").text());
-            if (isRoot) {
+            if (isRoot && isOwned(backup)) {
                 // The owner's marker shows that.
                 continue;
             }

@@ -26,6 +26,9 @@ public record Scope(
         int dataBytesMax,
         List<Id> identities,
         String marker) {
+    /** The source of a plan that takes no ownership. No file has this name. */
+    public static final String NO_OWNER = "/";
+
     /** Copies the lists. */
     public Scope {
         protectedPaths = List.copyOf(protectedPaths);

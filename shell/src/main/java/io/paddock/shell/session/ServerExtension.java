@@ -202,6 +202,21 @@ public final class ServerExtension {
         return kinds;
     }
 
+    /** Returns the features of the server by name, or none if it is not Paddock. */
+    public static Map<String, String> features(ZooKeeper client) throws KeeperException, InterruptedException {
+        return of(client, "product").map(extension -> extension.features).orElse(Map.of());
+    }
+
+    /** Returns the path on the server for one below the chroot of a client of this shell. */
+    public static String serverPath(ZooKeeper client, String path) {
+        return ((SizeCheckingClient) client).serverPath(path);
+    }
+
+    /** Reads below {@value #FEATURES} with a client of this shell, whatever its chroot. */
+    public static byte[] readReserved(ZooKeeper client, String request) throws KeeperException, InterruptedException {
+        return ((SizeCheckingClient) client).getServerData(FEATURES + "/" + request);
+    }
+
     /** Returns the zxid of the last change that the server has applied, if it records changes. */
     public static OptionalLong recordedZxid(ZooKeeper client) throws KeeperException, InterruptedException {
         Optional<ServerExtension> extension = of(client, CHANGES);

@@ -7,6 +7,7 @@ import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.ServerRequester;
 import io.paddock.server.request.write.WriteBatcher;
+import io.paddock.server.storage.past.PastKeeper;
 import io.paddock.session.Owner;
 import io.paddock.store.Footprint;
 import io.paddock.store.StateStore;
@@ -22,6 +23,7 @@ final class SpaceReclaimer {
     private static final long MARK_BYTES_MAX = 16 << 10;
 
     private final RaftNode raft;
+    private final PastKeeper past;
     private final WriteBatcher batcher;
     private final Leadership leadership;
     private final Owner self;
@@ -45,6 +47,7 @@ final class SpaceReclaimer {
 
     SpaceReclaimer(Replication replication, Owner self, PublishedState published) {
         this.raft = replication.raft();
+        this.past = replication.past();
         this.batcher = replication.batcher();
         this.leadership = replication.leadership();
         this.self = self;
@@ -53,6 +56,9 @@ final class SpaceReclaimer {
 
     /** Does the next step, if any is needed. Returns the pause before the next one in ms. */
     long step(DiskSpace space) throws IOException, InterruptedException {
+        if (space.isTight() && past.shrink()) {
+            return 0;
+        }
         if (!space.isTight() || !space.hasRoomForSnapshot() || leadership.standing() == Leadership.Standing.ALONE) {
             return 0;
         }

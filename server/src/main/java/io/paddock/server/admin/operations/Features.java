@@ -6,6 +6,7 @@ import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.wire.OperatorPaths;
+import io.paddock.server.storage.past.PastKeeper;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -19,7 +20,8 @@ public final class Features {
      *
      * @param hasChanges whether the server records changes
      */
-    public static SortedMap<String, String> of(ServerConfig config, int id, PublishedState state, boolean hasChanges) {
+    public static SortedMap<String, String> of(
+            ServerConfig config, int id, PublishedState state, boolean hasChanges, PastKeeper past) {
         SortedMap<String, String> features = new TreeMap<>();
         features.put("changes", String.valueOf(hasChanges));
         features.put("children.page.bytes", String.valueOf(ChildPages.BYTES_MAX));
@@ -30,6 +32,8 @@ public final class Features {
         features.put("format.supported", String.valueOf(EnsembleFormat.CURRENT));
         features.put("linearizable.reads", String.valueOf(config.requests().linearizableReads()));
         features.put("linearizable.sync", "true");
+        features.put("past", String.valueOf(config.storage().past().isOn()));
+        past.oldest().ifPresent(base -> features.put("past.since", String.valueOf(base.timeMs())));
         features.put("product", "paddock");
         features.put("quotas.enforced", String.valueOf(config.znodes().enforcesQuota()));
         features.put("release", ProductVersion.release());

@@ -121,6 +121,7 @@ public final class Operations implements OperatorActions {
                     TOP,
                     CHILDREN,
                     KINDS,
+                    PAST,
                     CHANGES,
                     DELETE_TREE -> true;
         };

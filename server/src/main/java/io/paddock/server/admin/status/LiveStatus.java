@@ -26,6 +26,7 @@ import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.Backups;
 import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.server.storage.past.PastKeeper;
 import io.paddock.store.Position;
 import io.paddock.watch.WatchTable;
 import io.paddock.watch.WatchedPaths;
@@ -41,8 +42,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +63,7 @@ public final class LiveStatus implements ServerStatus {
     private final Leadership leadership;
     private final ServerGate gate;
     private final RaftNode raft;
+    private final PastKeeper past;
     private final ConfigNode ensemble;
     private final DataDirectory data;
     private final Backups backups;
@@ -86,6 +90,7 @@ public final class LiveStatus implements ServerStatus {
         this.leadership = replication.leadership();
         this.gate = gate;
         this.raft = replication.raft();
+        this.past = replication.past();
         this.data = data;
         this.backups = backups;
         this.changes = changes;
@@ -268,11 +273,13 @@ public final class LiveStatus implements ServerStatus {
 
     /** Adds up the lengths of files, and ignores those that are deleted meanwhile. */
     private static final class SizeCount extends SimpleFileVisitor<Path> {
+        private final Set<Object> counted = new HashSet<>();
         private long bytes;
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            bytes += attributes.size();
+            // Checkpoints and the past consist of hard links.
+            bytes += attributes.fileKey() == null || counted.add(attributes.fileKey()) ? attributes.size() : 0;
             return FileVisitResult.CONTINUE;
         }
 
@@ -377,6 +384,12 @@ public final class LiveStatus implements ServerStatus {
         metrics.put("disk_rejects_growth", gate.growth().reason().isPresent() ? 1 : 0);
         metrics.put("backup_age_seconds", backups.ageSeconds());
         metrics.put("backup_interval_seconds", backups.intervalSeconds());
+        metrics.put("past_bytes", past.bytes());
+        metrics.put(
+                "past_begin_time_seconds",
+                past.oldest()
+                        .map(base -> TimeUnit.MILLISECONDS.toSeconds(base.timeMs()))
+                        .orElse(-1L));
         metrics.put("change_feed_bytes", changes.map(ChangeFeed::bytes).orElse(0L));
         metrics.put(
                 "change_feed_oldest_zxid",

@@ -5,6 +5,7 @@ import io.paddock.raft.DurableFiles;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.past.PastFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,8 @@ record DamagedFiles(DataDirectory data, Space space) {
     void setAsideStore() throws IOException {
         begin();
         behindNote().write("this server has not caught up since its store was replaced");
+        // Its checkpoints share the corrupt tables.
+        PastFiles.delete(data);
         setAside(data.store(data.newestStore()));
         if (!DurableFiles.exists(folders().get(0).resolve(DataDirectory.RAFT))) {
             markSuperseded();
@@ -115,6 +118,7 @@ record DamagedFiles(DataDirectory data, Space space) {
             PrivateFiles.claimFolder(path);
         }
         DurableFiles.deleteTree(data.changes());
+        PastFiles.delete(data);
         DurableFiles.deleteTree(replacement());
         complete();
     }
@@ -178,8 +182,11 @@ record DamagedFiles(DataDirectory data, Space space) {
         }
     }
 
-    /** Returns whether so many bytes fit into the data directory, if necessary after deleting superseded files. */
+    /** Returns whether so many bytes fit into the data directory, if necessary after deleting the past and superseded files. */
     boolean makeRoom(long bytes) throws IOException {
+        if (space.freeBytes(data.root()) < bytes) {
+            PastFiles.delete(data);
+        }
         return space.freeBytes(data.root()) >= bytes || (deleteIfSuperseded() && space.freeBytes(data.root()) >= bytes);
     }
 

@@ -59,7 +59,7 @@ public final class FatalEntries {
     public static FatalEntries open(Path directory, List<String> wanted, long applied, ToLongFunction<Request> costs)
             throws IOException {
         Path file = directory.resolve(SKIPPED);
-        Set<String> skipped = new LinkedHashSet<>(DurableFiles.exists(file) ? read(file) : List.of());
+        Set<String> skipped = skippedIn(directory);
         List<String> added =
                 wanted.stream().filter(name -> !skipped.contains(name)).toList();
         for (String name : added) {
@@ -73,6 +73,12 @@ public final class FatalEntries {
             DurableFiles.replace(file, (String.join("\n", skipped) + "\n").getBytes(StandardCharsets.UTF_8));
         }
         return new FatalEntries(ApplyMarker.open(directory.resolve(MARKER)), skipped, costs);
+    }
+
+    /** Returns the entries that this server has skipped, by {@link #nameOf}. */
+    static Set<String> skippedIn(Path directory) throws IOException {
+        Path file = directory.resolve(SKIPPED);
+        return new LinkedHashSet<>(DurableFiles.exists(file) ? read(file) : List.of());
     }
 
     /** Without one of the names, a replay could make this server differ from the others. */
@@ -93,7 +99,7 @@ public final class FatalEntries {
         return name.substring(0, Math.max(0, name.indexOf(':')));
     }
 
-    private static String nameOf(byte[] bytes, long index) {
+    static String nameOf(byte[] bytes, long index) {
         CRC32 checksum = new CRC32();
         checksum.update(bytes);
         return String.format(Locale.ROOT, "%d:%08x", index, checksum.getValue());

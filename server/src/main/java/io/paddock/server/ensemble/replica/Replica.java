@@ -14,6 +14,7 @@ import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.server.storage.past.PastKeeper;
 import io.paddock.store.Position;
 import io.paddock.store.StateStore;
 import io.paddock.store.WriteBehindStore;
@@ -44,6 +45,7 @@ public final class Replica implements ReplicatedState {
     private final Optional<ChangeFeed> changes;
     private final FormatCheck formats;
     private final FatalEntries fatalEntries;
+    private final PastKeeper past;
     /** Held during a checkpoint, and while the store is replaced. */
     private final Object storeInUse = new Object();
     /** Owned by the apply thread. */
@@ -92,7 +94,9 @@ public final class Replica implements ReplicatedState {
             Listener listener,
             Optional<ChangeFeed> changes,
             FormatCheck formats,
-            FatalEntries fatalEntries) {
+            FatalEntries fatalEntries,
+            PastKeeper past) {
+        this.past = past;
         this.data = data;
         this.opener = opener;
         this.restorer = restorer;
@@ -190,12 +194,13 @@ public final class Replica implements ReplicatedState {
     @Override
     public LogPosition checkpoint(Path target) {
         long begin = System.nanoTime();
-        LogPosition position;
+        Position position;
         synchronized (storeInUse) {
-            position = at(published.store().checkpoint(target));
+            position = published.store().checkpoint(target);
         }
         listener.checkpointMade(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
-        return position;
+        past.keep(target, position);
+        return at(position);
     }
 
     @Override
@@ -204,6 +209,7 @@ public final class Replica implements ReplicatedState {
         int next = data.newestStore() + 1;
         WriteBehindStore.restoreFrom(checkpoint.directory(), data.store(next));
         switchTo(next, "this server installed a snapshot");
+        past.logChanged();
     }
 
     /** Replaces the state by that in a store with the next number, and deletes the previous store. */

@@ -55,11 +55,13 @@ public record StateOpener(
 
     /** An empty store in this folder, to be filled while another one serves. It takes little memory. */
     public StateStore openToFill(Path directory) {
-        return open(
-                directory,
-                StoreSettings.forHeap(Runtime.getRuntime().maxMemory())
-                        .withCaches(FILLING_CACHE_BYTES, CHILD_SETS_BYTES_MIN)
-                        .withGenerations(FILLING_CACHE_BYTES, FILLING_MS, 2 * FILLING_CACHE_BYTES));
+        return open(directory, filling());
+    }
+
+    static StoreSettings filling() {
+        return StoreSettings.forHeap(Runtime.getRuntime().maxMemory())
+                .withCaches(FILLING_CACHE_BYTES, CHILD_SETS_BYTES_MIN)
+                .withGenerations(FILLING_CACHE_BYTES, FILLING_MS, 2 * FILLING_CACHE_BYTES);
     }
 
     private StateStore open(Path directory, StoreSettings limits) {

@@ -32,8 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StateRestorer {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StateRestorer.class);
-
+    private final Logger log;
     private final Path work;
     private final Replica.StoreOpener opener;
     private final Trials trials;
@@ -50,6 +49,11 @@ public final class StateRestorer {
      * @param opener opens an empty store there
      */
     public StateRestorer(Path work, Replica.StoreOpener opener, Trials trials) {
+        this(work, opener, trials, LoggerFactory.getLogger(StateRestorer.class));
+    }
+
+    StateRestorer(Path work, Replica.StoreOpener opener, Trials trials, Logger log) {
+        this.log = log;
         this.trials = trials;
         this.work = work;
         this.opener = opener;
@@ -70,7 +74,7 @@ public final class StateRestorer {
             return false;
         }
         long begin = System.nanoTime();
-        LOG.info("restoring a backup, as an operator requested; writes wait until it is done");
+        log.info("restoring a backup, as an operator requested; writes wait until it is done");
         DataDirectory.delete(work);
         PrivateFiles.claimFolder(work);
         Position position = machine.position();
@@ -84,12 +88,12 @@ public final class StateRestorer {
             }
             refusal = "";
         } catch (InvalidBackupException damaged) {
-            LOG.warn("the backup was not restored: {}", damaged.getMessage());
+            log.warn("the backup was not restored: {}", damaged.getMessage());
             refusal = damaged.getMessage();
         }
         if (refusal.isEmpty()) {
             WriteBehindStore.restoreFrom(built, target);
-            LOG.info("restored the backup in {} ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+            log.info("restored the backup in {} ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         }
         DataDirectory.delete(work);
         return refusal.isEmpty();

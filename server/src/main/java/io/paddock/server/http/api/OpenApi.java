@@ -94,6 +94,7 @@ final class OpenApi {
     private static Map<String, Object> components() {
         Map<String, Schema> all = new TreeMap<>(Map.of("Failure", FAILURE));
         ZnodeSchemas.addTo(all);
+        PastRoutes.addSchemasTo(all);
         EnsembleSchemas.addTo(all);
         Map<String, Object> schemas = new TreeMap<>();
         all.forEach((name, schema) -> schemas.put(name, schema.fields()));

@@ -59,6 +59,19 @@ enum Parameter {
             "history",
             Type.TEXT,
             "The history in the reply that gave you the zxid. The status is 410 if the ensemble has another one."),
+    AT(Place.QUERY, "at", Type.TEXT, "The moment: an age such as 15m, a time such as 2026-03-01T14:30:00Z, or a zxid."),
+    LOG_SINCE(Place.QUERY, "since", Type.TEXT, "Lists the changes after this age, time or zxid. The default is 1h."),
+    UNTIL(Place.QUERY, "until", Type.TEXT, "Lists the changes up to this age, time or zxid."),
+    FOR_RESTORE(
+            Place.QUERY,
+            "forRestore",
+            Type.FLAG,
+            "Raises nextSequence to the highest value that the znode had when it was deleted later."),
+    READING(
+            Place.QUERY,
+            "reading",
+            Type.TEXT,
+            "Continues to wait. Repeat the request with this field of a reply with the status 202."),
     LAST_EVENT_ID(
             Place.HEADER,
             "Last-Event-ID",
@@ -142,7 +155,7 @@ enum Parameter {
 
     /** Returns whether every operation with this parameter needs it. */
     boolean isRequired() {
-        return place == Place.PATH || this == NAME || this == FROM;
+        return place == Place.PATH || this == NAME || this == FROM || this == AT;
     }
 
     Type type() {

@@ -28,6 +28,7 @@ final class Routes {
                         imports(),
                         leases(),
                         changes(),
+                        PastRoutes.all(),
                         EnsembleRoutes.all())
                 .flatMap(List::stream)
                 .toList();

@@ -58,11 +58,20 @@ final class Trees {
             return new TreeMap<>(Map.of("path", member.path(), "error", Failure.nameOf(ErrorCode.NO_AUTH)));
         }
         Znode znode = member.znode().get();
-        Map<String, Object> fields = Json.fields(member.path(), forClients(znode.stat()));
+        return fields(
+                member.path(),
+                znode,
+                member.data(),
+                encoding,
+                AccessCheck.allows(znode.acl(), Permission.ADMIN, identities));
+    }
+
+    /** Returns a znode with all that a copy keeps. */
+    static Map<String, Object> fields(String path, Znode znode, Bytes data, String encoding, boolean seesHashes) {
+        Map<String, Object> fields = Json.fields(path, forClients(znode.stat()));
         if (!encoding.equals("none")) {
-            Json.putData(fields, member.data(), encoding);
+            Json.putData(fields, data, encoding);
         }
-        boolean seesHashes = AccessCheck.allows(znode.acl(), Permission.ADMIN, identities);
         fields.put(
                 "acl",
                 Acls.fields(znode.acl().entries().stream()

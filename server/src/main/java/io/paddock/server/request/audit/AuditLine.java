@@ -68,7 +68,8 @@ public record AuditLine(String text) {
         return identity.scheme().equals("digest") ? identity.id().split(":", 2)[0] : identity.id();
     }
 
-    static String address(List<Identity> client) {
+    /** Returns the address of a client, or an empty string. */
+    public static String address(List<Identity> client) {
         return client.stream()
                 .filter(identity -> identity.scheme().equals("ip"))
                 .map(Identity::id)

@@ -14,6 +14,7 @@ public enum ReservedRequest {
     MOVE_LEADER(Verb.SET, "leader", Senders.OPERATORS),
     BACKUP(Verb.SET, "backup", Senders.OPERATORS),
     SNAPSHOT(Verb.GET, "snapshot", Senders.OPERATORS),
+    PAST(Verb.GET, "past", Senders.OPERATORS),
     UPLOAD(Verb.OTHER, "upload", Senders.OPERATORS),
     RESTORE(Verb.SET, "restore", Senders.OPERATORS),
     DESCRIBE_TREE(Verb.GET, "restore", Senders.OPERATORS),

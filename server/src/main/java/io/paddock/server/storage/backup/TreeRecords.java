@@ -69,7 +69,7 @@ public final class TreeRecords {
     }
 
     /** Returns the stat of a saved znode that has these data and no children yet. */
-    static ZnodeStat statOf(SavedZnode znode, Bytes data) {
+    public static ZnodeStat statOf(SavedZnode znode, Bytes data) {
         SavedStat stat = znode.stat();
         return new ZnodeStat(
                 stat.czxid(),
@@ -86,7 +86,7 @@ public final class TreeRecords {
     }
 
     /** Returns the ACL of a saved znode, and the shared object for the most frequent one. */
-    static Acl aclOf(SavedZnode znode) {
+    public static Acl aclOf(SavedZnode znode) {
         if (znode.acl().size() == 1 && znode.acl().get(0).equals(OPEN.get(0))) {
             return Acl.OPEN;
         }
@@ -95,7 +95,8 @@ public final class TreeRecords {
                 .toList());
     }
 
-    static Bytes dataOf(SavedZnode znode) {
+    /** Returns the data of a saved znode. */
+    public static Bytes dataOf(SavedZnode znode) {
         return znode.data() == null ? Bytes.NULL : Bytes.of(znode.data());
     }
 

@@ -95,10 +95,10 @@ export function openDeletion({path, stat}, done) {
     title: `Delete ${path}`,
     content: hasChildren
       ? [
-        element('p', {}, extent, ' Everything below it is deleted too, which cannot be undone.'),
+        element('p', {}, extent, ' Everything below it is deleted too. Only an operator can undo that, while the server keeps its past.'),
         field(`Type “${nameOf(path)}” to confirm`, element('input', {name: 'confirmation', autofocus: true, autocomplete: 'off', spellcheck: 'false'})),
       ]
-      : element('p', {}, 'This cannot be undone.'),
+      : element('p', {}, 'Only an operator can undo this, while the server keeps its past.'),
     action: 'Delete',
     style: 'danger',
     async submit(form) {

@@ -35,7 +35,7 @@ export async function openImport(path, done) {
   let plan;
   let loaded;
 
-  const {send, message} = openDialog({title: 'Import', content: [source, review], submit: () => (plan ? apply() : prepare()), style: 'wide'});
+  const {send, message} = openDialog({title: 'Import', content: [source, review], submit: () => (plan ? applyPlan(plan).then(done) : prepare()), style: 'wide'});
   send.before(back);
   show(undefined);
 
@@ -58,7 +58,7 @@ export async function openImport(path, done) {
     back.hidden = review.hidden = !plan;
     send.textContent = plan ? `Apply ${counted(plan.changes.length, 'change')}` : 'Show the plan';
     fill(message);
-    plan ? fill(review, ...describe(plan, saveRollbackFile)) : text.shown({hasFocus: true});
+    plan ? fill(review, ...describePlan(plan, message)) : text.shown({hasFocus: true});
   }
 
   async function prepare() {
@@ -74,22 +74,22 @@ export async function openImport(path, done) {
     show(next);
     return false;
   }
+}
 
-  async function saveRollbackFile() {
-    fill(message);
-    try {
-      saveFile(`paddock-backup-${nameOf(plan.root) || 'root'}.json`, await rollbackFileOf(plan));
-    } catch (failure) {
-      fill(message, messageOf(failure));
-    }
-  }
+/** Executes a plan that the user has seen, and returns its root. */
+export async function applyPlan(plan) {
+  await checkDeletions(plan);
+  const {warnings} = await sendChanges([...plan.parents, ...plan.changes], {dryRun: false});
+  report(`Applied ${counted(plan.changes.length, 'change')} to ${plan.root}`, warnings);
+  return plan.root;
+}
 
-  async function apply() {
-    const applied = plan;
-    await checkDeletions(applied);
-    const {warnings} = await sendChanges([...applied.parents, ...applied.changes], {dryRun: false});
-    report(`Applied ${counted(applied.changes.length, 'change')} to ${applied.root}`, warnings);
-    done(applied.root);
+async function saveRollbackFile(plan, message) {
+  fill(message);
+  try {
+    saveFile(`paddock-backup-${nameOf(plan.root) || 'root'}.json`, await rollbackFileOf(plan));
+  } catch (failure) {
+    fill(message, messageOf(failure));
   }
 }
 
@@ -105,11 +105,16 @@ async function textIn(file) {
   }
 }
 
-/** Returns a plan that the server has accepted in a dry run. */
 async function checkedPlan(wanted, prunes) {
   const root = wanted[0].path;
   const subtree = await readSubtree(root);
-  const plan = planOf(wanted, subtree, prunes);
+  const plan = await tried(root, planOf(wanted, subtree, prunes), subtree);
+  checkOwners(plan.changes, subtree);
+  return {...plan, warnings: [...plan.warnings, ...ownerWarnings(root, plan.changes, subtree)]};
+}
+
+/** Returns a plan that the server has accepted in a dry run. */
+export async function tried(root, plan, subtree) {
   const parents = subtree.missingParents.map(path => ({action: 'create', path}));
   const all = [...parents, ...plan.changes];
   if (all.length > STEPS_MAX) {
@@ -117,8 +122,7 @@ async function checkedPlan(wanted, prunes) {
   }
   const {warnings = [], unchanged = []} = all.length > 0 ? await sendChanges(all, {dryRun: true}) : {};
   const changes = plan.changes.filter((change, index) => !unchanged.includes(parents.length + index));
-  checkOwners(changes, subtree);
-  return {root, parents, changes, warnings: [...plan.warnings, ...ownerWarnings(root, changes, subtree), ...lateAclWarnings(changes), ...warnings]};
+  return {root, parents, changes, warnings: [...plan.warnings, ...lateAclWarnings(changes), ...warnings]};
 }
 
 /** A deletion can only require a version, which shows neither a new ACL nor that the znode was created again. */
@@ -143,7 +147,9 @@ function sendChanges(changes, {dryRun}) {
 
 const kindOf = ({action}) => (action in KINDS ? action : 'change');
 
-function describe({parents, changes, warnings}, saveRollbackFile) {
+/** Returns the elements that show a plan. `message` takes the failure of its download. */
+export function describePlan(plan, message) {
+  const {parents, changes, warnings, isRestore} = plan;
   const counts = Object.keys(KINDS).map(kind => `${changes.filter(change => kindOf(change) === kind).length} to ${kind}`);
   return [
     element('p', {}, element('strong', {}, `${counts.join(', ')}.`), ' Znodes and data change in one transaction. Sequence numbers and ACLs follow.'),
@@ -151,8 +157,8 @@ function describe({parents, changes, warnings}, saveRollbackFile) {
     warningList(warnings),
     element('div.steps', {}, ...changes.map(change => step(change, changes.length <= 5))),
     element('p.hint', {},
-      'To be able to undo this with the shell, ', button('download the rollback file', saveRollbackFile, {class: 'link'}),
-      ' first. Unlike the shell, the console records no owner.'),
+      'To be able to undo this with the shell, ', button('download the rollback file', () => saveRollbackFile(plan, message), {class: 'link'}),
+      ' first.', !isRestore && ' Unlike the shell, the console records no owner.'),
   ];
 }
 

@@ -38,7 +38,7 @@ export function planOf(wanted, subtree, prunes) {
   const warnings = [];
   const changes = wanted.flatMap(after => {
     const before = existing.get(after.path);
-    checkWritable(after.path, before);
+    checkWritable(after, before);
     if (before && after.kind && kindText(before) !== kindText(after)) {
       warnings.push(`${after.path} exists and keeps the kind “${kindText(before)}”. Delete it first to get “${kindText(after)}”.`);
     }
@@ -110,8 +110,8 @@ export function kindText({kind = 'persistent', ttl = undefined}) {
   return ttl ? `ttl ${ttl}` : kind;
 }
 
-function checkWritable(path, before) {
-  if (isWithin(SYSTEM, path) || isInRecord(path)) {
+function checkWritable({path, isRestored = false}, before) {
+  if (isWithin(SYSTEM, path) || (isInRecord(path) && !isRestored)) {
     throw new Failure(`${path} is reserved.`);
   }
   if (before?.kind === 'ephemeral') {

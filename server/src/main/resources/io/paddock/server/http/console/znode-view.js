@@ -13,6 +13,7 @@ import {openImport} from './import.js';
 import {languageOf} from './languages.js';
 import {showLock} from './locks.js';
 import {openLogin} from './login.js';
+import {pastSection} from './past.js';
 import {ancestry, encoded, linkTo, nameOf} from './paths.js';
 import {poll} from './polling.js';
 import {revisionsSection} from './revisions.js';
@@ -53,6 +54,7 @@ export class ZnodeView {
       this.watches = element('dd', {}, '…');
     }
     this.path = path;
+    this.past = pastSection(path, () => this.imported(path), signal);
     this.shown = undefined;
     poll(() => (this.shown ? this.follow(signal) : this.load(signal)), POLL_MS, signal, failure => {
       this.shown = undefined;
@@ -64,9 +66,12 @@ export class ZnodeView {
   async showFailure(failure, signal) {
     const path = this.path;
     const acl = failure.status === 403 && user() && await read(`acls${encoded(path)}`, {signal}).catch(() => undefined);
-    if (!signal.aborted) {
+    // Drawing it again at each poll would take the focus and the scroll position from the log.
+    const isShown = failure.status === 404 && this.past.isConnected && !this.facts?.isConnected;
+    if (!signal.aborted && !isShown) {
       fill(this.place, this.head(path), element('p.error', {role: 'alert'}, messageOf(failure)),
-        acl ? access(acl, () => openAclForm(acl, () => this.show(path))) : undefined);
+        acl ? access(acl, () => openAclForm(acl, () => this.show(path))) : undefined,
+        failure.status === 404 && this.past);
     }
   }
 
@@ -147,7 +152,8 @@ export class ZnodeView {
       data,
       element('div.facts', {}, this.facts, access(acl, may('a') && (() => openAclForm(acl, again)))),
       this.lock,
-      revisionsSection(loaded.path, may('w') ? earlier => openEditor(loaded, again, earlier) : undefined, this.loading.signal));
+      revisionsSection(loaded.path, may('w') ? earlier => openEditor(loaded, again, earlier) : undefined, this.loading.signal),
+      this.past);
   }
 
   imported(path) {

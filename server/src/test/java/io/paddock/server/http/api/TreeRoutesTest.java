@@ -70,6 +70,41 @@ class TreeRoutesTest {
         return server.send(request, json.replace('\'', '"'), "Content-Type", "application/json");
     }
 
+    private static JsonNode awaitPast(String path) throws InterruptedException {
+        JsonNode reply = get(path);
+        while (reply.has("reading")) {
+            reply = get(path + "&reading=" + reply.get("reading").asText());
+        }
+        return reply;
+    }
+
+    @Test
+    void thePastHasADeletedQueueWithItsAuthorAndItsLastNumber() throws Exception {
+        server.send("PUT /znodes/gone", "old");
+        String past = "/past/gone?at=" + get("/znodes/gone").get("zxid").asText();
+        server.send("POST /znodes/gone/n?sequential=true", "");
+
+        server.send("DELETE /znodes/gone?recursive=true", "");
+
+        JsonNode log = awaitPast("/log/gone?limit=3");
+        assertThat(log.findValuesAsText("operation")).containsExactly("create", "delete", "delete");
+        assertThat(log.findValuesAsText("user")).containsOnly("me");
+        assertThat(awaitPast(past).toString()).contains("\"data\":\"old\"", "\"nextSequence\":0");
+        assertThat(awaitPast(past + "&forRestore=true").toString()).contains("\"nextSequence\":1");
+        assertThat(awaitPast("/past/gone?at=1d").get("error").asText()).isEqualTo("NoNode");
+        assertThat(awaitPast("/past/gone?at=0xffffffffffff").get("error").asText())
+                .isEqualTo("OutOfReach");
+        assertThat(get("/past/gone").get("error").asText()).isEqualTo("BadArguments");
+    }
+
+    @Test
+    void aServerWithoutAPastNamesTheSetting(@TempDir Path other) throws Exception {
+        try (ApiServer off = ApiServer.with(other, "paddock.pastHours=0")) {
+            assertThat(off.send("GET /log", "").body()).contains("paddock.pastHours is 0");
+            assertThat(other.resolve("past")).doesNotExist();
+        }
+    }
+
     @Test
     void aCopyAndAnImportKeepNullKindsNumbersAndClosedAcls() throws Exception {
         HttpResponse<String> imported = sendJson("POST /imports", """

@@ -121,6 +121,8 @@ final class HttpWays {
                         (caller, server) -> putAcl(caller, server, "?dryRun=true")),
                 new Way("route GET /v1/revisions/{path}", Gate.HTTP_LOGIN, Who.READERS, HttpWays::revisions)
                         .showingSecret(),
+                replaying("log", "?limit=1"),
+                replaying("past", "/controller?at=0s").showingSecret(),
                 route("GET /v1/backups/current", Who.OPERATORS, server -> ""),
                 route("GET /v1/health", Who.EVERYBODY, server -> ""),
                 route("GET /v1/top", Who.EVERYBODY, server -> ""),
@@ -130,6 +132,21 @@ final class HttpWays {
                         Who.FINDERS,
                         (caller, server) ->
                                 containing(server.awaitWatchedPath(), send(caller, server, "GET /v1/top", ""))));
+    }
+
+    private static Way replaying(String name, String rest) {
+        String line = "GET /v1/" + name + KAFKA + rest;
+        return new Way("route GET /v1/" + name + "/{path}", Gate.HTTP_LOGIN, Who.OPERATORS, (caller, server) -> {
+            Seen seen = send(caller, server, line, "");
+            while (seen.text().contains("\"reading\"")) {
+                seen = send(
+                        caller,
+                        server,
+                        line + seen.text().replaceFirst("(?s).*\"reading\" : \"(\\d+).*", "&reading=$1"),
+                        "");
+            }
+            return seen;
+        });
     }
 
     private static Seen putAcl(Caller caller, GuardedServer server, String query) throws Exception {

@@ -8,6 +8,7 @@ import static io.paddock.cluster.access.GuardedServer.KAFKA;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.paddock.cluster.past.PastClient;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.RawClient;
 import java.util.List;
@@ -50,6 +51,7 @@ final class ReservedPathWays {
                 way("path BACKUP", Who.OPERATORS, (client, server) -> set(client, "backup", "")),
                 way("path SNAPSHOT", Who.OPERATORS, (client, server) -> parts(client, freeze(client)))
                         .showingSecret(),
+                way("path PAST", Who.OPERATORS, ReservedPathWays::past).showingSecret(),
                 way("path DESCRIBE_TREE", Who.OPERATORS, (client, server) -> get(client, "restore")),
                 way(
                         "path REMOVE_RESERVED",
@@ -179,6 +181,11 @@ final class ReservedPathWays {
                 delete(server.root(), ROOT + "/tree" + UPLOAD);
             }
         });
+    }
+
+    private static String past(ZooKeeper client, GuardedServer server) throws Exception {
+        PastClient past = new PastClient(client);
+        return new String(past.result(past.await("znode,0s" + KAFKA)), ISO_8859_1);
     }
 
     private static String expire(ZooKeeper client, GuardedServer server) throws Exception {

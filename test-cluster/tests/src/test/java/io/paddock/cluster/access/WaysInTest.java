@@ -138,7 +138,8 @@ final class WaysInTest {
         if (seen.isAllowed() != way.isOpenTo(caller, server)) {
             faults.add(seen.isAllowed() ? "allowed" : "refused: " + seen.text());
         }
-        boolean isSnapshot = way.name().equals("path SNAPSHOT") && way.isOpenTo(caller, server);
+        boolean isSnapshot =
+                way.name().matches("path (SNAPSHOT|PAST)|route GET /v1/past/.*") && way.isOpenTo(caller, server);
         if (seen.text().contains(SECRET) && !isSnapshot && !Who.READERS.include(caller, server)) {
             faults.add("shows the secret");
         }

@@ -69,6 +69,22 @@ public final class ConsoleUser implements AutoCloseable {
                 return isShown ? document.querySelector('.znode').textContent : null""", path).toString();
     }
 
+    /** Restores a deleted subtree from the log on its page, which must name the super user. */
+    public void restore(String path, String zxid) throws InterruptedException {
+        assertThat(show(path)).contains("does not exist");
+        press(".past button", "1 hour");
+        assertThat(browser.awaitResult("return document.querySelector('.past .plain')?.textContent"))
+                .asString()
+                .startsWith("Deleted" + path)
+                .contains("by super from 127.0.0.1");
+        press(".past .plain button", "Restore to before");
+        assertThat(Long.decode(browser.run("return document.querySelector('dialog [name=at]').value")
+                        .toString()))
+                .isGreaterThanOrEqualTo(Long.decode(zxid));
+        press("dialog button", "Show the plan");
+        apply(path);
+    }
+
     private void copy(String from, String to) throws InterruptedException {
         openDialog(from, "Copy");
         set("to", to);

@@ -64,6 +64,9 @@ final class CopyPairsTest {
         ensemble = LocalEnsemble.start(ConsoleUser.settings(port)
                 .withConfig("extendedTypesEnabled", "true")
                 .withConfig(
+                        "paddock.operators",
+                        "digest:" + DigestAuthenticationProvider.generateDigest(AwkwardTrees.LOGIN))
+                .withConfig(
                         "DigestAuthenticationProvider.superDigest",
                         DigestAuthenticationProvider.generateDigest(SUPER)));
         client = OfficialClient.connect(ensemble.connectString(), 30_000);
@@ -72,6 +75,9 @@ final class CopyPairsTest {
         http = new HttpRows(port);
         console = new ConsoleUser(port, Files.createDirectory(directory.resolve("browser")));
         ROWS.addAll(List.of(shell.rows(), http.rows(), console.rows()));
+        CopyRows.Copier restore = new CopyRows.Copier(
+                "console restore", (from, to) -> console.restore(to, shell.copyAndDelete(from, to)));
+        ROWS.add(new CopyRows(List.of(restore), List.of(), List.of()));
     }
 
     @AfterAll

@@ -44,6 +44,7 @@ final class HttpRows {
             "readAcl",
             "readHealth",
             "readLock",
+            "readLog",
             "readLogin",
             "readSession",
             "readTop",
@@ -64,16 +65,29 @@ final class HttpRows {
         return new CopyRows(
                 List.of(new CopyRows.Copier(
                         "copyZnode", (from, to) -> send("POST", "copies" + to + "?recursive=true&from=" + from, ""))),
-                List.of(new CopyRows.Exporter(
-                        "readTree",
-                        "tree",
-                        (from, file) -> JSON.writeValue(file.toFile(), send("GET", "trees" + from, "")))),
+                List.of(
+                        new CopyRows.Exporter(
+                                "readTree",
+                                "tree",
+                                (from, file) -> JSON.writeValue(file.toFile(), send("GET", "trees" + from, ""))),
+                        new CopyRows.Exporter("readPastTree", "tree", this::exportPast)),
                 List.of(new CopyRows.Importer("importZnodes", "tree", this::importTree)));
     }
 
     /** Returns the names of all operations of the server. */
     List<String> operations() throws IOException, InterruptedException {
         return send("GET", "openapi.json", "").findValuesAsText("operationId");
+    }
+
+    private void exportPast(String from, Path file) throws IOException, InterruptedException {
+        JsonNode reply = send("GET", "past" + from + "?at=0s", "");
+        while (reply.has("reading")) {
+            reply = send(
+                    "GET",
+                    "past" + from + "?at=0s&reading=" + reply.get("reading").asText(),
+                    "");
+        }
+        JSON.writeValue(file.toFile(), reply);
     }
 
     private void importTree(Path file, String to) throws IOException, InterruptedException {
@@ -100,7 +114,7 @@ final class HttpRows {
                         .method(method, HttpRequest.BodyPublishers.ofString(json))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        assertThat(reply.statusCode()).as(reply.body()).isIn(200, 201);
+        assertThat(reply.statusCode()).as(reply.body()).isIn(200, 201, 202);
         return JSON.readTree(reply.body());
     }
 }

@@ -15,7 +15,7 @@ final class ShellRows {
     static final List<String> OTHER_COMMANDS =
             List.of(("4lw addauth addWatch cd close completion config connect create delete deleteall delquota diff du"
                             + " edit elect exit expire-session find get getAcl getAllChildrenNumber getEphemerals grep health"
-                            + " help history listquota lock ls ls2 move-leader plan printwatches put pwd quit reconfig redo"
+                            + " help history listquota lock log ls ls2 move-leader plan printwatches put pwd quit reconfig redo"
                             + " removewatches rm rmr set setAcl setquota snapshot stat status sync top tree txn upgrade version"
                             + " wait-for watch whoami acl limit locks sessions")
                     .split(" ", -1));
@@ -45,12 +45,16 @@ final class ShellRows {
             }));
             importers.add(new CopyRows.Importer("apply", format, this::apply));
         }
+        exporters.add(new CopyRows.Exporter(
+                "export --at", "properties", (from, file) -> root.run("export", from, file.toString(), "--at", "0s")));
         return new CopyRows(
                 List.of(
                         new CopyRows.Copier("cp", (from, to) -> user.run("cp", "-r", from, to)),
                         new CopyRows.Copier("mv", this::move),
                         new CopyRows.Copier(
                                 "mirror", (from, to) -> user.run("mirror", from, to, "--yes", "--no-backup")),
+                        new CopyRows.Copier("restore", (from, to) -> restore(to, "--at", copyAndDelete(from, to))),
+                        new CopyRows.Copier("restore --from", this::restoreBackup),
                         new CopyRows.Copier("rollback", this::rollBack)),
                 exporters,
                 importers);
@@ -59,6 +63,22 @@ final class ShellRows {
     /** Applies a file, after which a plan must find nothing to do. */
     void apply(Path file, String to) {
         user.run("-c", "apply %1$s --root %2$s --yes --no-backup; plan %1$s --root %2$s".formatted(file, to));
+    }
+
+    /** Returns a zxid at which the copy existed. */
+    String copyAndDelete(String from, String to) {
+        return root.run("-c", "cp -r %1$s %2$s; set -s / ''; rm -r %2$s".formatted(from, to))
+                .replaceFirst("(?s).*mZxid = (\\w+).*", "$1");
+    }
+
+    private void restoreBackup(String from, String to) {
+        Path file = directory.resolve("restored.snapshot");
+        root.run("-c", "cp -r %1$s %2$s; snapshot save %3$s; rm -r %2$s".formatted(from, to, file));
+        restore(to, "--from", file.toString());
+    }
+
+    private void restore(String path, String option, String state) {
+        user.run("restore", path, option, state, "--yes", "--no-backup");
     }
 
     private void move(String from, String to) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.past.PastClient;
 import io.paddock.cluster.wire.OpCode;
+import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.past.PastStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 
 /** Creates a tree of one shape, uses it, and deletes it. All clients are in the same phase at a time. */
 final class ExtremeRound {
@@ -76,6 +80,14 @@ final class ExtremeRound {
             assertThat(hasLeaves.get() || mayRefuseAll || errors.containsKey(Sender.CONNECTION_LOSS))
                     .as("the servers accept leaves: %s", errors)
                     .isTrue();
+            long created = Long.decode(ensemble.server(1)
+                    .words()
+                    .answer("srvr")
+                    .lines()
+                    .filter(line -> line.startsWith("Zxid: "))
+                    .findFirst()
+                    .orElse("0")
+                    .replace("Zxid: ", ""));
             runAll((script, sender) -> sender.send(script.use()));
             runAll((script, sender) -> sender.sendAsClickHouse(script.useAsClickHouse()));
             runAll((script, sender) -> sender.send(script.watchesAgain()));
@@ -86,6 +98,7 @@ final class ExtremeRound {
             }
             runAll((script, sender) -> sender.send(script.treeDeletion()));
             runAll(ExtremeRound::deleteTheRest);
+            readPast(created);
         } finally {
             for (Sender sender : clients.values()) {
                 sender.close();
@@ -93,6 +106,25 @@ final class ExtremeRound {
         }
         assertThat(errors.keySet()).contains(0).isSubsetOf(ALLOWED);
         return errors;
+    }
+
+    /** A replay may exceed a limit, but must end, and must leave its server running. */
+    private void readPast(long zxid) throws Exception {
+        try (OfficialClient client =
+                OfficialClient.connect(ensemble.server(1).connectString(), Sender.SESSION_TIMEOUT_MS)) {
+            PastClient past = new PastClient(client.zookeeper());
+            for (String query : clients.keySet().iterator().next().pastQueries(zxid)) {
+                PastStatus status = past.await(query);
+                past.get(status.id() + "/end");
+                System.out.println("  " + query + ": " + status.state() + " " + status.message());
+                assertThat(status)
+                        .matches(end -> end.state() == PastStatus.State.DONE
+                                || end.message().matches(".*(reaches back only|larger heap|result exceeds).*"));
+            }
+        } catch (KeeperException.ConnectionLossException election) {
+            errors.merge(Sender.CONNECTION_LOSS, 1L, Long::sum);
+        }
+        assertThat(ensemble.servers()).allMatch(ServerProcess::isAlive);
     }
 
     /** The first client deletes all trees, because the requests of several clients seldom meet in one entry. */

@@ -220,6 +220,12 @@ final class Script {
                 .map(path -> Operation.ofAnyVersion(OpCode.DELETE, path));
     }
 
+    /** Returns queries for the past of the tree, which existed at this zxid. */
+    List<String> pastQueries(long zxid) {
+        return List.of(
+                "restore,0x" + Long.toHexString(zxid) + root, "log,0x" + Long.toHexString(zxid) + ",0s,1000" + root);
+    }
+
     /** Returns the request for the stat of the first leaf. */
     Operation firstLeaf() {
         return Operation.read(OpCode.EXISTS, leaf(0));

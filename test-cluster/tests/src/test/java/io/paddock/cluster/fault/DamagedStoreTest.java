@@ -258,8 +258,10 @@ final class DamagedStoreTest {
     private static Path ownFile(ServerProcess server, String name) throws IOException {
         try (Stream<Path> files = Files.walk(server.dataFolder())) {
             return files.filter(file -> file.endsWith(name))
-                    .filter(file ->
-                            !server.dataFolder().relativize(file).toString().matches("(checkpoints|damaged[.0-9]*)/.*"))
+                    .filter(file -> !server.dataFolder()
+                            .relativize(file)
+                            .toString()
+                            .matches("(checkpoints|past|damaged[.0-9]*)/.*"))
                     .findFirst()
                     .orElseThrow();
         }

@@ -78,7 +78,11 @@ final class OperatorCommandsTest {
         String table = shell("status", "-l");
 
         assertThat(table.lines().findFirst().orElseThrow()).matches(".* LAG +STORE +FREE +VERSION +FORMAT");
-        assertThat(table.lines().skip(1))
+        assertThat(table.lines().skip(4))
+                .singleElement()
+                .asString()
+                .matches("The past of server \\d reaches back to .*");
+        assertThat(table.lines().skip(1).limit(3))
                 .hasSize(3)
                 .allMatch(line -> line.matches(".* \\d+ +[\\d.]+ .?B +[\\d.]+ .B  \\S+ +\\d"));
     }

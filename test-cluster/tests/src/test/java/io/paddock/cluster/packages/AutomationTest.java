@@ -110,6 +110,7 @@ final class AutomationTest {
                 "stop-ensemble",
                 "import-zookeeper",
                 "migrate",
+                "log",
                 "recover")) {
             assertThat(bash(home + "/bin/" + name + ".sh --help")).contains("  " + name + ".sh");
         }

@@ -1,0 +1,272 @@
+package io.paddock.server.admin.past;
+
+import io.paddock.outcome.ErrorCode;
+import io.paddock.past.Moment;
+import io.paddock.past.PastCodec;
+import io.paddock.past.PastQuery;
+import io.paddock.past.PastRecord;
+import io.paddock.past.PastStatus.State;
+import io.paddock.path.ZnodePath;
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.admin.operations.Sender;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.process.NamedThreads;
+import io.paddock.server.process.SystemErrors;
+import io.paddock.server.request.pipeline.GrowthLimit;
+import io.paddock.server.request.pipeline.OperatorActions.Answer;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.past.PastKeeper;
+import io.paddock.store.Position;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the queries of operators about the past, one at a time. A replay may outlast a session timeout, so a query returns at once with an id.
+ * {@code ID} returns its status, {@code ID/OFFSET} a part of its result, and {@code ID/end} releases it.
+ *
+ * <p>Operators that the configuration names have their own limit, and do not wait for the others. Thread-safe, but {@link
+ * #read} has one caller at a time.
+ */
+public final class PastReadings implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PastReadings.class);
+    private static final Pattern FOLLOW_UP = Pattern.compile("(\\d{1,18})(?:/(\\d{1,18}|end))?");
+    private static final int OPEN_MAX = 4;
+    private static final long ID_BOUND = 1_000_000_000_000_000_000L;
+    private static final int RESULT_BYTES_MAX = 256 << 20;
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long CLOCK_ERROR_MS = 60_000;
+    private static final int STOP_SECONDS = 10;
+
+    private final ServerConfig config;
+    private final PastKeeper past;
+    private final Supplier<Position> present;
+    private final GrowthLimit disks;
+    private final ScheduledThreadPoolExecutor thread;
+    private final Map<Long, Reading> open = new ConcurrentHashMap<>();
+    private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
+
+    /** Has no thread until the first query. */
+    public PastReadings(
+            ServerConfig config, PastKeeper past, Supplier<Position> present, GrowthLimit disks, FatalHandler fatal) {
+        this.config = config;
+        this.past = past;
+        this.present = present;
+        this.disks = disks;
+        this.thread = new ScheduledThreadPoolExecutor(
+                1, new NamedThreads("replay", fatal), new ThreadPoolExecutor.DiscardPolicy());
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        thread.setRemoveOnCancelPolicy(true);
+    }
+
+    /** Answers the request of an operator. */
+    public Answer read(String argument, Sender sender) {
+        Matcher followUp = FOLLOW_UP.matcher(argument);
+        if (!followUp.matches()) {
+            return PastQuery.parse(argument, Instant.now())
+                    .filter(query -> ZnodePath.isLegal(query.path()))
+                    .map(query -> begin(query, sender))
+                    .orElse(Answer.of(ErrorCode.BAD_ARGUMENTS));
+        }
+        Reading reading = open.get(Long.parseLong(followUp.group(1)));
+        if (reading == null || !reading.isOf(sender)) {
+            return Answer.of(ErrorCode.NO_NODE);
+        }
+        reading.touch();
+        if (followUp.group(2) == null) {
+            return Answer.of(reading.status().text());
+        }
+        if (followUp.group(2).equals("end")) {
+            release(reading);
+            return Answer.of("");
+        }
+        try {
+            return reading.status().state() == State.DONE
+                    ? new Answer(ErrorCode.OK, reading.part(Long.parseLong(followUp.group(2))))
+                    : Answer.of(ErrorCode.BAD_ARGUMENTS);
+        } catch (IOException failed) {
+            warn(failed);
+            return Answer.of(ErrorCode.SYSTEM_ERROR);
+        }
+    }
+
+    private Answer begin(PastQuery query, Sender sender) {
+        releaseIdle();
+        if (open.values().stream()
+                        .filter(other -> other.reader().isNamed() == sender.isNamed())
+                        .count()
+                >= OPEN_MAX) {
+            return Answer.of(ErrorCode.THROTTLED_OP);
+        }
+        for (Reading other : open.values()) {
+            if (sender.isNamed() && !other.reader().isNamed()) {
+                other.end(State.FAILED, 0, "the query of a listed operator has taken precedence; try again");
+            }
+        }
+        // Random, so that a client that moves to another server cannot continue with another result.
+        Reading reading = new Reading(
+                new SecureRandom().nextLong(ID_BOUND),
+                sender,
+                past.files().data().replay());
+        open.put(reading.id(), reading);
+        reading.runsAs(thread.submit(() -> run(reading, query)));
+        sweepLater();
+        return Answer.of(reading.status().text());
+    }
+
+    private void run(Reading reading, PastQuery query) {
+        boolean hasResult = false;
+        try {
+            Replay.Summary summary = replay(reading, query);
+            hasResult = reading.end(State.DONE, summary.zxid(), summary.remark());
+        } catch (QueryRejectedException rejected) {
+            reading.end(rejected.state(), 0, rejected.getMessage());
+        } catch (IOException | RuntimeException failed) {
+            warn(failed);
+            reading.end(State.FAILED, 0, "this server cannot read its past: " + SystemErrors.explain(failed));
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } finally {
+            if (!hasResult) {
+                reading.end(State.FAILED, 0, "the replay has ended unexpectedly");
+                deleteResult(reading);
+            }
+        }
+    }
+
+    private Replay.Summary replay(Reading reading, PastQuery query) throws IOException, InterruptedException {
+        Position now = present.get();
+        requireReach(query, now);
+        requireWanted(reading);
+        Path scratch = past.files().data().replay().resolve("stores");
+        PrivateFiles.createFolders(scratch);
+        DataDirectory work = new DataDirectory(scratch, scratch);
+        Replay replay = new Replay(past.files(), query, viewer(reading.reader()), Optional.of(now), percent -> {
+            reading.advance(percent);
+            requireWanted(reading);
+        });
+        try (DataOutputStream out =
+                new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(reading.file())))) {
+            return replay.run(past.linkBase(query.at(), work.store(1)), work, record -> {
+                requireWanted(reading);
+                write(record, out);
+            });
+        } finally {
+            DataDirectory.delete(scratch);
+        }
+    }
+
+    /** A listed operator gets no more than a backup would give it. */
+    private Viewer viewer(Sender sender) {
+        return new Viewer(
+                sender.identities(),
+                sender.rights() == Sender.Rights.SUPER
+                        || (sender.isNamed() && config.operators().allowsSnapshots()));
+    }
+
+    private void requireReach(PastQuery query, Position now) {
+        if (!config.storage().past().isOn()) {
+            throw new QueryRejectedException(
+                    State.OUT_OF_REACH, "this server keeps no past, because paddock.pastHours is 0");
+        }
+        long nowMs = Math.max(now.timeMs(), System.currentTimeMillis());
+        if (query.at().includes(now.zxid() + 1, nowMs + CLOCK_ERROR_MS)) {
+            throw new QueryRejectedException(
+                    State.OUT_OF_REACH,
+                    "the moment " + query.at() + " is in the future; this server is at " + Moment.ofTime(nowMs)
+                            + ", zxid " + Moment.ofZxid(now.zxid()));
+        }
+    }
+
+    private void requireWanted(Reading reading) {
+        if (!reading.isRunning() || reading.idleNanos() > IDLE_NANOS) {
+            throw new QueryRejectedException(State.FAILED, "the client has stopped waiting for the result");
+        }
+        if (disks.spareBytes() < 0) {
+            throw new QueryRejectedException(State.FAILED, "the disk of this server is too full for a replay");
+        }
+    }
+
+    private static void write(PastRecord record, DataOutputStream out) {
+        try {
+            PastCodec.write(record, out);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        if (out.size() > RESULT_BYTES_MAX) {
+            throw new QueryRejectedException(
+                    State.FAILED,
+                    "the result exceeds " + (RESULT_BYTES_MAX >> 20)
+                            + " MiB; choose a smaller subtree or a shorter period");
+        }
+    }
+
+    /** Repeats itself only while a reading is open. */
+    private void sweepLater() {
+        if (!open.isEmpty() && isSweepScheduled.compareAndSet(false, true)) {
+            Future<?> unused = thread.schedule(
+                    () -> {
+                        isSweepScheduled.set(false);
+                        releaseIdle();
+                        sweepLater();
+                    },
+                    IDLE_NANOS,
+                    TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void releaseIdle() {
+        open.values().stream()
+                .filter(reading -> reading.idleNanos() > IDLE_NANOS)
+                .forEach(this::release);
+    }
+
+    private void release(Reading reading) {
+        open.remove(reading.id());
+        reading.cancel();
+        deleteResult(reading);
+    }
+
+    private static void deleteResult(Reading reading) {
+        try {
+            Files.deleteIfExists(reading.file());
+        } catch (IOException failed) {
+            warn(failed);
+        }
+    }
+
+    private static void warn(Exception failure) {
+        LOG.warn("cannot read the past for an operator: {}", SystemErrors.explain(failure));
+    }
+
+    /** Ends all queries, and waits until the scratch store is closed. */
+    @Override
+    public void close() {
+        thread.shutdown();
+        open.values().forEach(this::release);
+        try {
+            boolean unused = thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

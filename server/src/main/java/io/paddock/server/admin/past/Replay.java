@@ -1,0 +1,127 @@
+package io.paddock.server.admin.past;
+
+import io.paddock.past.Moment;
+import io.paddock.past.PastQuery;
+import io.paddock.past.PastRecord;
+import io.paddock.past.PastStatus;
+import io.paddock.server.ensemble.replica.ScratchReplica;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.past.Base;
+import io.paddock.server.storage.past.PastFiles;
+import io.paddock.store.Position;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Answers one query by applying the log to an earlier state. Owned by one thread. */
+public final class Replay {
+    /** A server may apply an entry before it has written it to its own log. */
+    private static final int WAITS_MAX = 200;
+
+    private static final int WAIT_MS = 50;
+    private static final int HEAP_PARTS = 8;
+
+    private final PastFiles files;
+    private final PastQuery query;
+    private final Viewer viewer;
+    private final Optional<Position> present;
+    private final IntConsumer progress;
+
+    /**
+     * The outcome of a replay.
+     *
+     * @param zxid the last transaction in the znodes
+     * @param remark describes what the result lacks, or is empty
+     */
+    record Summary(long zxid, String remark) {}
+
+    /**
+     * @param present where a running server is; the log of a stopped one is read to its end
+     * @param progress gets a percentage for each entry, and may throw to end the replay
+     */
+    Replay(PastFiles files, PastQuery query, Viewer viewer, Optional<Position> present, IntConsumer progress) {
+        this.files = files;
+        this.query = query;
+        this.viewer = viewer;
+        this.present = present;
+        this.progress = progress;
+    }
+
+    /**
+     * Answers a query from the files of a stopped server, which do not change.
+     *
+     * @param scratch an empty directory
+     * @return describes what the result lacks, or is empty
+     */
+    public static String offline(PastFiles files, PastQuery query, Path scratch, Consumer<PastRecord> result)
+            throws IOException, InterruptedException {
+        DataDirectory work = new DataDirectory(scratch, scratch);
+        return new Replay(files, query, Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
+                .run(files.linkBase(query.at(), work.store(1)), work, result)
+                .remark();
+    }
+
+    /** Replays from a base that is the first store in {@code work}. */
+    Summary run(Base base, DataDirectory work, Consumer<PastRecord> result) throws IOException, InterruptedException {
+        String shortfall = base.reaches(query.at())
+                ? ""
+                : "the past of this server reaches back only to " + Moment.ofTime(base.timeMs()) + ", zxid "
+                        + Moment.ofZxid(base.zxid());
+        if (query.kind().hasZnodes() && !shortfall.isEmpty()) {
+            throw new QueryRejectedException(
+                    PastStatus.State.OUT_OF_REACH, shortfall + "; try another server, or a backup");
+        }
+        try (ScratchReplica replica =
+                new ScratchReplica(files.data(), work, Runtime.getRuntime().maxMemory() / HEAP_PARTS)) {
+            Collector collector = query.kind() == PastQuery.Kind.LOG
+                    ? new ChangeCollector(query, replica, viewer, result)
+                    : new ZnodeCollector(query, replica, viewer, result);
+            applyLog(base.index(), replica, collector);
+            verify(replica.position());
+            Summary summary = collector.finish();
+            return new Summary(
+                    summary.zxid(),
+                    Stream.of(shortfall, summary.remark())
+                            .filter(text -> !text.isEmpty())
+                            .collect(Collectors.joining("; ")));
+        }
+    }
+
+    private void applyLog(long first, ScratchReplica replica, Collector collector)
+            throws IOException, InterruptedException {
+        long last = present.map(Position::index).orElse(Long.MAX_VALUE);
+        long applied = first;
+        int waits = 0;
+        while (applied < last && !collector.isComplete()) {
+            long reached = files.log().read(applied, last, (entry, term, index) -> {
+                progress.accept((int) (100.0 * (index - first) / ((double) last - first)));
+                replica.apply(entry, term, index, collector);
+                return !collector.isComplete();
+            });
+            if (reached > applied) {
+                applied = reached;
+            } else if (present.isEmpty() && !files.log().continuesBeyond(applied)) {
+                return;
+            } else if (present.isEmpty() || ++waits > WAITS_MAX) {
+                throw new IOException("the log is corrupt or was deleted after entry " + applied);
+            } else {
+                TimeUnit.MILLISECONDS.sleep(WAIT_MS);
+            }
+        }
+    }
+
+    /** During a restore, two states have the same index, but not the same zxid. */
+    private void verify(Position reached) throws IOException {
+        if (present.filter(now -> now.index() == reached.index()
+                        && now.zxid() == reached.zxid()
+                        && now.digest() != reached.digest())
+                .isPresent()) {
+            throw new IOException("the kept files do not lead to the present state");
+        }
+    }
+}

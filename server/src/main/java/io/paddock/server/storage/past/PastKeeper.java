@@ -1,0 +1,204 @@
+package io.paddock.server.storage.past;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.past.Moment;
+import io.paddock.server.config.PastSettings;
+import io.paddock.server.process.SystemErrors;
+import io.paddock.store.Position;
+import io.paddock.store.StoreException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Extends the past at each snapshot, and shortens it to its limits. No failure here stops the server.
+ *
+ * <p>Thread-safe. Its lock is held while files are linked and deleted; no write and no ordinary read waits for it.
+ */
+public final class PastKeeper implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PastKeeper.class);
+
+    private final PastFiles files;
+    private final PastSettings settings;
+    private final LongSupplier nowMs;
+    private final Scheduler scheduler;
+    private volatile Optional<Base> oldest = Optional.empty();
+    private volatile long bytes;
+
+    @GuardedBy("this")
+    private boolean isExpiryScheduled;
+
+    @GuardedBy("this")
+    private boolean isClosed;
+
+    /** Runs tasks later, in a thread that may wait for the disk. */
+    public interface Scheduler {
+        /** Runs a task once. */
+        void later(long delayMs, Runnable task);
+    }
+
+    private interface Update {
+        void run() throws IOException;
+    }
+
+    /**
+     * Deletes a past that may belong to other data. Call this before Raft starts.
+     *
+     * @param applied the last entry in the store
+     */
+    public PastKeeper(PastFiles files, PastSettings settings, long applied, LongSupplier nowMs, Scheduler scheduler)
+            throws IOException {
+        this.files = files;
+        this.settings = settings;
+        this.nowMs = nowMs;
+        this.scheduler = scheduler;
+        boolean isAhead = PastFiles.kept(files.data()).stream().anyMatch(base -> base.index() > applied);
+        if (!settings.isOn() || isAhead || files.log().firstLive().isEmpty()) {
+            PastFiles.delete(files.data());
+        }
+    }
+
+    /** Returns the files. */
+    public PastFiles files() {
+        return files;
+    }
+
+    /** Returns the state at which the past begins, if it is known. Does not wait. */
+    public Optional<Base> oldest() {
+        return oldest;
+    }
+
+    /** Returns the disk space of the past before the newest checkpoint. Does not wait. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Looks at the files soon, because Raft has started or has replaced its log. */
+    public void logChanged() {
+        scheduler.later(0, () -> update(this::closeGap));
+    }
+
+    /** Keeps a new checkpoint. Call this before Raft purges the log for it. */
+    public void keep(Path checkpoint, Position position) {
+        update(() -> {
+            if (files.log().firstLive().orElse(Long.MAX_VALUE) - 1 > position.index()) {
+                PastFiles.delete(files.data());
+            } else {
+                closeGap();
+            }
+            files.add(Base.of(checkpoint, position));
+        });
+    }
+
+    /** Gives up the oldest part for a disk that is filling. Returns false if nothing is left to free. */
+    public synchronized boolean shrink() throws IOException {
+        List<Base> kept = PastFiles.kept(files.data());
+        if (kept.size() < 2) {
+            return false;
+        }
+        update(() -> files.deleteBefore(kept.get(1)));
+        return PastFiles.kept(files.data()).size() < kept.size();
+    }
+
+    /** See {@link PastFiles#linkBase}. */
+    public synchronized Base linkBase(Moment moment, Path target) throws IOException {
+        return files.linkBase(moment, target);
+    }
+
+    private void closeGap() throws IOException {
+        List<Base> usable = files.bases();
+        if (!usable.equals(PastFiles.kept(files.data()))) {
+            PastFiles.delete(files.data());
+            for (Base base : usable) {
+                files.add(base);
+            }
+        }
+    }
+
+    private synchronized void update(Update update) {
+        if (isClosed || !settings.isOn()) {
+            return;
+        }
+        try {
+            update.run();
+            trim();
+        } catch (IOException | UncheckedIOException | UnsupportedOperationException | StoreException failed) {
+            oldest = Optional.empty();
+            bytes = 0;
+            try {
+                PastFiles.delete(files.data());
+            } catch (IOException alsoFailed) {
+                failed.addSuppressed(alsoFailed);
+            }
+            LOG.warn("cannot keep the past, so it begins anew at the next snapshot: {}", SystemErrors.explain(failed));
+        }
+    }
+
+    /** Goes back from the newest base until one is old enough, or the next one does not fit. */
+    @GuardedBy("this")
+    private void trim() throws IOException {
+        List<Base> kept = PastFiles.kept(files.data());
+        if (kept.isEmpty()) {
+            oldest = Optional.empty();
+            return;
+        }
+        long horizonMs = nowMs.getAsLong() - TimeUnit.HOURS.toMillis(settings.hours());
+        NavigableMap<Long, Path> segments = files.log().keptSegments();
+        Set<Object> counted = new HashSet<>();
+        int first = kept.size() - 1;
+        // Raft keeps these tables anyway.
+        count(PastFiles.list(kept.get(first).directory()), counted);
+        long total = 0;
+        for (; first > 0 && kept.get(first).timeMs() > horizonMs; first--) {
+            Base older = kept.get(first - 1);
+            long from = Objects.requireNonNullElse(segments.floorKey(older.index() + 1), 0L);
+            long more = count(PastFiles.list(older.directory()), counted)
+                    + count(segments.subMap(from, kept.get(first).index() + 1).values(), counted);
+            if (total + more > settings.bytesMax()) {
+                break;
+            }
+            total += more;
+        }
+        oldest = Optional.of(kept.get(first));
+        bytes = total;
+        files.deleteBefore(kept.get(first));
+        if (first + 1 < kept.size() && !isExpiryScheduled) {
+            isExpiryScheduled = true;
+            scheduler.later(kept.get(first + 1).timeMs() - horizonMs, this::expire);
+        }
+    }
+
+    /** Returns the size of the files that were not counted under another name. */
+    private static long count(Collection<Path> names, Set<Object> counted) throws IOException {
+        long sum = 0;
+        for (Path name : names) {
+            BasicFileAttributes file = Files.readAttributes(name, BasicFileAttributes.class);
+            sum += counted.add(Objects.requireNonNullElse(file.fileKey(), name)) ? file.size() : 0;
+        }
+        return sum;
+    }
+
+    private synchronized void expire() {
+        isExpiryScheduled = false;
+        update(() -> {});
+    }
+
+    /** Waits for a change of the files that is in progress, and makes no further one. */
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+    }
+}

@@ -1,0 +1,156 @@
+import {read, rights, user} from './api.js';
+import {field, openDialog} from './dialog.js';
+import {button, element, fill} from './dom.js';
+import {Failure, messageOf} from './failure.js';
+import {applyPlan, describePlan, tried} from './import.js';
+import {openLogin, operatorsOnly} from './login.js';
+import {comparePaths, encoded, linkTo} from './paths.js';
+import {planOf} from './plan.js';
+import {readSubtree} from './subtree.js';
+import {counted, moment} from './units.js';
+
+const CHANGES_MAX = 1000;
+const PERIODS = {'15m': '15 minutes', '1h': '1 hour', '24h': '24 hours'};
+const OPERATIONS = {
+  'create': ['create', 'Created'],
+  'set': ['change', 'Changed'],
+  'setAcl': ['change', 'New ACL'],
+  'delete': ['delete', 'Deleted'],
+  'delete:closed': ['delete', 'Session closed'],
+  'delete:expired': ['delete', 'Session expired'],
+  'delete:unused': ['delete', 'Unused'],
+  'restore': ['change', 'Backup restored'],
+};
+
+/** Waits for the server's replay, and shows its progress in `place`. */
+async function readPast(address, place, signal = undefined) {
+  fill(place, 'Reading the log…');
+  let reply = await read(address, {signal});
+  while (reply.reading) {
+    fill(place, `Reading the log: ${reply.percent} %`);
+    reply = await read(`${address}&reading=${reply.reading}`, {signal});
+  }
+  fill(place);
+  return reply;
+}
+
+/**
+ * Returns a section with the changes of a subtree and their authors. A replay is work for the server, so it waits for a click.
+ *
+ * @param restored runs after the user has restored the subtree
+ */
+export function pastSection(path, restored, signal) {
+  const title = element('h2', {}, 'Who changed this subtree');
+  if (!rights().operator) {
+    return element('section.past', {}, title, user()
+      ? operatorsOnly('read the log and restore znodes')
+      : element('p.hint', {}, button('Log in', openLogin, {class: 'link'}), ' as an operator to read the log and restore znodes.'));
+  }
+  const list = element('div.steps');
+  const note = element('p.hint', {role: 'status'});
+  const periods = Object.entries(PERIODS).map(([since, text]) => button(text, () => load(since), {'data-since': since}));
+
+  async function load(since, until = '') {
+    periods.forEach(each => Object.assign(each, {disabled: true, ariaPressed: String(each.dataset.since === since)}));
+    if (!until) {
+      fill(list);
+    }
+    try {
+      const log = await readPast(`log${encoded(path)}?${new URLSearchParams({since, until, limit: String(CHANGES_MAX)})}`, note, signal);
+      const isCut = log.changes.length === CHANGES_MAX;
+      list.append(...transactions(log.changes).map((changes, index) => row(changes, isCut && index === 0, at => openRestore(path, at, restored))).reverse());
+      fill(note, log.changes.length === 0 && `No ${until ? 'older ' : ''}changes in this period. `, log.note && `Note: ${log.note}. `,
+        isCut && button('Look for older changes', () => load(since, before(log.changes[0].zxid)), {class: 'link'}));
+    } catch (failure) {
+      fill(note, messageOf(failure));
+    }
+    periods.forEach(each => Object.assign(each, {disabled: false}));
+  }
+
+  return element('section.past', {}, title,
+    element('div.bar', {},
+      element('div.tabs', {role: 'group', 'aria-label': 'Period'}, ...periods),
+      button('Restore an earlier state…', () => openRestore(path, '15m', restored), {class: 'link'})),
+    list, note);
+}
+
+const before = zxid => `0x${(BigInt(zxid) - 1n).toString(16)}`;
+
+function transactions(changes) {
+  const byZxid = new Map(changes.map(({zxid}) => [zxid, []]));
+  changes.forEach(change => byZxid.get(change.zxid).push(change));
+  return [...byZxid.values()];
+}
+
+/** A transaction is shown by its topmost znode. */
+function row(changes, isCut, restore) {
+  const {operation, path, time, zxid, session, user: author, address} = changes.reduce((top, next) => (comparePaths(next.path, top.path) < 0 ? next : top));
+  const [style, title] = OPERATIONS[operation];
+  return element('div.plain', {},
+    element(`span.kind.${style}`, {}, title),
+    element('span.name', {}, element('a', {href: linkTo(path)}, path), changes.length > 1 && ` and ${isCut ? 'at least ' : ''}${counted(changes.length - 1, 'more change')}`),
+    element('span.hint', {}, moment(time), author && ` by ${author}`, address && ` from ${address}`),
+    session !== '0x0' && element('a.hint', {href: `#/sessions/${session}`, title: 'Session'}, session),
+    button('Restore to before…', () => restore(before(zxid)), {class: 'link', title: `The state before the transaction ${zxid}`}));
+}
+
+/** Brings back a subtree as it was. Shows the plan first. */
+function openRestore(path, at, done) {
+  const input = element('input', {name: 'at', value: at, required: true, autocomplete: 'off', spellcheck: 'false'});
+  const prunes = element('input', {type: 'checkbox', name: 'prunes'});
+  const progress = element('p.hint', {role: 'status'});
+  const choice = element('div.content', {},
+    field('As of', input, 'An age such as 15m, a time in UTC such as 2026-03-01T14:30:00Z, or a zxid.'),
+    element('label.check', {}, prunes, 'Delete the znodes that were created since'),
+    progress);
+  const review = element('div.review');
+  const back = button('Back', () => show(undefined));
+  const closed = new AbortController();
+  let plan;
+
+  const {dialog, send, message} = openDialog({
+    title: `Restore ${path}`,
+    content: [choice, review],
+    submit: () => (plan ? applyPlan(plan).then(done) : prepare()),
+    style: 'wide',
+  });
+  dialog.addEventListener('close', () => closed.abort());
+  send.before(back);
+  show(undefined);
+
+  function show(next) {
+    plan = next;
+    choice.hidden = Boolean(plan);
+    back.hidden = review.hidden = !plan;
+    send.textContent = plan ? `Apply ${counted(plan.changes.length, 'change')}` : 'Show the plan';
+    fill(message);
+    fill(review, plan && describePlan(plan, message));
+  }
+
+  async function prepare() {
+    const address = `past${encoded(path)}?${new URLSearchParams({at: input.value.trim(), forRestore: 'true'})}`;
+    const past = await readPast(address, progress, closed.signal).finally(() => fill(progress));
+    const next = await restoration(past, prunes.checked);
+    if (next.changes.length === 0) {
+      throw new Failure([`Nothing to do: ${path} has all that it had at zxid ${past.zxid}.`, ...next.warnings].join(' '));
+    }
+    show(next);
+    return false;
+  }
+}
+
+async function restoration({path, zxid, znodes}, prunes) {
+  const wanted = znodes.filter(({kind}) => kind !== 'ephemeral').map(znode => ({...znode, isRestored: true}))
+    .sort((one, other) => comparePaths(one.path, other.path));
+  if (wanted.length === 0) {
+    throw new Failure(`${path} was ephemeral: it belonged to a session.`);
+  }
+  const subtree = await readSubtree(path);
+  if (subtree.missingParents.length > 0) {
+    throw new Failure(`${subtree.missingParents[0]} does not exist. Restore that instead, or create it first.`);
+  }
+  const plan = await tried(path, planOf(wanted, subtree, prunes), subtree)
+    .catch(failure => Promise.reject(new Failure(`${messageOf(failure)} The shell handles more: restore ${path} --at ${zxid}`)));
+  const ephemerals = znodes.length - wanted.length;
+  return {...plan, isRestore: true, warnings: [...plan.warnings, ...(ephemerals > 0 ? [`The plan leaves out ${counted(ephemerals, 'ephemeral znode')}.`] : [])]};
+}

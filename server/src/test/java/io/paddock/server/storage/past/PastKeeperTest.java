@@ -1,0 +1,158 @@
+package io.paddock.server.storage.past;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.config.PastSettings;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.store.Position;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plays the part of Raft with files of 1,000 bytes: a snapshot each hour, after ten entries. */
+final class PastKeeperTest {
+    private static final long HOUR_MS = 3_600_000;
+    private static final PastSettings ROOMY = new PastSettings(24, 1 << 20);
+
+    private final NavigableMap<Long, Runnable> timers = new TreeMap<>();
+
+    @TempDir
+    private Path directory;
+
+    private PastFiles files;
+    private PastKeeper keeper;
+    private long nowMs;
+    private long next;
+
+    @BeforeEach
+    void createLog() throws IOException {
+        DataDirectory data = new DataDirectory(directory.resolve("data"), directory.resolve("log"));
+        files = PastFiles.in(data, Files.createDirectories(data.log()));
+        Files.write(openSegment(), new byte[1000]);
+        Files.write(Files.createDirectory(directory.resolve("checkpoint")).resolve("shared.sst"), new byte[50_000]);
+    }
+
+    private Path openSegment() {
+        return files.log().live().resolve("log_inprogress_" + next);
+    }
+
+    private void start(PastSettings settings) throws IOException {
+        keeper = new PastKeeper(
+                files, settings, next - 1, () -> nowMs, (delayMs, task) -> timers.put(nowMs + delayMs, task));
+    }
+
+    private void snapshots(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            nowMs += HOUR_MS;
+            keeper.keep(directory.resolve("checkpoint"), new Position(1, next + 9, next + 9, nowMs, 0, 0, 0));
+            purge();
+        }
+    }
+
+    private void purge() throws IOException {
+        Files.delete(openSegment());
+        next += 10;
+        Files.write(openSegment(), new byte[1000]);
+    }
+
+    private List<Long> bases() throws IOException {
+        return files.bases().stream().map(Base::index).toList();
+    }
+
+    @Test
+    void anIdleServerDeletesItsPastOnTimeAndThenHasNoTimer() throws IOException {
+        start(ROOMY);
+        snapshots(2);
+        Map<Long, List<Long>> byHour = new TreeMap<>();
+
+        while (!timers.isEmpty()) {
+            nowMs = timers.firstKey();
+            timers.pollFirstEntry().getValue().run();
+            byHour.put(nowMs / HOUR_MS, bases());
+        }
+
+        assertThat(byHour).isEqualTo(Map.of(25L, List.of(9L, 19L), 26L, List.of(19L)));
+        assertThat(files.log().keptSegments()).doesNotContainKey(0L);
+    }
+
+    @Test
+    void theLimitCountsNoTableThatTheNewestCheckpointShares() throws IOException {
+        start(new PastSettings(24, 2500));
+
+        snapshots(4);
+
+        assertThat(bases()).containsExactly(19L, 29L, 39L);
+        assertThat(files.log().keptSegments()).containsOnlyKeys(20L, 30L);
+        assertThat(keeper.bytes()).isEqualTo(2000);
+    }
+
+    @Test
+    void aFillingDiskTakesTheOldestPartFirst() throws IOException {
+        start(ROOMY);
+        snapshots(2);
+
+        assertThat(keeper.shrink()).isTrue();
+        assertThat(bases()).containsExactly(9L, 19L);
+        assertThat(keeper.shrink()).isTrue();
+        assertThat(keeper.shrink()).isFalse();
+    }
+
+    @Test
+    void thePastBeginsAnewAfterAnEarlierReleaseHasPurgedTheLog() throws IOException {
+        start(ROOMY);
+        snapshots(1);
+
+        purge();
+        start(ROOMY);
+        snapshots(1);
+
+        assertThat(bases()).containsExactly(29L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "no log", "older store"})
+    void aStartDeletesAPastThatItMustNotUse(String reason) throws IOException {
+        start(ROOMY);
+        snapshots(1);
+        if (reason.equals("no log")) {
+            Files.delete(openSegment());
+        }
+        next = reason.equals("older store") ? 5 : next;
+
+        start(reason.equals("off") ? new PastSettings(0, 1) : ROOMY);
+
+        assertThat(files.data().past()).doesNotExist();
+        assertThat(files.data().pastLog()).doesNotExist();
+    }
+
+    @Test
+    void aSegmentIsLinkedAgainInACopyOfTheDirectory() throws IOException {
+        start(ROOMY);
+        keeper.keep(directory.resolve("checkpoint"), new Position(1, 3, 3, 1, 0, 0, 0));
+        Files.delete(openSegment());
+        Files.write(openSegment(), new byte[1234]);
+
+        snapshots(1);
+
+        assertThat(files.log().keptSegments().get(0L)).hasSize(1234);
+    }
+
+    @Test
+    void aFailureDoesNotReachRaft() throws IOException {
+        start(ROOMY);
+
+        keeper.keep(directory.resolve("missing"), new Position(1, 3, 3, 1, 0, 0, 0));
+
+        assertThat(keeper.oldest()).isEmpty();
+        assertThat(files.data().past()).doesNotExist();
+    }
+}

@@ -1,0 +1,233 @@
+package io.paddock.cluster.past;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.past.PastStatus;
+import io.paddock.shell.EmbeddedShell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Uses the shell's commands for the past on a server on which every client is an operator. */
+final class RestoreTest {
+    private static final Path RUNBOOK = Path.of("..", "..", "docs", "runbooks", "deleted-subtree.md");
+    private static final Pattern STEP = Pattern.compile("(?m)^\\$ bin/shell.sh (.*)\n((?:(?!\\$ |```).*\n)*)");
+    private static final Pattern HEX = Pattern.compile("0x\\p{XDigit}+");
+
+    private static LocalEnsemble ensemble;
+    private static OfficialClient client;
+    private static EmbeddedShell operator;
+    private static EmbeddedShell deploy;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void start() throws Exception {
+        ensemble = LocalEnsemble.start(
+                EnsembleSettings.of(ServerKind.PADDOCK, 1).withConfig("paddock.diskReserveBytes", "0"));
+        client = OfficialClient.connect(ensemble.connectString(), 40_000);
+        operator = new EmbeddedShell(ensemble.connectString(), "ops:secret");
+        deploy = new EmbeddedShell(ensemble.connectString(), "deploy:secret");
+        Deadline.in(Duration.ofMinutes(1))
+                .await(
+                        "the server deletes subtrees at once",
+                        () -> operator.run("get", "/zookeeper/paddock").contains("delete.tree"));
+    }
+
+    @AfterAll
+    static void stop() {
+        Optional.ofNullable(client).ifPresent(OfficialClient::close);
+        Optional.ofNullable(ensemble).ifPresent(LocalEnsemble::close);
+    }
+
+    /** Leaves out the progress that a slow machine prints. */
+    private static String run(String commands) {
+        return operator.run("-c", commands).replaceAll("The server has replayed.*\n", "");
+    }
+
+    private static String fail(String command) {
+        return operator.run(status -> status != 0, "-c", command);
+    }
+
+    private static String now() throws KeeperException, InterruptedException {
+        return "0x"
+                + Long.toHexString(
+                        client.zookeeper().setData("/", new byte[0], -1).getMzxid());
+    }
+
+    @Test
+    void everyCommandOfTheRunbookPrintsTheOutputOnThePage() throws Exception {
+        deploy.run(
+                "-c",
+                "create /shop; create /shop/db 10.0.0.7; create /shop/orders; create -s /shop/orders/o- book; rm -r /shop");
+        List<MatchResult> steps =
+                STEP.matcher(Files.readString(RUNBOOK)).results().toList();
+        Map<String, String> actual = new HashMap<>();
+
+        for (MatchResult step : steps) {
+            String command = HEX.matcher(step.group(1))
+                    .replaceAll(hex -> actual.get(hex.group()))
+                    .replace("undo.json", directory + "/undo.json");
+            String printed = run(command).replace(directory + "/", "");
+
+            assertThat(masked(printed)).as(command).isEqualTo(masked(step.group(2)));
+            Iterator<MatchResult> numbers = HEX.matcher(printed).results().iterator();
+            HEX.matcher(step.group(2))
+                    .results()
+                    .forEach(hex -> actual.put(hex.group(), numbers.next().group()));
+        }
+        assertThat(steps).hasSizeGreaterThan(3);
+    }
+
+    private static String masked(String output) {
+        return HEX.matcher(output)
+                .replaceAll("HEX")
+                .replaceAll("\\d{4}-\\d\\d-\\S+", "TIME")
+                .replaceAll(" +", " ");
+    }
+
+    @Test
+    void eachCommandPrintsThePastAsItPrintedThePresent() throws Exception {
+        run("create -p /same/a/x/z 1; create /same/a-b; create /same/a-b/c ''; create -c /same/b; set /same v");
+        List<String> commands = List.of("get -s /same", "ls -s /same", "ls -R /same", "export /same");
+        String then = run(String.join(";", commands));
+        String zxid = now();
+        long timeMs = client.zookeeper().exists("/", false).getMtime();
+        while (client.zookeeper().exists("/", false).getMtime() == timeMs) {
+            now();
+        }
+
+        run("set /same w; rm -r /same/a");
+
+        assertThat(run(commands.stream()
+                        .map(command -> command + " --at " + zxid)
+                        .collect(Collectors.joining(";"))))
+                .isEqualTo(then);
+        assertThat(run("get /same --at " + Instant.ofEpochMilli(timeMs))).isEqualTo("v\n");
+        assertThat(fail("diff /same --at " + zxid)).contains("~ /same \"v\" -> \"w\"", "- /same/a/x/z \"1\"");
+        assertThat(new EmbeddedShell(ensemble.connectString() + "/same", "ops:secret")
+                        .run("-c", "log -n 1; restore /a --yes --no-backup --at " + zxid))
+                .contains(" /a\n", "+ /a/x/z")
+                .doesNotContain("/same");
+        assertThat(run("status -l")).contains("reaches back to the first transaction");
+        assertThat(fail("get /same --at 1d")).contains("Node did not exist");
+        assertThat(fail("get /same --at 2999-01-01T00:00Z")).contains("is in the future");
+        assertThat(fail("get /same --at 15")).contains("--at takes an age");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at", "from"})
+    void aRestoredQueueContinuesAfterItsLastNumberAndHasNoEphemeral(String source) throws Exception {
+        String queue = "/queue-" + source;
+        run("create %1$s; create -s %1$s/n".formatted(queue));
+        client.zookeeper().create(queue + "/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        run("snapshot save " + directory + "/backup");
+        String state = source.equals("at") ? now() : directory + "/backup";
+        run("create -s %1$s/n; create -s %1$s/n; rm -r %1$s".formatted(queue));
+
+        run("restore %s --%s %s --yes --no-backup".formatted(queue, source, state));
+
+        assertThat(client.zookeeper().getChildren(queue, false)).containsExactly("n0000000000");
+        assertThat(run("create -s " + queue + "/n")).endsWith("n0000000004\n");
+        assertThat(client.isExpired()).isFalse();
+    }
+
+    @Test
+    void newerZnodesStayUnlessPrunedAndEphemeralsAlwaysStay() throws Exception {
+        run("create /prune old; create /prune-not old");
+        String restore = "restore /prune --yes --no-backup --at " + now();
+        run("set /prune new; set /prune-not new; create /prune/new; create /prune/locks");
+        client.zookeeper().create("/prune/locks/a", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+
+        assertThat(run(restore + "; ls /prune")).endsWith("[locks, new]\n");
+        assertThat(run(restore + " --prune; ls /prune; get /prune; get /prune-not"))
+                .endsWith("[locks]\nold\nnew\n");
+        assertThat(run(restore + " --prune")).endsWith("Nothing to do\n");
+    }
+
+    @Test
+    void aProvisionedSubtreeReturnsWithItsOwnMarkerAndItsSecretsStayHidden() throws Exception {
+        Path source = Files.writeString(directory.resolve("app.yaml"), "db: {key: {$data: hunter2, $sensitive: true}}");
+        run("apply " + source + " --root /owned --yes --no-backup");
+        String marker = run("get /owned/.provisioned");
+        String zxid = now();
+        run("rm -r /owned");
+
+        assertThat(fail("diff /owned/db --at " + zxid)).contains("- /owned/db/key (secret)");
+        assertThat(fail("restore /owned/db --yes --at " + zxid)).contains("The parent /owned does not exist");
+        assertThat(run("restore /owned --yes --backup %s/undo.json --at %s; get /owned/.provisioned"
+                        .formatted(directory, zxid)))
+                .doesNotContain("hunter2")
+                .endsWith(marker);
+        run("rollback " + directory + "/undo.json --yes --no-backup");
+        assertThat(client.zookeeper().exists("/owned", false)).isNull();
+    }
+
+    @Test
+    void anOpenTreeDoesNotOpenTheZnodesThatWereProtected() throws Exception {
+        deploy.run(
+                "-c",
+                "create /vault; create /vault/closed hunter2 auth::cdrwa; create /vault/closed/name; create /vault/late hunter2");
+        String zxid = now();
+        deploy.run("-c", "setAcl /vault/late auth::cdrwa; rm -r /vault");
+
+        for (String command : List.of("get /vault/closed", "get /vault/late", "ls -R /vault", "export /vault")) {
+            assertThat(fail(command + " --at " + zxid))
+                    .contains("An ACL has protected")
+                    .doesNotContain("hunter2", "name");
+        }
+        assertThat(run("log /vault"))
+                .contains("ACLs hide some changes", "setAcl")
+                .doesNotContain("closed");
+        assertThat(deploy.run("get", "/vault/closed", "--at", zxid)).endsWith("hunter2\n");
+    }
+
+    @Test
+    void queriesAreLimitedInNumberAndBelongToTheirClient() throws Exception {
+        try (OfficialClient owner = OfficialClient.connect(ensemble.connectString(), 40_000)) {
+            owner.zookeeper().addAuthInfo("digest", "owner:secret".getBytes(UTF_8));
+            PastClient past = new PastClient(owner.zookeeper());
+            List<Long> ids = new ArrayList<>();
+            for (int i = 0; i < 4; i++) {
+                ids.add(PastStatus.parse(past.get("log,1h")).id());
+            }
+
+            assertThatThrownBy(() -> past.get("log,1h")).isInstanceOf(KeeperException.ThrottledOpException.class);
+            assertThatThrownBy(() -> new PastClient(client.zookeeper()).get(ids.get(0) + "/0"))
+                    .isInstanceOf(KeeperException.NoNodeException.class);
+            assertThatThrownBy(() -> past.get("log,soon")).isInstanceOf(KeeperException.BadArgumentsException.class);
+            for (long id : ids) {
+                past.get(id + "/end");
+            }
+            assertThat(past.records("znode," + now())).hasSize(1);
+            assertThat(ensemble.server(1).dataFolder().resolve("replay")).isEmptyDirectory();
+        }
+    }
+}
