@@ -8,7 +8,7 @@
   </parent>
   <artifactId>paddock-compare</artifactId>
   <name>Paddock comparison</name>
-  <description>Runs the same requests on Paddock and on a real ZooKeeper and compares the replies (bin/compare).</description>
+  <description>Compares Paddock with a real ZooKeeper, under faults and request by request (paddock compare).</description>
 
   <dependencies>
     <dependency>

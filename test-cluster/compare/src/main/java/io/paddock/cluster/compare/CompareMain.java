@@ -1,5 +1,9 @@
 package io.paddock.cluster.compare;
 
+import io.paddock.cluster.compare.report.Report;
+import io.paddock.cluster.compare.report.ReportWriter;
+import io.paddock.cluster.compare.report.Section;
+import io.paddock.cluster.compare.report.Verdict;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.script.Script;
 import io.paddock.cluster.traffic.RecordCommand;
@@ -8,6 +12,7 @@ import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +27,8 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
 
 /**
- * The command {@code bin/compare}. Exit status 0: only known differences; 1: another difference, or a script did not
- * reach its end; 2: invalid arguments.
+ * The command {@code paddock compare}. Exit status 0: only known differences; 1: another difference, or a script did not
+ * reach its end; 2: invalid arguments; 3: a scenario did not reach its situation.
  */
 public final class CompareMain {
     /*
@@ -39,7 +44,8 @@ public final class CompareMain {
     private final CompareOptions options;
     private final PrintStream out;
     private final Map<String, Integer> known = new TreeMap<>();
-    private final long startNanos = System.nanoTime();
+    private final List<Section> findings = new ArrayList<>();
+private final long startNanos = System.nanoTime();
     private final AtomicInteger scripts = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger different = new AtomicInteger();
@@ -66,12 +72,13 @@ public final class CompareMain {
         CompareOptions options = new CompareOptions();
         CommandLine line =
                 new CommandLine(options).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
-        try {
-            line.parseArgs(arguments);
+        Optional<ScenarioCommand> scenarios;
+try {
+scenarios = CompareOptions.selectsScripts(line.parseArgs(arguments)) ? Optional.empty() : Optional.of(new ScenarioCommand(options));
             if (options.failovers > 0 && !options.allowsFailovers()) {
                 throw new ParameterException(line, "expected two ensembles of 3 that are started here for --failovers");
             }
-        } catch (ParameterException e) {
+        } catch (ParameterException | IllegalArgumentException e) {
             out.print(e.getMessage() + "\n" + line.getUsageMessage(Ansi.OFF));
             return 2;
         }
@@ -79,7 +86,10 @@ public final class CompareMain {
             out.print(line.getUsageMessage(Ansi.OFF));
             return 0;
         }
-        return new CompareMain(options, out).compareAllUnlessInterrupted();
+        if (scenarios.isPresent()) {
+return scenarios.get().run(("paddock compare " + String.join(" ", arguments)).strip(), out);
+}
+return new CompareMain(options, out).compareAllUnlessInterrupted();
     }
 
     private int compareAllUnlessInterrupted() throws InterruptedException {
@@ -92,7 +102,9 @@ public final class CompareMain {
         Runtime.getRuntime().addShutdownHook(atExit);
         int status;
         try {
-            status = compareAll() ? 0 : 1;
+            if (options.report.isPresent()) { ReportWriter.prepare(options.report.get()); }
+status = compareAll() ? 0 : 1;
+if (options.report.isPresent()) { ReportWriter.publish(report(), options.report.get(), out); }
         } catch (IOException | RuntimeException e) {
             status = 1;
             if (!wasInterrupted()) {
@@ -134,6 +146,7 @@ public final class CompareMain {
             Optional<Difference> found = difference(script, arena);
             if (found.isPresent()) {
                 different.incrementAndGet();
+addFinding(script, found.get().text());
                 out.printf(
                         Locale.ROOT,
                         "%s: DIFFERENT%n%s",
@@ -147,6 +160,7 @@ public final class CompareMain {
             }
             arena.keepFiles();
             unfinished.incrementAndGet();
+addFinding(script, "not finished: " + e.getMessage() + "\n");
             out.printf(Locale.ROOT, "%s: NOT FINISHED %s%n%s", script.name(), e.getMessage(), repetition(script));
         }
         requests.addAndGet(script.requestCount());
@@ -181,13 +195,27 @@ public final class CompareMain {
                 again.map(Difference::text).orElse("the difference does not appear on every run\n"));
     }
 
-    private String repetition(Script script) {
+    private void addFinding(Script script, String text) {
+findings.add(new Section(script.name(), "A script of " + script.requestCount() + " requests.", Verdict.VIOLATION, List.of(text + repetition(script)), List.of()));
+}
+
+private Report report() {
+List<Section> sections = new ArrayList<>(findings);
+int alike = scripts.get() - (int) findings.stream().map(Section::name).distinct().count();
+if (alike > 0) {
+List<String> notes = known.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue() + " times").toList();
+sections.add(new Section(alike + " of " + scripts + " scripts", "All replies and events were equal, apart from documented differences.", known.isEmpty() ? Verdict.SAME : Verdict.DOCUMENTED_DIFFERENCE, notes, List.of()));
+}
+return new Report(options.left + " and " + options.right + ", request by request", Map.of("requests", requests.toString()), sections);
+}
+
+private String repetition(Script script) {
         if (options.script().isPresent()) {
             return "";
         }
         return String.format(
                 Locale.ROOT,
-                "  repeat it with: bin/compare --left %s --right %s --seeds 1 --first-seed %s --requests %d --failovers %d%n",
+                "  repeat it with: paddock compare --left %s --right %s --seeds 1 --first-seed %s --requests %d --failovers %d%n",
                 options.left,
                 options.right,
                 script.name().substring(script.name().indexOf(' ') + 1),

@@ -19,7 +19,7 @@ public final class KnownDifferences {
 
             Clients, configuration files and monitoring written for ZooKeeper work with Paddock. This page lists every intended difference, grouped by who is affected. Any other difference is a defect.
 
-            `bin/compare` sends the same random requests to both servers and accepts only what this list explains. The page is generated from that list.
+            `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. The page is generated from that list.
             """;
 
     /** The result of decoding a surrogate pair, encoded as three bytes for each surrogate, as UTF-8. */

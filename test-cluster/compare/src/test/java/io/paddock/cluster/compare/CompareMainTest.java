@@ -16,6 +16,13 @@ final class CompareMainTest {
         --seeds                          | 2 | Missing required parameter for option '--seeds'
         --seeds many                     | 2 | 'many' is not an int
         --failovers 1 --left zookeeper:3 | 2 | expected two ensembles of 3
+            --scenarios flood                | 2 | unknown scenario flood
+            --scenarios all --seeds 1        | 2 | cannot combine --seeds
+            --schedules 0                    | 2 | expected 1 to 1000 for --schedules
+            --schedules 1 --left paddock:3   | 2 | only on servers that they start
+            --servers 4                      | 2 | expected 3 or 5
+            --plant weed                     | 2 | unknown bug weed
+            --zookeeper src                  | 2 | found no ZooKeeper in src
         """)
     void helpAndInvalidCommandLinesPrintTheUsage(String line, int status, String text) throws InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -23,6 +30,6 @@ final class CompareMainTest {
         assertThat(CompareMain.run(line.split(" ", -1), new PrintStream(out, true, StandardCharsets.UTF_8)))
                 .isEqualTo(status);
 
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains(text, "Usage: bin/compare");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains(text, "Usage: paddock compare");
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Waits until a fault begins, and runs it. */
 final class FaultThread {
@@ -13,18 +14,23 @@ final class FaultThread {
     private final Thread thread;
     private volatile Optional<Exception> failure = Optional.empty();
 
-    private FaultThread(Fault fault, Disturber disturber) {
+    private FaultThread(Fault fault, Disturber disturber, Consumer<String> steps) {
         this.fault = fault;
         this.disturber = disturber;
-        this.thread = new Thread(this::run, "fault-" + fault.kind().title());
+        this.thread = new Thread(() -> run(steps), "fault-" + fault.kind().title());
         thread.setDaemon(true);
     }
 
     /** Starts all faults, each in its own thread. */
     static List<FaultThread> start(List<Fault> faults, Servers servers) {
-        Disturber disturber = new Disturber(servers);
+        return start(faults, servers, step -> {});
+}
+
+/** Does the same. Each thread reports to {@code steps} when its fault begins and ends. */
+static List<FaultThread> start(List<Fault> faults, Servers servers, Consumer<String> steps) {
+Disturber disturber = new Disturber(servers);
         List<FaultThread> threads =
-                faults.stream().map(fault -> new FaultThread(fault, disturber)).toList();
+                faults.stream().map(fault -> new FaultThread(fault, disturber, steps)).toList();
         threads.forEach(each -> each.thread.start());
         return threads;
     }
@@ -40,10 +46,12 @@ final class FaultThread {
         return problems;
     }
 
-    private void run() {
+    private void run(Consumer<String> steps) {
         try {
             TimeUnit.MILLISECONDS.sleep(fault.afterMs());
-            disturber.run(fault);
+            steps.accept(fault.title() + ": " + fault.kind().meaning());
+disturber.run(fault);
+steps.accept(fault.title() + " ends");
         } catch (IOException | InterruptedException | RuntimeException e) {
             failure = Optional.of(e);
         }

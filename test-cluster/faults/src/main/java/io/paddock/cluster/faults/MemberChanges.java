@@ -9,7 +9,7 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 
 /** An operator who changes the members of the ensemble while it runs. Owned by one thread. */
-final class MemberChanges {
+public final class MemberChanges {
     /** The setting that makes this operator the super user. */
     static final String SUPER_DIGEST = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
 
@@ -22,17 +22,17 @@ final class MemberChanges {
     private final String connectString;
 
     /** @param connectString the operator uses any of these servers, as soon as one answers */
-    MemberChanges(String connectString) {
+    public MemberChanges(String connectString) {
         this.connectString = connectString;
     }
 
     /** Adds a server or changes its role. The line is one of zoo.cfg, with the client port. */
-    void add(String line) throws IOException, KeeperException, InterruptedException {
+    public void add(String line) throws IOException, KeeperException, InterruptedException {
         change(line, null);
     }
 
     /** Removes a server, which keeps running. */
-    void remove(int id) throws IOException, KeeperException, InterruptedException {
+    public void remove(int id) throws IOException, KeeperException, InterruptedException {
         change(null, Integer.toString(id));
     }
 

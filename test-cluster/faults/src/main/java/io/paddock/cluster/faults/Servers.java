@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,7 +42,7 @@ import org.apache.zookeeper.KeeperException;
  * The servers under test, connected by a {@link Network}. Several faults may use them at once. A fault reserves the servers
  * whose processes it stops, so that no other fault starts them.
  */
-final class Servers implements AutoCloseable {
+public final class Servers implements AutoCloseable {
     /** The line by which an operator accepts that servers have lost their data. */
     static final String ALLOW_WIPED = "paddock.allowWipedServer=true";
 
@@ -71,11 +72,23 @@ final class Servers implements AutoCloseable {
     /** Starts an ensemble and waits until all servers serve clients. An empty build is the current one. */
     static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build)
             throws IOException, InterruptedException, KeeperException {
-        Optional<Namespaces> hosts = options.hosts() == SoakOptions.Hosts.OWN
+        return start(options, setup, build, settings(setup));
+}
+
+/** Does the same for any product and settings. Adds the settings that the clients and the faults need. */
+static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build, EnsembleSettings given) throws IOException, InterruptedException, KeeperException {
+EnsembleSettings settings = given
+                // These servers are busy from the start, so compiling early saves time.
+                .withJvmArgument("-XX:CompileThresholdScaling=1")
+                .withConfig("maxSessionTimeout", Integer.toString(options.sessionTimeoutMs()))
+                .withConfig("reconfigEnabled", "true")
+                .withConfig("standaloneEnabled", "false")
+                .withConfig("DigestAuthenticationProvider.superDigest", MemberChanges.SUPER_DIGEST);
+Optional<Namespaces> hosts = options.hosts() == SoakOptions.Hosts.OWN
                 ? Optional.of(new Namespaces(options.home().resolve("test-cluster/faults/target/mounts")))
                 : Optional.empty();
         LocalEnsemble ensemble =
-                LocalEnsemble.prepare(settings(options, setup), hosts.isPresent() ? hosts.get() : Host::local);
+                LocalEnsemble.prepare(settings, hosts.isPresent() ? hosts.get() : Host::local);
         List<Endpoint> endpoints = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {
             endpoints.add(new Endpoint(
@@ -89,15 +102,19 @@ final class Servers implements AutoCloseable {
             Files.write(server.config(), tls, StandardOpenOption.APPEND);
         }
         Servers servers = new Servers(ensemble, new Network(endpoints, ensemble.folder()), setup, hosts);
-        if (setup.has(Feature.DISTANT)) {
+        if (!servers.isPaddock()) {
+// A new leader opens its port late. If a follower gave up, the leader would wait for initLimit ticks.
+servers.network.retryRefusedFor(Duration.ofSeconds(1));
+}
+if (setup.has(Feature.DISTANT)) {
             servers.network.addDelay(Network.between(servers.ids(), servers.ids()), DISTANCE_MS);
         }
         try {
             if (options.faults().stream().anyMatch(FaultKind::needsFaultyMachine)) {
-                servers.useFaultyMachines();
+                servers.useFaultyMachines(options.faults());
             }
             for (ServerProcess server : ensemble.servers()) {
-                servers.serveHttp(server);
+                if (settings.config().containsKey("paddock.httpApi")) { servers.serveHttp(server); }
                 servers.votes.put(server.id(), new VoteChecker(server.id(), server.log(), server.dataFolder()));
                 server.install(build);
             }
@@ -126,22 +143,16 @@ final class Servers implements AutoCloseable {
         for (int id : further) {
             new MemberChanges(server(1).connectString()).add(line(id, id <= voters() ? "participant" : "observer"));
         }
-        ensemble.awaitServing();
+        if (!further.isEmpty()) { ensemble.awaitServing();
         for (int id : ids()) {
             list(id, ids(), List.of());
-        }
+        } }
     }
 
-    private static EnsembleSettings settings(SoakOptions options, Setup setup) {
+    private static EnsembleSettings settings(Setup setup) {
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, setup.voters())
                 .withObservers(setup.observers())
-                // These servers are busy from the start, so compiling early saves time.
-                .withJvmArgument("-XX:CompileThresholdScaling=1")
-                .withConfig("maxSessionTimeout", Integer.toString(options.sessionTimeoutMs()))
-                .withConfig("reconfigEnabled", "true")
-                .withConfig("standaloneEnabled", "false")
                 .withConfig("enforceQuota", "true")
-                .withConfig("DigestAuthenticationProvider.superDigest", MemberChanges.SUPER_DIGEST)
                 // The faults include requests of operators, and some clients protect their znodes.
                 .withConfig("paddock.operators", "ip:0.0.0.0/0")
                 .withConfig("paddock.linearizableReads", Boolean.toString(setup.has(Feature.LINEARIZABLE)))
@@ -166,7 +177,7 @@ final class Servers implements AutoCloseable {
         httpAddresses.add(new InetSocketAddress(address, port));
     }
 
-    private void useFaultyMachines() throws IOException {
+    private void useFaultyMachines(List<FaultKind> faults) throws IOException {
         Path library = FaultyMachine.compile(folder());
         for (ServerProcess server : all()) {
             FaultyMachine machine = new FaultyMachine(
@@ -175,7 +186,7 @@ final class Servers implements AutoCloseable {
                     folder().resolve("machine-" + server.id()),
                     hosts.map(own -> own.disk(server.id())));
             machine.flush();
-            server.useEnvironment(machine.environment());
+            server.useEnvironment(faults.stream().anyMatch(FaultKind::isPowerCut) ? machine.environment() : machine.environmentWithoutPowerCuts());
             machines.put(server.id(), machine);
         }
     }
@@ -194,17 +205,23 @@ final class Servers implements AutoCloseable {
         Files.write(server.config(), lines);
     }
 
-    ServerProcess server(int id) {
+    /** Returns whether the servers run Paddock. */
+public boolean isPaddock() { return ensemble.settings().kind() == ServerKind.PADDOCK; }
+
+boolean hasLinearizableReads() { return setup.has(Feature.LINEARIZABLE); }
+
+/** Returns the server with this id. */
+public ServerProcess server(int id) {
         return ensemble.server(id);
     }
 
     /** Returns all servers. */
-    List<ServerProcess> all() {
+    public List<ServerProcess> all() {
         return ensemble.servers();
     }
 
     /** Returns the ids of all servers. */
-    List<Integer> ids() {
+    public List<Integer> ids() {
         return all().stream().map(ServerProcess::id).toList();
     }
 
@@ -218,7 +235,8 @@ final class Servers implements AutoCloseable {
         return List.copyOf(httpAddresses);
     }
 
-    Network network() {
+    /** Returns the connections between the servers. */
+public Network network() {
         return network;
     }
 
@@ -226,12 +244,13 @@ final class Servers implements AutoCloseable {
         return ensemble.connectString();
     }
 
-    Path folder() {
+    /** Returns the directory with the files of all servers. */
+public Path folder() {
         return ensemble.folder();
     }
 
     /** Returns the line of a server in zoo.cfg, with this role, as a change of the members needs it. */
-    String line(int id, String role) {
+    public String line(int id, String role) {
         return peerLine(id) + ":" + role + ";" + server(id).connectString();
     }
 
@@ -293,7 +312,7 @@ final class Servers implements AutoCloseable {
     }
 
     /** Starts a server that is down, with additional arguments for its JVM. */
-    void start(int id, List<String> jvmArguments) throws IOException {
+    public void start(int id, List<String> jvmArguments) throws IOException {
         List<String> arguments = new ArrayList<>(jvmArguments);
         arguments.add(network.jvmArgument(id));
         synchronized (this) {
@@ -318,18 +337,18 @@ final class Servers implements AutoCloseable {
     }
 
     /** Kills a server with SIGKILL. */
-    void kill(int id) throws IOException, InterruptedException {
+    public void kill(int id) throws IOException, InterruptedException {
         checkRunning(id);
         ensemble.server(id).kill9();
     }
 
     /** Returns the machine of a server. Only if the options contain a fault that needs it. */
-    FaultyMachine machine(int id) {
+    public FaultyMachine machine(int id) {
         return machines.get(id);
     }
 
     /** Deletes the data of a server that is down. */
-    void wipe(int id) throws IOException {
+    public void wipe(int id) throws IOException {
         ensemble.server(id).wipe();
         diskReplaced(id);
     }
@@ -354,8 +373,8 @@ final class Servers implements AutoCloseable {
         // A process that has not started yet just ends.
         boolean isServing = ensemble.server(id).words().role().isPresent();
         int status = ensemble.server(id).stop();
-        // The first release exits with the status of the signal.
-        if (isServing && status != 0 && !runsPreviousRelease(id)) {
+        // ZooKeeper and the first release exit with the status of the signal.
+        if (isServing && status != 0 && isPaddock() && !runsPreviousRelease(id)) {
             add("servers", "server " + id + " exited with status " + status + " when it was asked to stop");
         }
     }
@@ -366,7 +385,7 @@ final class Servers implements AutoCloseable {
 
     /** Records a problem if a server that is down does not have its last vote on disk. */
     void checkVote(int id) throws IOException {
-        votes.get(id).check().ifPresent(text -> add("votes", text));
+        if (isPaddock()) { votes.get(id).check().ifPresent(text -> add("votes", text)); }
     }
 
     /** Counts the messages of new leaders so far. After a restore, zxids do not show the terms. */
@@ -402,7 +421,7 @@ final class Servers implements AutoCloseable {
     }
 
     /** Keeps the logs and data of all servers after {@link #close}. */
-    void keepFiles() {
+    public void keepFiles() {
         ensemble.keepFiles();
     }
 

@@ -6,6 +6,7 @@ import io.paddock.cluster.history.WriteKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class HistoryChecker {
     private final List<Attempt> attempts;
     private final FinalState state;
     private final List<String> broken = new ArrayList<>();
+    private final Set<Attempt> lost = new HashSet<>();
 
     private HistoryChecker(List<Attempt> attempts, FinalState state) {
         this.attempts = attempts;
@@ -40,6 +42,15 @@ public final class HistoryChecker {
      * @param sequenceParent the parent of all {@link WriteKind#SEQUENCE} znodes, which has no other children
      */
     public static List<String> check(List<Attempt> attempts, FinalState state, String sequenceParent) {
+        return List.copyOf(run(attempts, state, sequenceParent).broken);
+    }
+
+    /** Returns the acknowledged writes that {@link #check} finds missing or overwritten. */
+    public static Set<Attempt> lostWrites(List<Attempt> attempts, FinalState state, String sequenceParent) {
+        return Set.copyOf(run(attempts, state, sequenceParent).lost);
+    }
+
+    private static HistoryChecker run(List<Attempt> attempts, FinalState state, String sequenceParent) {
         HistoryChecker checker = new HistoryChecker(List.copyOf(attempts), state);
         checker.checkOrderOfEachClient();
         checker.checkOrderInTime();
@@ -48,7 +59,7 @@ public final class HistoryChecker {
         checker.byPath(WriteKind.COUNTER).forEach(checker::checkVersions);
         checker.checkSequence(sequenceParent);
         checker.checkEphemerals();
-        return List.copyOf(checker.broken);
+        return checker;
     }
 
     /** Checks that the acknowledged writes of each client took effect in the order of its requests. */
@@ -137,10 +148,12 @@ public final class HistoryChecker {
         }
         Attempt other = makers.put(version, write);
         if (other != null) {
-            broken.add("two writes produced the same version: " + other + " and " + write);
+            lost.add(other);
+broken.add("two writes produced the same version: " + other + " and " + write);
         }
         if (version > node.version()) {
-            broken.add("an acknowledged write is lost: " + write + ", found " + node);
+            lost.add(write);
+broken.add("an acknowledged write is lost: " + write + ", found " + node);
         }
     }
 
@@ -193,7 +206,8 @@ public final class HistoryChecker {
             FinalNode node = byValue.get(attempt.value());
             if (node == null) {
                 if (attempt.isAcknowledged()) {
-                    broken.add("an acknowledged write is lost: " + attempt);
+                    lost.add(attempt);
+broken.add("an acknowledged write is lost: " + attempt);
                 }
                 continue;
             }
@@ -240,7 +254,8 @@ public final class HistoryChecker {
         Optional<Long> session = Optional.ofNullable(state.sessions().get(attempt.client()));
         boolean isMissing = attempt.isAcknowledged() && removal.isEmpty() && session.isPresent() && node.isEmpty();
         if (isMissing) {
-            broken.add("an acknowledged ephemeral is lost although its session is alive: " + attempt);
+            lost.add(attempt);
+broken.add("an acknowledged ephemeral is lost although its session is alive: " + attempt);
         }
         if (node.isPresent() && removal.filter(Attempt::isAcknowledged).isPresent()) {
             broken.add("a deleted znode still exists: " + node.get() + " after " + removal.get());

@@ -317,7 +317,8 @@ public final class ServerProcess {
     }
 
     private void signal(String name) throws IOException, InterruptedException {
-        Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid()))
+        // The shell has this command also where procps is not installed.
+Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid())
                 .inheritIO()
                 .start();
         int status = kill.waitFor();

@@ -17,14 +17,17 @@ public record Mark(String lane, Kind kind, long fromMs, long toMs, String text) 
         STEP,
         LEADER,
         FOLLOWER,
-        NOT_SERVING,
+        NO_ROLE,
         ACKNOWLEDGED,
         UNCERTAIN,
         STALE_READ,
         LOST_CONNECTION,
         EXPIRED_SESSION;
 
-        String key() {
+        /** Returns the name for people. */
+public String title() { return key().replace('-', ' '); }
+
+String key() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }

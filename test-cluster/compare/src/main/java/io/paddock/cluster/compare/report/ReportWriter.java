@@ -11,7 +11,22 @@ public final class ReportWriter {
     /** The default of the option {@code --report}. */
     public static final String DEFAULT_DIRECTORY = "compare-report";
 
+private static final String PAGE = "report.html";
+private static final String JSON = "report.json";
+
     private ReportWriter() {}
+
+/** Creates the directory and removes an earlier report, so that a long run fails at its start if it cannot write. */
+public static void prepare(Path directory) throws IOException {
+try {
+Files.createDirectories(directory);
+Files.delete(Files.createTempFile(directory, "report", null));
+Files.deleteIfExists(directory.resolve(PAGE));
+Files.deleteIfExists(directory.resolve(JSON));
+} catch (IOException e) {
+throw new IOException("cannot write the report to " + directory + " (" + e + "); choose another directory with --report", e);
+}
+}
 
     /**
      * Prints the table, and replaces {@code report.html} and {@code report.json} in the directory, which it creates if
@@ -20,8 +35,8 @@ public final class ReportWriter {
     public static int publish(Report report, Path directory, PrintStream out) throws IOException {
         out.print(TerminalReport.of(report));
         Files.createDirectories(directory);
-        Path page = write(directory.resolve("report.html"), HtmlReport.of(report));
-        Path json = write(directory.resolve("report.json"), JsonReport.of(report));
+        Path page = write(directory.resolve(PAGE), HtmlReport.of(report));
+        Path json = write(directory.resolve(JSON), JsonReport.of(report));
         out.println("Wrote " + page + " and " + json);
         return report.exitStatus();
     }

@@ -14,10 +14,12 @@ final class TimelineChart {
 
     private final Markup page;
     private final long lengthMs;
+private final List<String> lanes;
 
-    private TimelineChart(Markup page, long lengthMs) {
+    private TimelineChart(Markup page, List<Mark> marks) {
         this.page = page;
-        this.lengthMs = Math.max(1, lengthMs);
+        this.lengthMs = marks.stream().mapToLong(Mark::toMs).reduce(1, Math::max);
+this.lanes = marks.stream().filter(mark -> mark.kind() != Mark.Kind.STEP).map(Mark::lane).distinct().toList();
     }
 
     static void draw(List<Side> sides, Markup page) {
@@ -25,7 +27,7 @@ final class TimelineChart {
         if (marks.isEmpty()) {
             return;
         }
-        TimelineChart chart = new TimelineChart(page, marks.stream().mapToLong(Mark::toMs).max().orElseThrow());
+        TimelineChart chart = new TimelineChart(page, marks);
         page.add("<div class=\"sides\">");
         sides.forEach(chart::addSide);
         page.add("</div><p class=\"legend\">");
@@ -34,14 +36,13 @@ final class TimelineChart {
                 .filter(kind -> kind != Mark.Kind.STEP)
                 .distinct()
                 .sorted()
-                .forEach(kind -> page.add("<span><i class=\"{}\"></i>{}</span>", kind.key(), kind.key().replace('-', ' ')));
+                .forEach(kind -> page.add("<span><i class=\"{}\"></i>{}</span>", kind.key(), kind.title()));
         page.add("</p>");
     }
 
     private void addSide(Side side) {
         List<Mark> steps = side.timeline().stream().filter(mark -> mark.kind() == Mark.Kind.STEP).toList();
         List<Mark> bars = side.timeline().stream().filter(mark -> mark.kind() != Mark.Kind.STEP).toList();
-        List<String> lanes = bars.stream().map(Mark::lane).distinct().toList();
         int bottom = top(lanes.size());
         page.add("<div><h3>{}</h3>", side.system());
         page.add(

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The result of one comparison, from the best to the worst. */
 public enum Verdict {
-    SAME(0, "Both systems kept their guarantees and behaved alike. Timing may differ."),
+    SAME(0, "Both systems kept their guarantees and gave the same answers. Measurements may differ."),
     SKIPPED(0, "The comparison cannot run here, for the stated reason."),
     DOCUMENTED_DIFFERENCE(0, "The systems behaved differently, each as its own documentation allows."),
     NOT_REACHED(3, "The run did not reach the intended situation, so it proves nothing."),

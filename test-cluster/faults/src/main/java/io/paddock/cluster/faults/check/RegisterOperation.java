@@ -38,7 +38,14 @@ public record RegisterOperation(
         return new RegisterOperation(client, synced, expectedVersion, calledNanos, answeredNanos, fate, seen);
     }
 
-    boolean isAcknowledged() {
+    /** Returns the same request as one that may show an older state, unless it is a write. */
+    public RegisterOperation asUnsynced() {
+        Kind plain = kind == Kind.WRITE ? Kind.WRITE : Kind.READ;
+        return new RegisterOperation(client, plain, expectedVersion, calledNanos, answeredNanos, fate, seen);
+    }
+
+    /** Returns whether the request succeeded. */
+    public boolean isAcknowledged() {
         return fate == Fate.ACKNOWLEDGED;
     }
 

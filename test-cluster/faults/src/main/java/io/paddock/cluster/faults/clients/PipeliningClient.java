@@ -5,8 +5,8 @@ import io.paddock.cluster.faults.check.RegisterOperation.Kind;
 import io.paddock.cluster.faults.check.Seen;
 import io.paddock.cluster.history.Fate;
 import io.paddock.cluster.workload.OfficialClient;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -30,7 +30,7 @@ final class PipeliningClient implements AutoCloseable {
     private final Random random;
     private final OfficialClient client;
     private final Thread thread;
-    private final List<RegisterOperation> operations = new ArrayList<>();
+    private final List<RegisterOperation> operations = Collections.synchronizedList(new ArrayList<>());
     private final List<String> problems = new CopyOnWriteArrayList<>();
     private volatile boolean isStopped;
     private int writes;
@@ -44,11 +44,10 @@ final class PipeliningClient implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /** Opens a session and starts to send requests. The id must differ from those of all clients of the round. */
-    static PipeliningClient start(int id, long seed, String connectString, int timeoutMs, Pace pace)
-            throws IOException, InterruptedException {
+    /** Owns the session, and starts to send requests. The id must differ from those of all clients of the round. */
+    static PipeliningClient start(int id, long seed, OfficialClient client, Pace pace) {
         PipeliningClient started =
-                new PipeliningClient(id, seed, OfficialClient.connect(connectString, timeoutMs), pace);
+                new PipeliningClient(id, seed, client, pace);
         started.thread.start();
         return started;
     }

@@ -6,12 +6,12 @@ import io.paddock.cluster.faults.check.Seen;
 import io.paddock.cluster.history.Fate;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
@@ -30,14 +30,16 @@ public final class RegisterClient implements AutoCloseable {
     private final Random random;
     private final OfficialClient client;
     private final Thread thread;
-    private final List<RegisterOperation> operations = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
+    private final List<RegisterOperation> operations = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> problems = new CopyOnWriteArrayList<>();
     private volatile boolean isStopped;
-    private int writes;
+    private boolean isReader;
+private int writes;
     private int quietWrites;
     private long startedNanos;
 
-    private RegisterClient(int id, long seed, OfficialClient client, Pace pace) {
+    /** Owns the session. The seed must be different in each round, because it is a part of the written values. */
+RegisterClient(int id, long seed, OfficialClient client, Pace pace) {
         this.id = id;
         this.run = Long.toString(seed);
         this.random = new Random(seed * 31 + id);
@@ -46,14 +48,14 @@ public final class RegisterClient implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /** Opens a session. The seed must be different in each round, because it is a part of the written values. */
-    public static RegisterClient connect(int id, long seed, String connectString, int timeoutMs, Pace pace)
-            throws IOException, InterruptedException {
-        return new RegisterClient(id, seed, OfficialClient.connect(connectString, timeoutMs), pace);
-    }
-
     /** Starts to send random requests. */
     public void start() {
+        thread.start();
+    }
+
+    /** Starts to send only reads, which a server answers even while it cannot reach a leader. */
+    void startReading() {
+        isReader = true;
         thread.start();
     }
 
@@ -89,6 +91,10 @@ public final class RegisterClient implements AutoCloseable {
     }
 
     private void step() throws InterruptedException {
+        if (isReader) {
+            read(Registers.PLAIN, false);
+            return;
+        }
         if (quietWrites < Registers.QUIET
                 && System.nanoTime() - startedNanos >= quietWrites * BETWEEN_QUIET_WRITES_NANOS) {
             set(Registers.quiet(id, quietWrites++), -1);
@@ -193,7 +199,10 @@ public final class RegisterClient implements AutoCloseable {
 
     /** A fault may interrupt a request, but must not end the session or cause any other error. */
     private void checkLoss(KeeperException e) {
-        if (!(e instanceof KeeperException.ConnectionLossException)) {
+        if (isReader && e instanceof KeeperException.SessionExpiredException) {
+            // A reader knows only one server, which may be away for any time.
+            isStopped = true;
+        } else if (!(e instanceof KeeperException.ConnectionLossException)) {
             problems.add("client " + id + " got an unexpected error: " + e);
             isStopped = true;
         }

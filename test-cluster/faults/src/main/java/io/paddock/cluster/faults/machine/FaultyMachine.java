@@ -21,13 +21,14 @@ import java.util.stream.Stream;
  * <p>{@code machine.c} explains how it works.
  */
 public final class FaultyMachine {
-    /** The layout of the control file: four numbers of 8 bytes. */
+    /** The layout of the control file: five numbers of 8 bytes. */
     private static final int CLOCK_AT = 0;
 
     private static final int DISK_AT = 8;
     private static final int GAINED_AT = 16;
     private static final int FLUSH_AT = 24;
-    private static final int CONTROL_BYTES = 32;
+    private static final int STALLED_AT = 32;
+private static final int CONTROL_BYTES = 40;
 
     private final Path library;
     private final Path data;
@@ -92,7 +93,10 @@ public final class FaultyMachine {
         control.putLong(FLUSH_AT, ms);
     }
 
-    /** Changes the state of the disk. */
+    /** Returns how many calls of fsync have met a stalled disk. */
+public long stalledFsyncs() { return control.getLong(STALLED_AT); }
+
+/** Changes the state of the disk. */
     public void setDisk(Disk state) throws IOException {
         if (ownDisk.isPresent() && state == Disk.IS_FULL) {
             ownDisk.get().fill();
@@ -131,7 +135,14 @@ public final class FaultyMachine {
         return variables;
     }
 
-    /** Takes back all data that the server did not flush. The server must be down. */
+    /** Returns the same for a server whose fsync reaches the real disk, so that {@link #cutPower} needs a disk of its own. */
+public Map<String, String> environmentWithoutPowerCuts() throws IOException {
+Map<String, String> variables = environment();
+variables.remove("SOAK_FLUSHED");
+return variables;
+}
+
+/** Takes back all data that the server did not flush. The server must be down. */
     public void cutPower() throws IOException {
         if (ownDisk.isPresent()) {
             ownDisk.get().cutPower();

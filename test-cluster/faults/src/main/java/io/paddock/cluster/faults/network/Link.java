@@ -1,12 +1,15 @@
 package io.paddock.cluster.faults.network;
 
+import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +32,9 @@ final class Link {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private Optional<Listener> listener = Optional.empty();
 
-    private record Listener(ServerSocket socket, Thread thread) {}
+    private volatile Duration retryTime = Duration.ZERO;
+
+private record Listener(ServerSocket socket, Thread thread) {}
 
     /**
      * Creates a link that refuses connections until {@link #accept}.
@@ -68,14 +73,22 @@ final class Link {
         }
     }
 
-    /** Closes all current connections. */
+    /** Sets for how long an accepted connection waits for the target to open its port. */
+void retryFor(Duration time) { retryTime = time; }
+
+/** Closes all current connections. */
     void reset() throws IOException {
         for (Socket socket : sockets) {
             socket.close();
         }
     }
 
-    private static Thread start(Runnable work) {
+    /** Closes the sockets on which this process has that address, and so only one end of each connection. */
+void resetAt(InetAddress local) throws IOException {
+for (Socket socket : sockets) { if (socket.getLocalAddress().equals(local)) { socket.close(); } }
+}
+
+private static Thread start(Runnable work) {
         Thread thread = new Thread(work, "link");
         thread.setDaemon(true);
         thread.start();
@@ -99,7 +112,7 @@ final class Link {
             // A connection needs packets in both directions.
             there.awaitPassage();
             back.awaitPassage();
-            Socket far = new Socket(target, address.getPort(), source, 0);
+            Socket far = connectToTarget();
             sockets.add(far);
             Thread unused = start(() -> pump(far, near, back));
             pump(near, far, there);
@@ -111,7 +124,17 @@ final class Link {
         }
     }
 
-    private void pump(Socket from, Socket to, Flow flow) {
+    private Socket connectToTarget() throws IOException, InterruptedException {
+Deadline deadline = Deadline.in(retryTime);
+while (true) {
+try { return new Socket(target, address.getPort(), source, 0); } catch (ConnectException refused) {
+if (deadline.hasPassed()) { throw refused; }
+Deadline.pause();
+}
+}
+}
+
+private void pump(Socket from, Socket to, Flow flow) {
         try {
             to.setTcpNoDelay(true);
             InputStream in = from.getInputStream();

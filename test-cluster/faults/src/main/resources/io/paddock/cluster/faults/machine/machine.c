@@ -39,6 +39,8 @@ struct control {
     volatile long long disk;
     volatile long long gained_ms;
     volatile long long flush_ms;
+    /* The only field that the server writes. */
+    volatile long long stalled_fsyncs;
 };
 
 struct range {
@@ -84,9 +86,9 @@ static struct control *control(void) {
     static struct control *shared;
     struct control *found = __atomic_load_n(&shared, __ATOMIC_ACQUIRE);
     if (!found) {
-        int fd = open(getenv("SOAK_CONTROL"), O_RDONLY | O_CLOEXEC);
+        int fd = open(getenv("SOAK_CONTROL"), O_RDWR | O_CLOEXEC);
         if (fd < 0) fail("cannot open SOAK_CONTROL");
-        found = mmap(NULL, sizeof *found, PROT_READ, MAP_SHARED, fd, 0);
+        found = mmap(NULL, sizeof *found, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
         if (found == MAP_FAILED) fail("cannot map SOAK_CONTROL");
         close(fd);
         __atomic_store_n(&shared, found, __ATOMIC_RELEASE);
@@ -278,6 +280,7 @@ static void wait_for_disk(void) {
     if (ms > 0) nanosleep(&delay, NULL);
     if (control()->disk == IS_SLOW)
         for (int i = 0; i < 10; i++) nanosleep(&moment, NULL);
+    if (control()->disk == STALLS) __atomic_add_fetch(&control()->stalled_fsyncs, 1, __ATOMIC_RELAXED);
     while (control()->disk == STALLS) nanosleep(&moment, NULL);
 }
 

@@ -1,0 +1,71 @@
+package io.paddock.cluster.compare.scenario;
+
+import io.paddock.cluster.admin.FourLetterClient;
+import io.paddock.cluster.compare.report.Mark;
+import io.paddock.cluster.ensemble.ServerProcess;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Asks one server for its role again and again, in a thread of its own. */
+final class RoleSampler {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final long PERIOD_MS = 150;
+
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final List<Mark> periods = new ArrayList<>();
+    private final Thread thread;
+
+    RoleSampler(ServerProcess server, Journal journal) {
+        thread = new Thread(() -> sample(server, journal), "roles-" + server.id());
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Uses {@code srvr}, because {@code mntr} is expensive for ZooKeeper. */
+    static Mark.Kind role(ServerProcess server) {
+        try {
+            String answer = new FourLetterClient(server.address(), TIMEOUT).answer("srvr");
+            if (answer.contains("Mode: leader")) {
+                return Mark.Kind.LEADER;
+            }
+            return answer.contains("Mode: follower") ? Mark.Kind.FOLLOWER : Mark.Kind.NO_ROLE;
+        } catch (IOException unreachable) {
+            return Mark.Kind.NO_ROLE;
+        }
+    }
+
+    private void sample(ServerProcess server, Journal journal) {
+        long fromMs = 0;
+        Mark.Kind role = role(server);
+        try {
+            while (!stopped.await(PERIOD_MS, TimeUnit.MILLISECONDS)) {
+                long askedMs = journal.nowMs();
+                Mark.Kind next = role(server);
+                if (next != role) {
+                    long changedMs = next == Mark.Kind.NO_ROLE ? askedMs : journal.nowMs();
+                    add(server, role, fromMs, changedMs);
+                    fromMs = changedMs;
+                    role = next;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        add(server, role, fromMs, journal.nowMs());
+    }
+
+    private void add(ServerProcess server, Mark.Kind role, long fromMs, long toMs) {
+        periods.add(new Mark("server " + server.id(), role, fromMs, toMs, role.title()));
+    }
+
+    /** Ends the thread, and returns a mark for each period with one role. */
+    List<Mark> stop() throws InterruptedException {
+        stopped.countDown();
+        thread.join();
+        return List.copyOf(periods);
+    }
+}

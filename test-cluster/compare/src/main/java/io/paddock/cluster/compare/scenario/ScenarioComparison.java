@@ -1,0 +1,101 @@
+package io.paddock.cluster.compare.scenario;
+
+import io.paddock.cluster.compare.report.Report;
+import io.paddock.cluster.compare.report.Section;
+import io.paddock.cluster.compare.report.Verdict;
+import io.paddock.cluster.faults.clients.SharedClients;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Runs each scenario on two systems and builds the report.
+ *
+ * @param left one system
+ * @param right the other system
+ * @param conditions the settings of both
+ * @param isSequential whether the systems take turns instead of running a scenario at the same time
+ */
+public record ScenarioComparison(Product left, Product right, Conditions conditions, boolean isSequential) {
+    /**
+     * Returns the report, and prints a line for each scenario meanwhile.
+     *
+     * @param command the command that repeats the run
+     * @throws IOException if a system does not start
+     */
+    public Report run(List<Scenario> scenarios, String command, PrintStream progress) throws IOException, InterruptedException {
+        Instant start = Instant.now();
+        progress.println("Starting " + conditions.servers() + " servers each of " + left.name() + " and " + right.name());
+        try (ScenarioRunner one = new ScenarioRunner(left, conditions);
+                ScenarioRunner other = new ScenarioRunner(right, conditions)) {
+            List<String> versions = both(one::start, other::start);
+            List<Section> sections = new ArrayList<>();
+            for (Scenario scenario : scenarios) {
+                progress.printf(Locale.ROOT, "[%2d/%d] %-18s ", sections.size() + 1, scenarios.size(), scenario.name());
+                progress.flush();
+                Section section = compare(scenario, one, other);
+                sections.add(section);
+                progress.printf(Locale.ROOT, "%-22s %s%n", section.verdict().title(), elapsed(start));
+            }
+            return new Report(left.name() + " and " + right.name() + " under faults", facts(versions, command, start), sections);
+        }
+    }
+
+    private Section compare(Scenario scenario, ScenarioRunner one, ScenarioRunner other) throws IOException, InterruptedException {
+        Optional<String> obstacle = scenario.obstacle();
+        if (obstacle.isPresent()) {
+            return new Section(scenario.name(), scenario.description(), Verdict.SKIPPED, List.of(obstacle.get()), List.of());
+        }
+        List<Outcome> outcomes = both(() -> one.run(scenario), () -> other.run(scenario));
+        return Outcome.judge(scenario, outcomes.get(0), outcomes.get(1));
+    }
+
+    private <T> List<T> both(Callable<T> one, Callable<T> other) throws IOException, InterruptedException {
+        ExecutorService threads = Executors.newFixedThreadPool(isSequential ? 1 : 2, work -> new Thread(work, "scenario"));
+        try {
+            List<Future<T>> results = threads.invokeAll(List.of(one, other));
+            return List.of(results.get(0).get(), results.get(1).get());
+        } catch (ExecutionException failed) {
+            throw new IOException(failed.getCause());
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    private Map<String, String> facts(List<String> versions, String command, Instant start) {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put(left.name(), versions.get(0));
+        facts.put(right.name(), versions.get(1));
+        facts.put("command", command);
+        facts.put("settings of both", conditions.servers() + " servers on loopback, tickTime=" + conditions.tickTimeMs() + ", syncLimit=" + conditions.syncLimit() + ", the same JVM options");
+        facts.put("machine", String.format(Locale.ROOT, "%s %s, %d cores, Java %s; the systems ran %s",
+                System.getProperty("os.name"), System.getProperty("os.arch"), Runtime.getRuntime().availableProcessors(), Runtime.version(),
+                isSequential ? "in turns" : "at the same time"));
+        facts.put("started", start.truncatedTo(ChronoUnit.SECONDS).toString());
+        facts.put("duration", elapsed(start));
+        facts.put("write pause", "The longest time without an acknowledged write. Clients send a request every 100 ms.");
+        facts.put("lost writes", "Acknowledged, but gone later. Always a violation.");
+        facts.put("uncertain writes", "The client got no reply, so the write took effect once or not at all.");
+        facts.put("stale reads", "Missed a write that another client had completed. Both systems allow that without sync.");
+        facts.put("expired sessions", "Each server begins with one idle client whose timeout is only " + SharedClients.SHORT_TIMEOUT_MS + " ms.");
+        return facts;
+    }
+
+    private static String elapsed(Instant start) {
+        Duration time = Duration.between(start, Instant.now());
+        return String.format(Locale.ROOT, "%d:%02d", time.toMinutes(), time.toSecondsPart());
+    }
+}

@@ -1,0 +1,83 @@
+package io.paddock.cluster.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the command with real ensembles. Long ticks and limits keep a busy machine from changing the leader. */
+final class ScenarioCommandTest {
+    private static final String STEADY = " --tick-time 8000 --recovery 300";
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aPlantedBugIsAViolationAndZooKeeperIsJudgedByItsOwnGuarantees() throws Exception {
+        int status = run("--scenarios deposed-leader --plant stale-sync --sync-limit 20" + STEADY);
+
+        assertThat(status).as(output()).isEqualTo(1);
+        assertThat(output()).contains("[ 1/1] deposed-leader", "deposed-leader: violation").doesNotContain("\n  ZooKeeper: ");
+        for (String file : List.of("report.html", "report.json")) {
+            assertThat(directory.resolve(file)).content().contains("Paddock with stale-sync: a read after sync missed an acknowledged write", "is cut off");
+        }
+    }
+
+    /** A busy machine may keep a scenario from its situation, but must never cause a violation. */
+    @ParameterizedTest
+    @ValueSource(strings = {"paddock", "zookeeper"})
+    @Tag("nightly")
+    void noScenarioOrScheduleShowsAViolation(String right) throws Exception {
+        int status = run("--scenarios all --schedules 1 --recovery 300 --right " + right);
+
+        assertThat(status).as(output()).isIn(0, 3);
+        assertThat(output()).contains("violation: 0", "\nsame: ");
+    }
+
+    @Test
+    void aReportDirectoryThatIsAFileFailsBeforeAServerStarts() throws Exception {
+        directory = Files.createFile(directory.resolve("file"));
+
+        assertThat(run("--scenarios all")).isEqualTo(3);
+        assertThat(output()).contains("cannot write the report to " + directory).doesNotContain("Starting");
+    }
+
+    @Test
+    void theManualHasAHeadingForEachScenario() throws Exception {
+        assertThat(run("--list")).isZero();
+
+        assertThat(Files.readAllLines(Path.of("../../docs/compare.md")))
+                .containsAll(output().lines().map(line -> "### " + line.split(" ", 2)[0]).toList());
+    }
+
+    @AfterEach
+    void deleteTheFilesOfPlantedBugs() {
+        Pattern.compile("Paddock with \\S+ logs and data are in (.+)").matcher(output()).results()
+                .forEach(kept -> org.assertj.core.util.Files.delete(new File(kept.group(1))));
+    }
+
+    private int run(String line) throws InterruptedException {
+        String[] arguments = Stream.concat(Arrays.stream(line.split(" ", -1)), Stream.of("--report", directory.toString())).toArray(String[]::new);
+        return CompareMain.run(arguments, new PrintStream(out, true, StandardCharsets.UTF_8));
+    }
+
+    private String output() {
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}

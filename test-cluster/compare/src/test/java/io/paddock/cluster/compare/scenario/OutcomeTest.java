@@ -1,0 +1,66 @@
+package io.paddock.cluster.compare.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.compare.report.Section;
+import io.paddock.cluster.compare.report.Side;
+import io.paddock.cluster.compare.report.Verdict;
+import io.paddock.cluster.faults.Evidence;
+import io.paddock.cluster.faults.check.RegisterOperation;
+import io.paddock.cluster.history.Fate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("short")
+final class OutcomeTest {
+    private final Journal left = new Journal();
+    private final Journal right = new Journal();
+
+    @ParameterizedTest
+    @CsvSource({"true, SAME", "false, DOCUMENTED_DIFFERENCE"})
+    void onlyDifferentAnswersAreADifference(boolean answer, Verdict verdict) {
+        left.answer(Question.STALE_SYNC, true);
+        right.answer(Question.STALE_SYNC, answer);
+
+        assertThat(judge().verdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void aRunThatMissedItsSituationIsNotCompared() {
+        left.answer(Question.STALE_SYNC, true);
+        right.failure("no election");
+
+        assertThat(judge().verdict()).isEqualTo(Verdict.NOT_REACHED);
+        assertThat(judge().notes()).containsExactly("B: not reached: no election");
+    }
+
+    @Test
+    void aViolationCountsEvenIfTheSituationWasMissed() {
+        left.failure("no election");
+        left.lostWrite("/a");
+
+        assertThat(judge().verdict()).isEqualTo(Verdict.VIOLATION);
+    }
+
+    @Test
+    void anUnfinishedRunCountsThePauseToItsEndAndClaimsNothingAboutLostWrites() {
+        long now = System.nanoTime();
+        List<RegisterOperation> writes = List.of(
+                new RegisterOperation(0, RegisterOperation.Kind.WRITE, -1, now, now, Fate.ACKNOWLEDGED, List.of()),
+                new RegisterOperation(0, RegisterOperation.Kind.WRITE, -1, now, Long.MAX_VALUE, Fate.UNKNOWN, List.of()));
+        Evidence evidence = new Evidence(now + TimeUnit.HOURS.toNanos(1), writes, List.of(), 0, List.of(), List.of(), Optional.of("stuck"));
+
+        assertThat(new Measurements(evidence, left).side("A").measurements())
+                .containsEntry("write pause ms", 3_600_000L).containsEntry("uncertain writes", 1L).doesNotContainKey("lost writes");
+    }
+
+    private Section judge() {
+        return Outcome.judge(Scenario.ofSchedule(1), new Outcome(new Side("A", Map.of()), left, Optional.empty()), new Outcome(new Side("B", Map.of()), right, Optional.empty()));
+    }
+}
