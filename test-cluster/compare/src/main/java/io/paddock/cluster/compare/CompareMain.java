@@ -4,6 +4,7 @@ import io.paddock.cluster.compare.report.Report;
 import io.paddock.cluster.compare.report.ReportWriter;
 import io.paddock.cluster.compare.report.Section;
 import io.paddock.cluster.compare.report.Verdict;
+import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.script.Script;
 import io.paddock.cluster.traffic.RecordCommand;
@@ -45,6 +46,7 @@ public final class CompareMain {
     private final PrintStream out;
     private final Map<String, Integer> known = new TreeMap<>();
     private final List<Section> findings = new ArrayList<>();
+private final List<String> skipped = new ArrayList<>();
 private final long startNanos = System.nanoTime();
     private final AtomicInteger scripts = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
@@ -124,8 +126,8 @@ if (options.report.isPresent()) { ReportWriter.publish(report(), options.report.
     }
 
     private boolean compareAll() throws IOException, InterruptedException {
-        try (Contestant left = contestant(options.left, List.of());
-                Contestant right = contestant(options.right, List.of())) {
+        try (Contestant left = contestant(options.left, List.of(), options.zookeeper);
+                Contestant right = contestant(options.right, List.of(), options.zookeeper)) {
             Arena arena = new Arena(left, right, KnownDifferences.all());
             if (options.script().isPresent()) {
                 Path file = options.script().get();
@@ -136,7 +138,8 @@ if (options.report.isPresent()) { ReportWriter.publish(report(), options.report.
                     compare(ScriptGenerator.generate(options.firstSeed + i, shape), arena);
                 }
             }
-            arena.skipped().forEach(out::println);
+            skipped.addAll(arena.skipped());
+skipped.forEach(out::println);
         }
         return different.get() + unfinished.get() == 0;
     }
@@ -206,6 +209,7 @@ if (alike > 0) {
 List<String> notes = known.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue() + " times").toList();
 sections.add(new Section(alike + " of " + scripts + " scripts", "All replies and events were equal, apart from documented differences.", known.isEmpty() ? Verdict.SAME : Verdict.DOCUMENTED_DIFFERENCE, notes, List.of()));
 }
+if (!skipped.isEmpty()) { sections.add(new Section("other requests", "The named servers do not allow these.", Verdict.SKIPPED, skipped, List.of())); }
 return new Report(options.left + " and " + options.right + ", request by request", Map.of("requests", requests.toString()), sections);
 }
 
@@ -239,13 +243,14 @@ private String repetition(Script script) {
         return unfinished.get() == 0 ? differing : differing + ", " + unfinished.get() + " NOT FINISHED";
     }
 
-    static Contestant contestant(String side, List<String> jvmArguments) throws IOException, InterruptedException {
+    static Contestant contestant(String side, List<String> jvmArguments, Optional<ReleasedBuild> zookeeper) throws IOException, InterruptedException {
         String[] parts = side.split(":", 2);
         boolean isKind =
                 Arrays.stream(ServerKind.values()).anyMatch(kind -> kind.name().equalsIgnoreCase(parts[0]));
         if (isKind) {
             int size = parts.length == 1 ? 1 : Integer.parseInt(parts[1]);
-            return Contestant.fresh(ServerKind.valueOf(parts[0].toUpperCase(Locale.ROOT)), size, jvmArguments);
+            ServerKind kind = ServerKind.valueOf(parts[0].toUpperCase(Locale.ROOT));
+return Contestant.fresh(kind, size, jvmArguments, kind == ServerKind.ZOOKEEPER ? zookeeper : Optional.empty());
         }
         List<InetSocketAddress> servers = Arrays.stream(side.split(",", -1))
                 .map(server -> new InetSocketAddress(

@@ -2,6 +2,7 @@ package io.paddock.cluster.compare;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.script.Step;
@@ -16,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One side of a comparison: servers that are already running, or an ensemble that this process starts and can replace.
@@ -69,14 +71,19 @@ public sealed interface Contestant extends AutoCloseable {
     /** Starts servers with the settings for comparisons and these additional JVM arguments. */
     static Contestant fresh(ServerKind kind, int size, List<String> jvmArguments)
             throws IOException, InterruptedException {
-        EnsembleSettings settings = settings(kind, size);
+        return fresh(kind, size, jvmArguments, Optional.empty());
+}
+
+/** Does the same with the classes of another build, if there is one. */
+static Contestant fresh(ServerKind kind, int size, List<String> jvmArguments, Optional<ReleasedBuild> build) throws IOException, InterruptedException {
+EnsembleSettings settings = settings(kind, size);
         if (kind == ServerKind.PADDOCK && size > 1) {
             settings = settings.withTickTimeMs(TICK_PADDOCK_MS);
         }
         for (String argument : jvmArguments) {
             settings = settings.withJvmArgument(argument);
         }
-        return new Fresh(settings);
+        return new Fresh(settings, build);
     }
 
     /** Returns the settings for comparisons: a super user, and every feature enabled. */
@@ -138,19 +145,21 @@ public sealed interface Contestant extends AutoCloseable {
         private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
         private final EnsembleSettings settings;
-        private LocalEnsemble ensemble;
+        private final Optional<ReleasedBuild> build;
+private LocalEnsemble ensemble;
 
-        private Fresh(EnsembleSettings settings) throws IOException, InterruptedException {
+        private Fresh(EnsembleSettings settings, Optional<ReleasedBuild> build) throws IOException, InterruptedException {
             this.settings = settings;
-            this.ensemble = start(settings);
+            this.build = build;
+this.ensemble = start();
         }
 
         /**
          * Starts the servers. An ensemble writes its configuration znode once it has a leader; this method waits for
          * that write, so that no script sees it.
          */
-        private static LocalEnsemble start(EnsembleSettings settings) throws IOException, InterruptedException {
-            LocalEnsemble ensemble = LocalEnsemble.start(settings);
+        private LocalEnsemble start() throws IOException, InterruptedException {
+            LocalEnsemble ensemble = LocalEnsemble.start(settings, build);
             if (settings.size() == 1) {
                 return ensemble;
             }
@@ -215,7 +224,7 @@ public sealed interface Contestant extends AutoCloseable {
         @Override
         public void renew() throws IOException, InterruptedException {
             ensemble.close();
-            ensemble = start(settings);
+            ensemble = start();
         }
 
         @Override

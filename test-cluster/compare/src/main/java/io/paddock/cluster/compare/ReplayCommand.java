@@ -5,6 +5,7 @@ import io.paddock.cluster.compare.report.ReportWriter;
 import io.paddock.cluster.compare.report.Section;
 import io.paddock.cluster.compare.report.Side;
 import io.paddock.cluster.compare.report.Verdict;
+import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.script.Script;
 import io.paddock.cluster.time.DeadlinePassedException;
 import io.paddock.cluster.traffic.RecordingProxy;
@@ -63,6 +64,13 @@ final class ReplayCommand implements Subcommand {
     private String right = "paddock";
 
     @Option(
+            names = "--zookeeper",
+            paramLabel = "DIR",
+            converter = CompareOptions.Installation.class,
+            description = "use this installation instead of the bundled ZooKeeper")
+    private Optional<ReleasedBuild> zookeeper = Optional.empty();
+
+    @Option(
             names = "--server-heap",
             paramLabel = "SIZE",
             description = "the heap of each server that starts here" + DEFAULT)
@@ -119,8 +127,8 @@ final class ReplayCommand implements Subcommand {
                 "-Dzookeeper.nio.numWorkerThreads=0",
                 // The root of the run lengthens each path.
                 "-Djute.maxbuffer=" + 2 * RecordingProxy.REQUEST_BYTES_MAX);
-        try (Contestant one = CompareMain.contestant(left, jvmArguments);
-                Contestant other = CompareMain.contestant(right, jvmArguments)) {
+        try (Contestant one = CompareMain.contestant(left, jvmArguments, zookeeper);
+                Contestant other = CompareMain.contestant(right, jvmArguments, zookeeper)) {
             Arena arena = new Arena(one, other, KnownDifferences.all());
             Replay.Result result =
                     arena.play(ScriptRunner.Mode.REPLAY, match -> new Replay(match, out::println).run(traffic));

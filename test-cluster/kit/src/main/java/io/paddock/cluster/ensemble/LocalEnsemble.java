@@ -134,10 +134,16 @@ public final class LocalEnsemble implements AutoCloseable {
      * @throws IllegalStateException when a server exits instead; its files are kept and their folder is logged
      */
     public static LocalEnsemble start(EnsembleSettings settings) throws IOException, InterruptedException {
-        LocalEnsemble ensemble = prepare(settings);
+        return start(settings, Optional.empty());
+}
+
+/** Does the same with the classes of another build, if there is one. */
+public static LocalEnsemble start(EnsembleSettings settings, Optional<ReleasedBuild> build) throws IOException, InterruptedException {
+LocalEnsemble ensemble = prepare(settings);
         try {
             for (ServerProcess server : ensemble.servers) {
-                server.start();
+                server.install(build);
+server.start();
             }
             ensemble.awaitServing();
             return ensemble;
