@@ -74,7 +74,7 @@ final class ScenarioCommand {
             boolean isTwice = left == right && bug.isEmpty();
             Product one = product(left, isTwice ? " A" : "");
             Product other = bug.isPresent() ? planted(bug.get()) : product(right, isTwice ? " B" : "");
-            Report report = new ScenarioComparison(one, other, conditions, options.faults.isSequential).run(scenarios, command, out);
+            Report report = new ScenarioComparison(one, other, conditions, options.faults.isSequential).run(scenarios, command, directory, out);
             return ReportWriter.publish(report, directory, out);
         } catch (IOException e) {
             out.println("ended early: " + e.getMessage());

@@ -34,15 +34,20 @@ throw new IOException("cannot write the report to " + directory + " (" + e + ");
      */
     public static int publish(Report report, Path directory, PrintStream out) throws IOException {
         out.print(TerminalReport.of(report));
-        Files.createDirectories(directory);
-        Path page = write(directory.resolve(PAGE), HtmlReport.of(report));
-        Path json = write(directory.resolve(JSON), JsonReport.of(report));
-        out.println("Wrote " + page + " and " + json);
-        return report.exitStatus();
-    }
+save(report, directory);
+out.println("Wrote " + directory.resolve(PAGE) + " and " + directory.resolve(JSON));
+return report.exitStatus();
+}
 
-    private static Path write(Path file, String text) throws IOException {
+/** Replaces the two files without printing anything. */
+public static void save(Report report, Path directory) throws IOException {
+Files.createDirectories(directory);
+write(directory.resolve(PAGE), HtmlReport.of(report));
+write(directory.resolve(JSON), JsonReport.of(report));
+}
+
+    private static void write(Path file, String text) throws IOException {
         // Files.writeString would reject half of a surrogate pair.
-        return Files.write(file, text.getBytes(StandardCharsets.UTF_8));
+        Files.write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,11 +1,13 @@
 package io.paddock.cluster.compare.scenario;
 
 import io.paddock.cluster.compare.report.Report;
+import io.paddock.cluster.compare.report.ReportWriter;
 import io.paddock.cluster.compare.report.Section;
 import io.paddock.cluster.compare.report.Verdict;
 import io.paddock.cluster.faults.clients.SharedClients;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,9 +36,10 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
      * Returns the report, and prints a line for each scenario meanwhile.
      *
      * @param command the command that repeats the run
+     * @param directory gets the report so far after each scenario, so that an interrupted run leaves its results
      * @throws IOException if a system does not start
      */
-    public Report run(List<Scenario> scenarios, String command, PrintStream progress) throws IOException, InterruptedException {
+    public Report run(List<Scenario> scenarios, String command, Path directory, PrintStream progress) throws IOException, InterruptedException {
         Instant start = Instant.now();
         progress.println("Starting " + conditions.servers() + " servers each of " + left.name() + " and " + right.name());
         try (ScenarioRunner one = new ScenarioRunner(left, conditions);
@@ -47,14 +50,24 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
                 progress.printf(Locale.ROOT, "[%2d/%d] %-18s ", sections.size() + 1, scenarios.size(), scenario.name());
                 progress.flush();
                 Section section = compare(scenario, one, other);
-                sections.add(section);
+                failIfExiting();
+sections.add(section);
                 progress.printf(Locale.ROOT, "%-22s %s%n", section.verdict().title(), elapsed(start));
+ReportWriter.save(report(scenarios, sections, facts(versions, command, start)), directory);
             }
-            return new Report(left.name() + " and " + right.name() + " under faults", facts(versions, command, start), sections);
+            return report(scenarios, sections, facts(versions, command, start));
         }
     }
 
-    private Section compare(Scenario scenario, ScenarioRunner one, ScenarioRunner other) throws IOException, InterruptedException {
+    private Report report(List<Scenario> scenarios, List<Section> finished, Map<String, String> facts) {
+List<Section> sections = new ArrayList<>(finished);
+for (Scenario open : scenarios.subList(finished.size(), scenarios.size())) {
+sections.add(new Section(open.name(), open.description(), Verdict.NOT_REACHED, List.of("The command has not run this scenario."), List.of()));
+}
+return new Report(left.name() + " and " + right.name() + " under faults", facts, sections);
+}
+
+private Section compare(Scenario scenario, ScenarioRunner one, ScenarioRunner other) throws IOException, InterruptedException {
         Optional<String> obstacle = scenario.obstacle();
         if (obstacle.isPresent()) {
             return new Section(scenario.name(), scenario.description(), Verdict.SKIPPED, List.of(obstacle.get()), List.of());
@@ -63,7 +76,16 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
         return Outcome.judge(scenario, outcomes.get(0), outcomes.get(1));
     }
 
-    private <T> List<T> both(Callable<T> one, Callable<T> other) throws IOException, InterruptedException {
+    /** Ctrl-C ends the servers, which must not become a finding. */
+private static void failIfExiting() throws IOException {
+Thread probe = new Thread(() -> {}, "exit-probe");
+try {
+Runtime.getRuntime().addShutdownHook(probe);
+Runtime.getRuntime().removeShutdownHook(probe);
+} catch (IllegalStateException exiting) { throw new IOException("interrupted", exiting); }
+}
+
+private <T> List<T> both(Callable<T> one, Callable<T> other) throws IOException, InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(isSequential ? 1 : 2, work -> new Thread(work, "scenario"));
         try {
             List<Future<T>> results = threads.invokeAll(List.of(one, other));
