@@ -46,8 +46,8 @@ public final class CompareMain {
     private final PrintStream out;
     private final Map<String, Integer> known = new TreeMap<>();
     private final List<Section> findings = new ArrayList<>();
-private final List<String> skipped = new ArrayList<>();
-private final long startNanos = System.nanoTime();
+    private final List<String> skipped = new ArrayList<>();
+    private final long startNanos = System.nanoTime();
     private final AtomicInteger scripts = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger different = new AtomicInteger();
@@ -75,8 +75,10 @@ private final long startNanos = System.nanoTime();
         CommandLine line =
                 new CommandLine(options).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
         Optional<ScenarioCommand> scenarios;
-try {
-scenarios = CompareOptions.selectsScripts(line.parseArgs(arguments)) ? Optional.empty() : Optional.of(new ScenarioCommand(options));
+        try {
+            scenarios = CompareOptions.selectsScripts(line.parseArgs(arguments))
+                    ? Optional.empty()
+                    : Optional.of(new ScenarioCommand(options));
             if (options.failovers > 0 && !options.allowsFailovers()) {
                 throw new ParameterException(line, "expected two ensembles of 3 that are started here for --failovers");
             }
@@ -89,9 +91,9 @@ scenarios = CompareOptions.selectsScripts(line.parseArgs(arguments)) ? Optional.
             return 0;
         }
         if (scenarios.isPresent()) {
-return scenarios.get().run(("paddock compare " + String.join(" ", arguments)).strip(), out);
-}
-return new CompareMain(options, out).compareAllUnlessInterrupted();
+            return scenarios.get().run(("paddock compare " + String.join(" ", arguments)).strip(), out);
+        }
+        return new CompareMain(options, out).compareAllUnlessInterrupted();
     }
 
     private int compareAllUnlessInterrupted() throws InterruptedException {
@@ -104,9 +106,13 @@ return new CompareMain(options, out).compareAllUnlessInterrupted();
         Runtime.getRuntime().addShutdownHook(atExit);
         int status;
         try {
-            if (options.report.isPresent()) { ReportWriter.prepare(options.report.get()); }
-status = compareAll() ? 0 : 1;
-if (options.report.isPresent()) { ReportWriter.publish(report(), options.report.get(), out); }
+            if (options.report.isPresent()) {
+                ReportWriter.prepare(options.report.get());
+            }
+            status = compareAll() ? 0 : 1;
+            if (options.report.isPresent()) {
+                ReportWriter.publish(report(), options.report.get(), out);
+            }
         } catch (IOException | RuntimeException e) {
             status = 1;
             if (!wasInterrupted()) {
@@ -139,7 +145,7 @@ if (options.report.isPresent()) { ReportWriter.publish(report(), options.report.
                 }
             }
             skipped.addAll(arena.skipped());
-skipped.forEach(out::println);
+            skipped.forEach(out::println);
         }
         return different.get() + unfinished.get() == 0;
     }
@@ -149,7 +155,7 @@ skipped.forEach(out::println);
             Optional<Difference> found = difference(script, arena);
             if (found.isPresent()) {
                 different.incrementAndGet();
-addFinding(script, found.get().text());
+                addFinding(script, found.get().text());
                 out.printf(
                         Locale.ROOT,
                         "%s: DIFFERENT%n%s",
@@ -163,7 +169,7 @@ addFinding(script, found.get().text());
             }
             arena.keepFiles();
             unfinished.incrementAndGet();
-addFinding(script, "not finished: " + e.getMessage() + "\n");
+            addFinding(script, "not finished: " + e.getMessage() + "\n");
             out.printf(Locale.ROOT, "%s: NOT FINISHED %s%n%s", script.name(), e.getMessage(), repetition(script));
         }
         requests.addAndGet(script.requestCount());
@@ -199,21 +205,40 @@ addFinding(script, "not finished: " + e.getMessage() + "\n");
     }
 
     private void addFinding(Script script, String text) {
-findings.add(new Section(script.name(), "A script of " + script.requestCount() + " requests.", Verdict.VIOLATION, List.of(text + repetition(script)), List.of()));
-}
+        findings.add(new Section(
+                script.name(),
+                "A script of " + script.requestCount() + " requests.",
+                Verdict.VIOLATION,
+                List.of(text + repetition(script)),
+                List.of()));
+    }
 
-private Report report() {
-List<Section> sections = new ArrayList<>(findings);
-int alike = scripts.get() - (int) findings.stream().map(Section::name).distinct().count();
-if (alike > 0) {
-List<String> notes = known.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue() + " times").toList();
-sections.add(new Section(alike + " of " + scripts + " scripts", "All replies and events were equal, apart from documented differences.", known.isEmpty() ? Verdict.SAME : Verdict.DOCUMENTED_DIFFERENCE, notes, List.of()));
-}
-if (!skipped.isEmpty()) { sections.add(new Section("other requests", "The named servers do not allow these.", Verdict.SKIPPED, skipped, List.of())); }
-return new Report(options.left + " and " + options.right + ", request by request", Map.of("requests", requests.toString()), sections);
-}
+    private Report report() {
+        List<Section> sections = new ArrayList<>(findings);
+        int alike = scripts.get()
+                - (int) findings.stream().map(Section::name).distinct().count();
+        if (alike > 0) {
+            List<String> notes = known.entrySet().stream()
+                    .map(each -> each.getKey() + ": " + each.getValue() + " times")
+                    .toList();
+            sections.add(new Section(
+                    alike + " of " + scripts + " scripts",
+                    "All replies and events were equal, apart from documented differences.",
+                    known.isEmpty() ? Verdict.SAME : Verdict.DOCUMENTED_DIFFERENCE,
+                    notes,
+                    List.of()));
+        }
+        if (!skipped.isEmpty()) {
+            sections.add(new Section(
+                    "other requests", "The named servers do not allow these.", Verdict.SKIPPED, skipped, List.of()));
+        }
+        return new Report(
+                options.left + " and " + options.right + ", request by request",
+                Map.of("requests", requests.toString()),
+                sections);
+    }
 
-private String repetition(Script script) {
+    private String repetition(Script script) {
         if (options.script().isPresent()) {
             return "";
         }
@@ -243,14 +268,16 @@ private String repetition(Script script) {
         return unfinished.get() == 0 ? differing : differing + ", " + unfinished.get() + " NOT FINISHED";
     }
 
-    static Contestant contestant(String side, List<String> jvmArguments, Optional<ReleasedBuild> zookeeper) throws IOException, InterruptedException {
+    static Contestant contestant(String side, List<String> jvmArguments, Optional<ReleasedBuild> zookeeper)
+            throws IOException, InterruptedException {
         String[] parts = side.split(":", 2);
         boolean isKind =
                 Arrays.stream(ServerKind.values()).anyMatch(kind -> kind.name().equalsIgnoreCase(parts[0]));
         if (isKind) {
             int size = parts.length == 1 ? 1 : Integer.parseInt(parts[1]);
             ServerKind kind = ServerKind.valueOf(parts[0].toUpperCase(Locale.ROOT));
-return Contestant.fresh(kind, size, jvmArguments, kind == ServerKind.ZOOKEEPER ? zookeeper : Optional.empty());
+            return Contestant.fresh(
+                    kind, size, jvmArguments, kind == ServerKind.ZOOKEEPER ? zookeeper : Optional.empty());
         }
         List<InetSocketAddress> servers = Arrays.stream(side.split(",", -1))
                 .map(server -> new InetSocketAddress(

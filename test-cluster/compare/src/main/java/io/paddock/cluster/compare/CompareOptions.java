@@ -38,22 +38,34 @@ import picocli.CommandLine.TypeConversionException;
 final class CompareOptions {
     private static final String DEFAULT = " (${DEFAULT-VALUE})";
 
-    private static final Set<String> FOR_SCRIPTS = Set.of("--seeds", "--requests", "--failovers", "--script", "--shrink");
-private static final Set<String> FOR_SCRIPTS_IF_ALONE = Set.of("--left", "--right", "--first-seed");
+    private static final Set<String> FOR_SCRIPTS =
+            Set.of("--seeds", "--requests", "--failovers", "--script", "--shrink");
+    private static final Set<String> FOR_SCRIPTS_IF_ALONE = Set.of("--left", "--right", "--first-seed");
 
-@ArgGroup(validate = false, heading = "%nOptions for faults:%n")
-ScenarioOptions faults = new ScenarioOptions();
+    @ArgGroup(validate = false, heading = "%nOptions for faults:%n")
+    ScenarioOptions faults = new ScenarioOptions();
 
-@Option(names = "--zookeeper", paramLabel = "DIR", converter = Installation.class, description = "use this installation instead of the bundled ZooKeeper")
-Optional<ReleasedBuild> zookeeper = Optional.empty();
+    @Option(
+            names = "--zookeeper",
+            paramLabel = "DIR",
+            converter = Installation.class,
+            description = "use this installation instead of the bundled ZooKeeper")
+    Optional<ReleasedBuild> zookeeper = Optional.empty();
 
-@Option(names = "--report", paramLabel = "DIR", description = "where to write report.html and report.json (" + ReportWriter.DEFAULT_DIRECTORY + "; none for scripts)")
-Optional<Path> report = Optional.empty();
+    @Option(
+            names = "--report",
+            paramLabel = "DIR",
+            description = "where to write report.html and report.json (" + ReportWriter.DEFAULT_DIRECTORY
+                    + "; none for scripts)")
+    Optional<Path> report = Optional.empty();
 
-@Option(names = "--seeds", paramLabel = "N", description = "how many scripts to run" + DEFAULT)
+    @Option(names = "--seeds", paramLabel = "N", description = "how many scripts to run" + DEFAULT)
     int seeds = 10;
 
-    @Option(names = "--first-seed", paramLabel = "N", description = "the seed of the first script or schedule" + DEFAULT)
+    @Option(
+            names = "--first-seed",
+            paramLabel = "N",
+            description = "the seed of the first script or schedule" + DEFAULT)
     long firstSeed = 1;
 
     @Option(names = "--requests", paramLabel = "N", description = "requests in each script" + DEFAULT)
@@ -78,17 +90,19 @@ Optional<Path> report = Optional.empty();
     boolean wantsHelp;
 
     /** @throws IllegalArgumentException if the command line has options for scripts and for faults */
-static boolean selectsScripts(ParseResult line) {
-List<String> given = line.matchedOptions().stream().map(OptionSpec::longestName).toList();
-boolean hasFaults = line.matchedOptions().stream().anyMatch(option -> option.group() != null);
-Optional<String> forScripts = given.stream().filter(FOR_SCRIPTS::contains).findFirst();
-if (hasFaults && forScripts.isPresent()) {
-throw new IllegalArgumentException("cannot combine " + forScripts.get() + " with options for faults");
-}
-return forScripts.isPresent() || (!hasFaults && given.stream().anyMatch(FOR_SCRIPTS_IF_ALONE::contains));
-}
+    static boolean selectsScripts(ParseResult line) {
+        List<String> given =
+                line.matchedOptions().stream().map(OptionSpec::longestName).toList();
+        boolean hasFaults = line.matchedOptions().stream().anyMatch(option -> option.group() != null);
+        Optional<String> forScripts =
+                given.stream().filter(FOR_SCRIPTS::contains).findFirst();
+        if (hasFaults && forScripts.isPresent()) {
+            throw new IllegalArgumentException("cannot combine " + forScripts.get() + " with options for faults");
+        }
+        return forScripts.isPresent() || (!hasFaults && given.stream().anyMatch(FOR_SCRIPTS_IF_ALONE::contains));
+    }
 
-/** Returns the file with the one script to run. */
+    /** Returns the file with the one script to run. */
     Optional<Path> script() {
         return script.isEmpty() ? Optional.empty() : Optional.of(Path.of(script));
     }
@@ -102,11 +116,15 @@ return forScripts.isPresent() || (!hasFaults && given.stream().anyMatch(FOR_SCRI
         return left.matches("[^:]*:[3-9]") && right.matches("[^:]*:[3-9]");
     }
 
-/** Reads the value of {@code --zookeeper}. */
-static final class Installation implements ITypeConverter<ReleasedBuild> {
-@Override
-public ReleasedBuild convert(String directory) {
-try { return ZooKeeperInstallation.in(Path.of(directory)); } catch (IOException e) { throw new TypeConversionException(e.getMessage()); }
-}
-}
+    /** Reads the value of {@code --zookeeper}. */
+    static final class Installation implements ITypeConverter<ReleasedBuild> {
+        @Override
+        public ReleasedBuild convert(String directory) {
+            try {
+                return ZooKeeperInstallation.in(Path.of(directory));
+            } catch (IOException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
+    }
 }

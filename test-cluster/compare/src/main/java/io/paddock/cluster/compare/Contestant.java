@@ -72,11 +72,12 @@ public sealed interface Contestant extends AutoCloseable {
     static Contestant fresh(ServerKind kind, int size, List<String> jvmArguments)
             throws IOException, InterruptedException {
         return fresh(kind, size, jvmArguments, Optional.empty());
-}
+    }
 
-/** Does the same with the classes of another build, if there is one. */
-static Contestant fresh(ServerKind kind, int size, List<String> jvmArguments, Optional<ReleasedBuild> build) throws IOException, InterruptedException {
-EnsembleSettings settings = settings(kind, size);
+    /** Does the same with the classes of another build, if there is one. */
+    static Contestant fresh(ServerKind kind, int size, List<String> jvmArguments, Optional<ReleasedBuild> build)
+            throws IOException, InterruptedException {
+        EnsembleSettings settings = settings(kind, size);
         if (kind == ServerKind.PADDOCK && size > 1) {
             settings = settings.withTickTimeMs(TICK_PADDOCK_MS);
         }
@@ -146,12 +147,13 @@ EnsembleSettings settings = settings(kind, size);
 
         private final EnsembleSettings settings;
         private final Optional<ReleasedBuild> build;
-private LocalEnsemble ensemble;
+        private LocalEnsemble ensemble;
 
-        private Fresh(EnsembleSettings settings, Optional<ReleasedBuild> build) throws IOException, InterruptedException {
+        private Fresh(EnsembleSettings settings, Optional<ReleasedBuild> build)
+                throws IOException, InterruptedException {
             this.settings = settings;
             this.build = build;
-this.ensemble = start();
+            this.ensemble = start();
         }
 
         /**

@@ -49,7 +49,9 @@ final class ScenarioCommand {
         return Arrays.stream(ServerKind.values())
                 .filter(kind -> kind.name().equalsIgnoreCase(side))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("scenarios cause faults only on servers that they start; expected zookeeper or paddock but got " + side));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "scenarios cause faults only on servers that they start; expected zookeeper or paddock but got "
+                                + side));
     }
 
     private static Optional<Path> checkout() {
@@ -74,7 +76,8 @@ final class ScenarioCommand {
             boolean isTwice = left == right && bug.isEmpty();
             Product one = product(left, isTwice ? " A" : "");
             Product other = bug.isPresent() ? planted(bug.get()) : product(right, isTwice ? " B" : "");
-            Report report = new ScenarioComparison(one, other, conditions, options.faults.isSequential).run(scenarios, command, directory, out);
+            Report report = new ScenarioComparison(one, other, conditions, options.faults.isSequential)
+                    .run(scenarios, command, directory, out);
             return ReportWriter.publish(report, directory, out);
         } catch (IOException e) {
             out.println("ended early: " + e.getMessage());
@@ -91,7 +94,11 @@ final class ScenarioCommand {
 
     private static Product planted(PlantedBug bug) throws IOException {
         Path home = checkout().orElseThrow();
-        Path classes = Files.createDirectories(home.resolve("test-cluster/compare/target/planted").resolve(bug.title()));
-        return new Product("Paddock with " + bug.title(), ServerKind.PADDOCK, Optional.of(ChangedServer.compile(bug, home, classes)));
+        Path classes = Files.createDirectories(
+                home.resolve("test-cluster/compare/target/planted").resolve(bug.title()));
+        return new Product(
+                "Paddock with " + bug.title(),
+                ServerKind.PADDOCK,
+                Optional.of(ChangedServer.compile(bug, home, classes)));
     }
 }

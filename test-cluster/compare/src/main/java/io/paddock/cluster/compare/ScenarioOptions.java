@@ -48,20 +48,27 @@ final class ScenarioOptions {
         if (servers != 3 && servers != 5) {
             throw new IllegalArgumentException("expected 3 or 5 for --servers but got " + servers);
         }
-        return new Conditions(servers, within("--tick-time", tickTimeMs, 200, 20_000), within("--sync-limit", syncLimit, 1, 100), within("--recovery", recoverySeconds, 10, 1_000));
+        return new Conditions(
+                servers,
+                within("--tick-time", tickTimeMs, 200, 20_000),
+                within("--sync-limit", syncLimit, 1, 100),
+                within("--recovery", recoverySeconds, 10, 1_000));
     }
 
     /** @throws IllegalArgumentException if a name is unknown, or the options select nothing */
     List<Scenario> scenarios(long firstSeed) {
         for (String name : names) {
-            if (!name.equals("all") && Scenario.NAMED.stream().noneMatch(each -> each.name().equals(name))) {
+            if (!name.equals("all")
+                    && Scenario.NAMED.stream().noneMatch(each -> each.name().equals(name))) {
                 throw new IllegalArgumentException("unknown scenario " + name + "; --list shows the names");
             }
         }
         boolean isDefault = names.isEmpty() && schedules.isEmpty();
-        int count = within("--schedules", schedules.orElse(isDefault ? DEFAULT_SCHEDULES : 0), names.isEmpty() ? 1 : 0, 1_000);
+        int count = within(
+                "--schedules", schedules.orElse(isDefault ? DEFAULT_SCHEDULES : 0), names.isEmpty() ? 1 : 0, 1_000);
         return Stream.concat(
-                        Scenario.NAMED.stream().filter(each -> isDefault || names.contains("all") || names.contains(each.name())),
+                        Scenario.NAMED.stream()
+                                .filter(each -> isDefault || names.contains("all") || names.contains(each.name())),
                         LongStream.range(0, count).mapToObj(i -> Scenario.ofSchedule(firstSeed + i)))
                 .toList();
     }
@@ -70,14 +77,16 @@ final class ScenarioOptions {
     Optional<PlantedBug> bug() {
         Optional<PlantedBug> found = PlantedBug.named(bug);
         if (found.isEmpty() && !bug.isEmpty()) {
-            throw new IllegalArgumentException("unknown bug " + bug + "; expected one of " + Arrays.stream(PlantedBug.values()).map(PlantedBug::title).toList());
+            throw new IllegalArgumentException("unknown bug " + bug + "; expected one of "
+                    + Arrays.stream(PlantedBug.values()).map(PlantedBug::title).toList());
         }
         return found;
     }
 
     private static int within(String option, int value, int min, int max) {
         if (value < min || value > max) {
-            throw new IllegalArgumentException("expected " + min + " to " + max + " for " + option + " but got " + value);
+            throw new IllegalArgumentException(
+                    "expected " + min + " to " + max + " for " + option + " but got " + value);
         }
         return value;
     }

@@ -3,13 +3,15 @@ package io.paddock.cluster.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
-import java.io.File;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -33,9 +35,13 @@ final class ScenarioCommandTest {
         int status = run("--scenarios deposed-leader --plant stale-sync --sync-limit 20" + STEADY);
 
         assertThat(status).as(output()).isEqualTo(1);
-        assertThat(output()).contains("[ 1/1] deposed-leader", "deposed-leader: violation").doesNotContain("\n  ZooKeeper: ");
+        assertThat(output())
+                .contains("[ 1/1] deposed-leader", "deposed-leader: violation")
+                .doesNotContain("\n  ZooKeeper: ");
         for (String file : List.of("report.html", "report.json")) {
-            assertThat(directory.resolve(file)).content().contains("Paddock with stale-sync: a read after sync missed an acknowledged write", "is cut off");
+            assertThat(directory.resolve(file))
+                    .content()
+                    .contains("Paddock with stale-sync: a read after sync missed an acknowledged write", "is cut off");
         }
     }
 
@@ -63,17 +69,28 @@ final class ScenarioCommandTest {
         assertThat(run("--list")).isZero();
 
         assertThat(Files.readAllLines(Path.of("../../docs/compare.md")))
-                .containsAll(output().lines().map(line -> "### " + line.split(" ", 2)[0]).toList());
+                .containsAll(output().lines()
+                        .map(line -> "### " + line.split(" ", 2)[0])
+                        .toList());
     }
 
     @AfterEach
-    void deleteTheFilesOfPlantedBugs() {
-        Pattern.compile("Paddock with \\S+ logs and data are in (.+)").matcher(output()).results()
-                .forEach(kept -> org.assertj.core.util.Files.delete(new File(kept.group(1))));
+    void deleteTheFilesOfPlantedBugs() throws IOException {
+        Matcher kept =
+                Pattern.compile("Paddock with \\S+ logs and data are in (.+)").matcher(output());
+        while (kept.find()) {
+            try (Stream<Path> files = Files.walk(Path.of(kept.group(1)))) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
     }
 
     private int run(String line) throws InterruptedException {
-        String[] arguments = Stream.concat(Arrays.stream(line.split(" ", -1)), Stream.of("--report", directory.toString())).toArray(String[]::new);
+        String[] arguments = Stream.concat(
+                        Arrays.stream(line.split(" ", -1)), Stream.of("--report", directory.toString()))
+                .toArray(String[]::new);
         return CompareMain.run(arguments, new PrintStream(out, true, StandardCharsets.UTF_8));
     }
 

@@ -47,9 +47,10 @@ final class CheckedClients implements AutoCloseable {
     private final SharedClients clients;
     private final Set<Violation> violations = new LinkedHashSet<>();
     private final Set<Attempt> lost = new HashSet<>();
-private OptionalLong stoppedNanos = OptionalLong.empty();
+    private OptionalLong stoppedNanos = OptionalLong.empty();
 
-    private CheckedClients(Servers servers, SoakOptions options, long seed, String direct) throws IOException, InterruptedException, KeeperException {
+    private CheckedClients(Servers servers, SoakOptions options, long seed, String direct)
+            throws IOException, InterruptedException, KeeperException {
         this.servers = servers;
         this.options = options;
         int timeoutMs = options.sessionTimeoutMs();
@@ -57,7 +58,9 @@ private OptionalLong stoppedNanos = OptionalLong.empty();
         first = Undisturbed.run(options.nextStep(), this::replaceZnodes);
         workload = Workload.start(direct, WRITING_CLIENTS, timeoutMs);
         try {
-            watches = Undisturbed.run(options.nextStep(), () -> WatchingClient.start(servers.network().clientConnectString(), timeoutMs));
+            watches = Undisturbed.run(
+                    options.nextStep(),
+                    () -> WatchingClient.start(servers.network().clientConnectString(), timeoutMs));
         } catch (IOException | InterruptedException | KeeperException | RuntimeException e) {
             workload.close();
             throw e;
@@ -69,7 +72,8 @@ private OptionalLong stoppedNanos = OptionalLong.empty();
      *
      * @param direct the addresses for half of the clients; the others connect through the network of the servers
      */
-    static CheckedClients start(Servers servers, SoakOptions options, long seed, String direct) throws IOException, InterruptedException, KeeperException {
+    static CheckedClients start(Servers servers, SoakOptions options, long seed, String direct)
+            throws IOException, InterruptedException, KeeperException {
         CheckedClients started = new CheckedClients(servers, options, seed, direct);
         try {
             int leader = servers.leader().map(servers.all()::indexOf).orElse(0);
@@ -111,7 +115,7 @@ private OptionalLong stoppedNanos = OptionalLong.empty();
     void stop() throws InterruptedException {
         workload.awaitRounds(1, options.nextStep());
         stoppedNanos = OptionalLong.of(System.nanoTime());
-clients.stop();
+        clients.stop();
     }
 
     /** Runs all checks, after {@link #stop}. Returns the versions of the registers. */
@@ -138,7 +142,9 @@ clients.stop();
     /** Returns all requests on registers, each as strict as the product promises. ZooKeeper's sync may be stale. */
     private List<RegisterOperation> operations() {
         if (!servers.isPaddock()) {
-            return clients.operations().stream().map(RegisterOperation::asUnsynced).toList();
+            return clients.operations().stream()
+                    .map(RegisterOperation::asUnsynced)
+                    .toList();
         }
         return servers.hasLinearizableReads()
                 ? clients.operations().stream().map(RegisterOperation::asSynced).toList()
@@ -191,7 +197,7 @@ clients.stop();
         for (ServerProcess server : servers.all()) {
             FinalState state = workload.read(server.connectString());
             states.add(state);
-lost.addAll(HistoryChecker.lostWrites(workload.attempts(), state, WorkNodes.SEQUENCE));
+            lost.addAll(HistoryChecker.lostWrites(workload.attempts(), state, WorkNodes.SEQUENCE));
             report("history", HistoryChecker.check(workload.attempts(), state, WorkNodes.SEQUENCE));
         }
         if (states.size() > 1) {
@@ -200,11 +206,13 @@ lost.addAll(HistoryChecker.lostWrites(workload.attempts(), state, WorkNodes.SEQU
         if (workload.hasLostSession()) {
             violations.add(new Violation("sessions", "the session of a client that sent pings expired"));
         }
-        if (servers.isPaddock()) { checkDigests(); }
-}
+        if (servers.isPaddock()) {
+            checkDigests();
+        }
+    }
 
-private void checkDigests() throws InterruptedException {
-try {
+    private void checkDigests() throws InterruptedException {
+        try {
             ReplicaChecker.awaitEqual(
                     servers.all().stream().map(ServerProcess::words).toList(), options.nextStep());
         } catch (IllegalStateException different) {
@@ -220,10 +228,22 @@ try {
     Evidence evidence(Optional<String> failure) {
         List<RegisterOperation> operations = clients.operations();
         List<RegisterOperation> undone = Anomalies.lostWrites(operations);
-        report("registers", undone.stream().map(write -> "an acknowledged write is lost: " + write).toList());
+        report(
+                "registers",
+                undone.stream()
+                        .map(write -> "an acknowledged write is lost: " + write)
+                        .toList());
         violations.addAll(servers.problems());
-        return new Evidence(stoppedNanos.orElseGet(System::nanoTime), operations, Anomalies.staleReads(operations), lost.size() + undone.size(), clients.stateChanges(),
-                violations.stream().map(each -> each.check() + ": " + each.text()).toList(), failure);
+        return new Evidence(
+                stoppedNanos.orElseGet(System::nanoTime),
+                operations,
+                Anomalies.staleReads(operations),
+                lost.size() + undone.size(),
+                clients.stateChanges(),
+                violations.stream()
+                        .map(each -> each.check() + ": " + each.text())
+                        .toList(),
+                failure);
     }
 
     @Override

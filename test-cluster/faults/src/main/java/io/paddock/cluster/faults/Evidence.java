@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param violations the broken promises
  * @param failure why the run ended before the checks, if it did
  */
-public record Evidence(long endNanos,
+public record Evidence(
+        long endNanos,
         List<RegisterOperation> operations,
         List<RegisterOperation> staleReads,
         int lostWrites,

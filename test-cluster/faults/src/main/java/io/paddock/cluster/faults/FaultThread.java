@@ -24,13 +24,14 @@ final class FaultThread {
     /** Starts all faults, each in its own thread. */
     static List<FaultThread> start(List<Fault> faults, Servers servers) {
         return start(faults, servers, step -> {});
-}
+    }
 
-/** Does the same. Each thread reports to {@code steps} when its fault begins and ends. */
-static List<FaultThread> start(List<Fault> faults, Servers servers, Consumer<String> steps) {
-Disturber disturber = new Disturber(servers);
-        List<FaultThread> threads =
-                faults.stream().map(fault -> new FaultThread(fault, disturber, steps)).toList();
+    /** Does the same. Each thread reports to {@code steps} when its fault begins and ends. */
+    static List<FaultThread> start(List<Fault> faults, Servers servers, Consumer<String> steps) {
+        Disturber disturber = new Disturber(servers);
+        List<FaultThread> threads = faults.stream()
+                .map(fault -> new FaultThread(fault, disturber, steps))
+                .toList();
         threads.forEach(each -> each.thread.start());
         return threads;
     }
@@ -50,8 +51,8 @@ Disturber disturber = new Disturber(servers);
         try {
             TimeUnit.MILLISECONDS.sleep(fault.afterMs());
             steps.accept(fault.title() + ": " + fault.kind().meaning());
-disturber.run(fault);
-steps.accept(fault.title() + " ends");
+            disturber.run(fault);
+            steps.accept(fault.title() + " ends");
         } catch (IOException | InterruptedException | RuntimeException e) {
             failure = Optional.of(e);
         }

@@ -30,7 +30,6 @@ final class Round {
     private final List<Wave> waves = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private final List<Duration> recoveries = new ArrayList<>();
-    
 
     /** Faults that happened at about the same time, with the time of the first begin and the last end. */
     private record Wave(List<Fault> faults, long fromNanos, long toNanos) {}
@@ -52,7 +51,9 @@ final class Round {
     private RoundResult run() throws IOException, InterruptedException, KeeperException {
         int electionsBefore = servers.wonElections();
         CheckedClients clients = CheckedClients.start(servers, options, seed, servers.connectString());
-        try (clients; FeedClient feed = FeedClient.start(servers.httpAddresses()); shells) {
+        try (clients;
+                FeedClient feed = FeedClient.start(servers.httpAddresses());
+                shells) {
             run(clients, feed);
             violations.addAll(clients.violations());
         }
@@ -66,14 +67,15 @@ final class Round {
         return result(clients, servers.wonElections() - electionsBefore);
     }
 
-    private void run(CheckedClients clients, FeedClient feed) throws IOException, InterruptedException, KeeperException {
+    private void run(CheckedClients clients, FeedClient feed)
+            throws IOException, InterruptedException, KeeperException {
         clients.shared().startRestricted(servers.connectString());
         shells.start(seed % 2 == 0 ? "lock" : "elect", servers.network().clientConnectString());
         shells.start(seed % 2 == 0 ? "elect" : "lock", servers.connectString());
         try {
             for (List<Fault> faults : Fault.draw(seed, options.faults(), options.waves())) {
                 clients.abandonSessions("wave-" + waves.size());
-disturb(faults.stream()
+                disturb(faults.stream()
                         .filter(fault -> upgrade.isEmpty() || fault.kind().suitsFirstRelease())
                         .toList());
                 if (!violations.isEmpty()) {
@@ -115,7 +117,8 @@ disturb(faults.stream()
         violations.addAll(servers.problems());
     }
 
-    private void check(CheckedClients clients, FeedClient feed) throws IOException, InterruptedException, KeeperException {
+    private void check(CheckedClients clients, FeedClient feed)
+            throws IOException, InterruptedException, KeeperException {
         Timeline timeline = clients.check();
         report("locks", shells.problems());
         report("restrictions", clients.shared().restrictionProblems());
@@ -131,7 +134,7 @@ disturb(faults.stream()
 
     private RoundResult result(CheckedClients clients, int leaderChanges) {
         List<RegisterOperation> operations = clients.shared().operations();
-List<Attempt> attempts = clients.attempts();
+        List<Attempt> attempts = clients.attempts();
         long[] writes = LongStream.concat(
                         operations.stream()
                                 .filter(each -> each.kind() == RegisterOperation.Kind.WRITE)

@@ -73,22 +73,22 @@ public final class Servers implements AutoCloseable {
     static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build)
             throws IOException, InterruptedException, KeeperException {
         return start(options, setup, build, settings(setup));
-}
+    }
 
-/** Does the same for any product and settings. Adds the settings that the clients and the faults need. */
-static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build, EnsembleSettings given) throws IOException, InterruptedException, KeeperException {
-EnsembleSettings settings = given
+    /** Does the same for any product and settings. Adds the settings that the clients and the faults need. */
+    static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build, EnsembleSettings given)
+            throws IOException, InterruptedException, KeeperException {
+        EnsembleSettings settings = given
                 // These servers are busy from the start, so compiling early saves time.
                 .withJvmArgument("-XX:CompileThresholdScaling=1")
                 .withConfig("maxSessionTimeout", Integer.toString(options.sessionTimeoutMs()))
                 .withConfig("reconfigEnabled", "true")
                 .withConfig("standaloneEnabled", "false")
                 .withConfig("DigestAuthenticationProvider.superDigest", MemberChanges.SUPER_DIGEST);
-Optional<Namespaces> hosts = options.hosts() == SoakOptions.Hosts.OWN
+        Optional<Namespaces> hosts = options.hosts() == SoakOptions.Hosts.OWN
                 ? Optional.of(new Namespaces(options.home().resolve("test-cluster/faults/target/mounts")))
                 : Optional.empty();
-        LocalEnsemble ensemble =
-                LocalEnsemble.prepare(settings, hosts.isPresent() ? hosts.get() : Host::local);
+        LocalEnsemble ensemble = LocalEnsemble.prepare(settings, hosts.isPresent() ? hosts.get() : Host::local);
         List<Endpoint> endpoints = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {
             endpoints.add(new Endpoint(
@@ -103,10 +103,10 @@ Optional<Namespaces> hosts = options.hosts() == SoakOptions.Hosts.OWN
         }
         Servers servers = new Servers(ensemble, new Network(endpoints, ensemble.folder()), setup, hosts);
         if (!servers.isPaddock()) {
-// A new leader opens its port late. If a follower gave up, the leader would wait for initLimit ticks.
-servers.network.retryRefusedFor(Duration.ofSeconds(1));
-}
-if (setup.has(Feature.DISTANT)) {
+            // A new leader opens its port late. If a follower gave up, the leader would wait for initLimit ticks.
+            servers.network.retryRefusedFor(Duration.ofSeconds(1));
+        }
+        if (setup.has(Feature.DISTANT)) {
             servers.network.addDelay(Network.between(servers.ids(), servers.ids()), DISTANCE_MS);
         }
         try {
@@ -114,7 +114,9 @@ if (setup.has(Feature.DISTANT)) {
                 servers.useFaultyMachines(options.faults());
             }
             for (ServerProcess server : ensemble.servers()) {
-                if (settings.config().containsKey("paddock.httpApi")) { servers.serveHttp(server); }
+                if (settings.config().containsKey("paddock.httpApi")) {
+                    servers.serveHttp(server);
+                }
                 servers.votes.put(server.id(), new VoteChecker(server.id(), server.log(), server.dataFolder()));
                 server.install(build);
             }
@@ -143,10 +145,12 @@ if (setup.has(Feature.DISTANT)) {
         for (int id : further) {
             new MemberChanges(server(1).connectString()).add(line(id, id <= voters() ? "participant" : "observer"));
         }
-        if (!further.isEmpty()) { ensemble.awaitServing();
-        for (int id : ids()) {
-            list(id, ids(), List.of());
-        } }
+        if (!further.isEmpty()) {
+            ensemble.awaitServing();
+            for (int id : ids()) {
+                list(id, ids(), List.of());
+            }
+        }
     }
 
     private static EnsembleSettings settings(Setup setup) {
@@ -186,7 +190,10 @@ if (setup.has(Feature.DISTANT)) {
                     folder().resolve("machine-" + server.id()),
                     hosts.map(own -> own.disk(server.id())));
             machine.flush();
-            server.useEnvironment(faults.stream().anyMatch(FaultKind::isPowerCut) ? machine.environment() : machine.environmentWithoutPowerCuts());
+            server.useEnvironment(
+                    faults.stream().anyMatch(FaultKind::isPowerCut)
+                            ? machine.environment()
+                            : machine.environmentWithoutPowerCuts());
             machines.put(server.id(), machine);
         }
     }
@@ -206,12 +213,16 @@ if (setup.has(Feature.DISTANT)) {
     }
 
     /** Returns whether the servers run Paddock. */
-public boolean isPaddock() { return ensemble.settings().kind() == ServerKind.PADDOCK; }
+    public boolean isPaddock() {
+        return ensemble.settings().kind() == ServerKind.PADDOCK;
+    }
 
-boolean hasLinearizableReads() { return setup.has(Feature.LINEARIZABLE); }
+    boolean hasLinearizableReads() {
+        return setup.has(Feature.LINEARIZABLE);
+    }
 
-/** Returns the server with this id. */
-public ServerProcess server(int id) {
+    /** Returns the server with this id. */
+    public ServerProcess server(int id) {
         return ensemble.server(id);
     }
 
@@ -236,7 +247,7 @@ public ServerProcess server(int id) {
     }
 
     /** Returns the connections between the servers. */
-public Network network() {
+    public Network network() {
         return network;
     }
 
@@ -245,7 +256,7 @@ public Network network() {
     }
 
     /** Returns the directory with the files of all servers. */
-public Path folder() {
+    public Path folder() {
         return ensemble.folder();
     }
 
@@ -385,7 +396,9 @@ public Path folder() {
 
     /** Records a problem if a server that is down does not have its last vote on disk. */
     void checkVote(int id) throws IOException {
-        if (isPaddock()) { votes.get(id).check().ifPresent(text -> add("votes", text)); }
+        if (isPaddock()) {
+            votes.get(id).check().ifPresent(text -> add("votes", text));
+        }
     }
 
     /** Counts the messages of new leaders so far. After a restore, zxids do not show the terms. */

@@ -51,8 +51,18 @@ public final class Testbed implements AutoCloseable {
         if (FaultyMachine.isPossible()) {
             faults.add(FaultKind.STALLED_DISK);
         }
-        SoakOptions options = new SoakOptions(0, Optional.of(setup), 0, WAVES, faults, PACE, recoverySeconds,
-                SoakOptions.Hosts.SHARED, Path.of(""), List.of(), SoakOptions.Task.TEST);
+        SoakOptions options = new SoakOptions(
+                0,
+                Optional.of(setup),
+                0,
+                WAVES,
+                faults,
+                PACE,
+                recoverySeconds,
+                SoakOptions.Hosts.SHARED,
+                Path.of(""),
+                List.of(),
+                SoakOptions.Task.TEST);
         return new Testbed(Servers.start(options, setup, build, settings), options);
     }
 
@@ -71,11 +81,13 @@ public final class Testbed implements AutoCloseable {
     }
 
     /** Does the same for a schedule of {@link #runSchedule}, whose faults spare the connections of half of the clients. */
-    public Evidence runWithDirectClients(long seed, Faults faults) throws IOException, InterruptedException, KeeperException {
+    public Evidence runWithDirectClients(long seed, Faults faults)
+            throws IOException, InterruptedException, KeeperException {
         return run(seed, servers.connectString(), faults);
     }
 
-    private Evidence run(long seed, String direct, Faults faults) throws IOException, InterruptedException, KeeperException {
+    private Evidence run(long seed, String direct, Faults faults)
+            throws IOException, InterruptedException, KeeperException {
         try (CheckedClients clients = CheckedClients.start(servers, options, seed, direct)) {
             clients.shared().startPassive(servers.connectString());
             Optional<String> failure = Optional.empty();
@@ -87,7 +99,6 @@ public final class Testbed implements AutoCloseable {
                 clients.check();
             } catch (IOException | KeeperException | DeadlinePassedException | IllegalStateException early) {
                 failure = Optional.of(early.getMessage() + (early.getCause() == null ? "" : ": " + early.getCause()));
-                
             }
             return clients.evidence(failure);
         }

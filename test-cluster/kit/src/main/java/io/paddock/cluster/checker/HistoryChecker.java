@@ -149,11 +149,11 @@ public final class HistoryChecker {
         Attempt other = makers.put(version, write);
         if (other != null) {
             lost.add(other);
-broken.add("two writes produced the same version: " + other + " and " + write);
+            broken.add("two writes produced the same version: " + other + " and " + write);
         }
         if (version > node.version()) {
             lost.add(write);
-broken.add("an acknowledged write is lost: " + write + ", found " + node);
+            broken.add("an acknowledged write is lost: " + write + ", found " + node);
         }
     }
 
@@ -207,7 +207,7 @@ broken.add("an acknowledged write is lost: " + write + ", found " + node);
             if (node == null) {
                 if (attempt.isAcknowledged()) {
                     lost.add(attempt);
-broken.add("an acknowledged write is lost: " + attempt);
+                    broken.add("an acknowledged write is lost: " + attempt);
                 }
                 continue;
             }
@@ -255,7 +255,7 @@ broken.add("an acknowledged write is lost: " + attempt);
         boolean isMissing = attempt.isAcknowledged() && removal.isEmpty() && session.isPresent() && node.isEmpty();
         if (isMissing) {
             lost.add(attempt);
-broken.add("an acknowledged ephemeral is lost although its session is alive: " + attempt);
+            broken.add("an acknowledged ephemeral is lost although its session is alive: " + attempt);
         }
         if (node.isPresent() && removal.filter(Attempt::isAcknowledged).isPresent()) {
             broken.add("a deleted znode still exists: " + node.get() + " after " + removal.get());

@@ -135,15 +135,16 @@ public final class LocalEnsemble implements AutoCloseable {
      */
     public static LocalEnsemble start(EnsembleSettings settings) throws IOException, InterruptedException {
         return start(settings, Optional.empty());
-}
+    }
 
-/** Does the same with the classes of another build, if there is one. */
-public static LocalEnsemble start(EnsembleSettings settings, Optional<ReleasedBuild> build) throws IOException, InterruptedException {
-LocalEnsemble ensemble = prepare(settings);
+    /** Does the same with the classes of another build, if there is one. */
+    public static LocalEnsemble start(EnsembleSettings settings, Optional<ReleasedBuild> build)
+            throws IOException, InterruptedException {
+        LocalEnsemble ensemble = prepare(settings);
         try {
             for (ServerProcess server : ensemble.servers) {
                 server.install(build);
-server.start();
+                server.start();
             }
             ensemble.awaitServing();
             return ensemble;

@@ -318,7 +318,7 @@ public final class ServerProcess {
 
     private void signal(String name) throws IOException, InterruptedException {
         // The shell has this command also where procps is not installed.
-Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid())
+        Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid())
                 .inheritIO()
                 .start();
         int status = kill.waitFor();

@@ -37,7 +37,8 @@ public final class ZooKeeperInstallation {
         return new ReleasedBuild(
                 directory.toString(),
                 jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
-                List.of("-Dlogback.configurationFile=" + ZooKeeperInstallation.class.getResource("logback.xml"),
+                List.of(
+                        "-Dlogback.configurationFile=" + ZooKeeperInstallation.class.getResource("logback.xml"),
                         "-Dlog4j.configuration=" + ZooKeeperInstallation.class.getResource("log4j.properties")));
     }
 
@@ -46,7 +47,9 @@ public final class ZooKeeperInstallation {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory.toAbsolutePath())) {
-            return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -38,8 +38,10 @@ public final class OfficialClient implements AutoCloseable {
     }
 
     /** Does the same, but begins with the server at this position of the connect string, modulo the number of servers. */
-    public static OfficialClient connect(String connectString, int timeoutMs, int position) throws IOException, InterruptedException {
-        return new OfficialClient(connectString, timeoutMs, new PreferredServer(connectString, position)).connected(connectString);
+    public static OfficialClient connect(String connectString, int timeoutMs, int position)
+            throws IOException, InterruptedException {
+        return new OfficialClient(connectString, timeoutMs, new PreferredServer(connectString, position))
+                .connected(connectString);
     }
 
     private OfficialClient connected(String connectString) throws InterruptedException {

@@ -25,9 +25,11 @@ public record Mark(String lane, Kind kind, long fromMs, long toMs, String text) 
         EXPIRED_SESSION;
 
         /** Returns the name for people. */
-public String title() { return key().replace('-', ' '); }
+        public String title() {
+            return key().replace('-', ' ');
+        }
 
-String key() {
+        String key() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }

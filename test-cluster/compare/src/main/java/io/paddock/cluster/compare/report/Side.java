@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What one system did in a section of a report.
+ * The results of one system in a section of a report.
  *
  * @param system its name
  * @param measurements numbers by the heading of their column, such as "lost writes", in the order of the map

@@ -14,16 +14,21 @@ final class TimelineChart {
 
     private final Markup page;
     private final long lengthMs;
-private final List<String> lanes;
+    private final List<String> lanes;
 
     private TimelineChart(Markup page, List<Mark> marks) {
         this.page = page;
         this.lengthMs = marks.stream().mapToLong(Mark::toMs).reduce(1, Math::max);
-this.lanes = marks.stream().filter(mark -> mark.kind() != Mark.Kind.STEP).map(Mark::lane).distinct().toList();
+        this.lanes = marks.stream()
+                .filter(mark -> mark.kind() != Mark.Kind.STEP)
+                .map(Mark::lane)
+                .distinct()
+                .toList();
     }
 
     static void draw(List<Side> sides, Markup page) {
-        List<Mark> marks = sides.stream().flatMap(side -> side.timeline().stream()).toList();
+        List<Mark> marks =
+                sides.stream().flatMap(side -> side.timeline().stream()).toList();
         if (marks.isEmpty()) {
             return;
         }
@@ -41,13 +46,19 @@ this.lanes = marks.stream().filter(mark -> mark.kind() != Mark.Kind.STEP).map(Ma
     }
 
     private void addSide(Side side) {
-        List<Mark> steps = side.timeline().stream().filter(mark -> mark.kind() == Mark.Kind.STEP).toList();
-        List<Mark> bars = side.timeline().stream().filter(mark -> mark.kind() != Mark.Kind.STEP).toList();
+        List<Mark> steps = side.timeline().stream()
+                .filter(mark -> mark.kind() == Mark.Kind.STEP)
+                .toList();
+        List<Mark> bars = side.timeline().stream()
+                .filter(mark -> mark.kind() != Mark.Kind.STEP)
+                .toList();
         int bottom = top(lanes.size());
         page.add("<div><h3>{}</h3>", side.system());
         page.add(
                 "<svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"Timeline of {}\">",
-                LEFT + WIDTH + MARGIN, bottom + MARGIN, side.system());
+                LEFT + WIDTH + MARGIN,
+                bottom + MARGIN,
+                side.system());
         addAxis(bottom);
         lanes.forEach(lane -> page.add("<text y=\"{}\">{}</text>", top(lanes.indexOf(lane)) + 11, lane));
         bars.forEach(bar -> addBar(bar, top(lanes.indexOf(bar.lane()))));
@@ -68,8 +79,12 @@ this.lanes = marks.stream().filter(mark -> mark.kind() != Mark.Kind.STEP).map(Ma
     private void addBar(Mark bar, int top) {
         page.add(
                 "<rect class=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"14\"><title>{}: {}</title></rect>",
-                bar.kind().key(), x(bar.fromMs()), top, Math.max(2, x(bar.toMs()) - x(bar.fromMs())),
-                seconds(bar.fromMs()), bar.text());
+                bar.kind().key(),
+                x(bar.fromMs()),
+                top,
+                Math.max(2, x(bar.toMs()) - x(bar.fromMs())),
+                seconds(bar.fromMs()),
+                bar.text());
     }
 
     /** The numbers of steps that are close in time move aside, so that all stay readable. */

@@ -9,7 +9,7 @@ import java.time.Duration;
  * The settings that both systems share.
  *
  * @param servers the number of voters
- * @param tickTimeMs the setting {@code tickTime}
+ * @param tickTimeMs the length of a tick
  * @param syncLimit the setting {@code syncLimit}
  * @param recoverySeconds how long a system may take for an election or a recovery
  */

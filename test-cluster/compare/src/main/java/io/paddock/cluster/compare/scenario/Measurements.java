@@ -30,7 +30,9 @@ final class Measurements {
     Side side(String system) {
         List<RegisterOperation> writes = Anomalies.writes(evidence.operations());
         List<Long> acknowledged = times(writes.stream().map(RegisterOperation::answeredNanos));
-        List<Long> uncertain = times(evidence.operations().stream().filter(each -> each.fate() == Fate.UNKNOWN).map(RegisterOperation::calledNanos));
+        List<Long> uncertain = times(evidence.operations().stream()
+                .filter(each -> each.fate() == Fate.UNKNOWN)
+                .map(RegisterOperation::calledNanos));
         List<Long> stale = times(evidence.staleReads().stream().map(RegisterOperation::calledNanos));
         List<Long> disconnected = times(KeeperState.Disconnected);
         List<Long> expired = times(KeeperState.Expired);
@@ -53,19 +55,29 @@ final class Measurements {
         timeline.addAll(bars("reads", Mark.Kind.STALE_READ, stale));
         timeline.addAll(bars("sessions", Mark.Kind.LOST_CONNECTION, disconnected));
         timeline.addAll(bars("sessions", Mark.Kind.EXPIRED_SESSION, expired));
-        return new Side(system, numbers, timeline.stream()
-                .filter(mark -> mark.fromMs() <= endMs)
-                .map(mark -> new Mark(mark.lane(), mark.kind(), mark.fromMs(), Math.min(mark.toMs(), endMs), mark.text()))
-                .toList());
+        return new Side(
+                system,
+                numbers,
+                timeline.stream()
+                        .filter(mark -> mark.fromMs() <= endMs)
+                        .map(mark -> new Mark(
+                                mark.lane(), mark.kind(), mark.fromMs(), Math.min(mark.toMs(), endMs), mark.text()))
+                        .toList());
     }
 
     private List<Long> times(KeeperState state) {
-        return times(evidence.stateChanges().stream().filter(change -> change.state() == state).map(OfficialClient.StateChange::nanos));
+        return times(evidence.stateChanges().stream()
+                .filter(change -> change.state() == state)
+                .map(OfficialClient.StateChange::nanos));
     }
 
     /** Returns sorted positions on the timeline, without those of the preparation and the checks. */
     private List<Long> times(Stream<Long> nanos) {
-        return nanos.filter(each -> each - evidence.endNanos() <= 0).map(journal::ms).filter(ms -> ms >= 0).sorted().toList();
+        return nanos.filter(each -> each - evidence.endNanos() <= 0)
+                .map(journal::ms)
+                .filter(ms -> ms >= 0)
+                .sorted()
+                .toList();
     }
 
     private static long longestGap(List<Long> times, long endMs) {
@@ -83,7 +95,8 @@ final class Measurements {
         int first = 0;
         for (int next = 1; next <= times.size(); next++) {
             if (next == times.size() || times.get(next) - times.get(next - 1) > JOIN_MS) {
-                bars.add(new Mark(lane, kind, times.get(first), times.get(next - 1), kind.title() + " (" + (next - first) + ")"));
+                bars.add(new Mark(
+                        lane, kind, times.get(first), times.get(next - 1), kind.title() + " (" + (next - first) + ")"));
                 first = next;
             }
         }

@@ -39,15 +39,21 @@ record Outcome(Side side, Journal journal, Optional<Path> files) {
     }
 
     /** A complete run without an answer has not shown what the other one did. An incomplete one proves nothing. */
-private boolean isComparable(Question question, Outcome other) {
-return (hasAnswer(question) || other.hasAnswer(question)) && journal.failures().isEmpty() && other.journal.failures().isEmpty();
-}
+    private boolean isComparable(Question question, Outcome other) {
+        return (hasAnswer(question) || other.hasAnswer(question))
+                && journal.failures().isEmpty()
+                && other.journal.failures().isEmpty();
+    }
 
-private boolean hasAnswer(Question question) { return journal.answers().containsKey(question); }
+    private boolean hasAnswer(Question question) {
+        return journal.answers().containsKey(question);
+    }
 
-private boolean isYes(Question question) { return journal.answers().getOrDefault(question, false); }
+    private boolean isYes(Question question) {
+        return journal.answers().getOrDefault(question, false);
+    }
 
-private String answer(Question question) {
+    private String answer(Question question) {
         return side.system() + (isYes(question) ? ": yes." : ": no.");
     }
 

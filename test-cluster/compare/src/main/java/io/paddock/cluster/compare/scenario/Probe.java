@@ -71,7 +71,8 @@ final class Probe {
     /** Returns the zxid of a znode's data; empty if the znode does not exist on this server. */
     OptionalLong zxid(String path) throws IOException, InterruptedException, KeeperException {
         try {
-            return OptionalLong.of(DataReply.of(call(next -> Requests.getData(next, path))).mzxid());
+            return OptionalLong.of(
+                    DataReply.of(call(next -> Requests.getData(next, path))).mzxid());
         } catch (KeeperException.NoNodeException absent) {
             return OptionalLong.empty();
         }
@@ -93,7 +94,8 @@ final class Probe {
     /** Closes the connection, and returns the handshake that resumes the session. */
     Handshake leave() throws IOException {
         client.close();
-        long seen = client.replies().stream().mapToLong(Received.Reply::zxid).max().orElse(0);
+        long seen =
+                client.replies().stream().mapToLong(Received.Reply::zxid).max().orElse(0);
         return Handshake.forSession(client.session(), client.session().timeoutMs(), seen);
     }
 }

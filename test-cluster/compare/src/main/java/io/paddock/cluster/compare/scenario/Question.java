@@ -5,8 +5,10 @@ enum Question {
     CONNECTION_SURVIVES(
             "Did a client of a follower keep its connection?",
             "ZooKeeper's followers disconnect their clients for an election. Paddock's keep them."),
-    REPLACED_IN_TIME("Did another server take over during the partition?", "Neither system promises a time for an election, and the old leader's messages can delay it."),
-WRITES_ANSWERED(
+    REPLACED_IN_TIME(
+            "Did another server take over during the partition?",
+            "Neither system promises a time for an election, and the old leader's messages can delay it."),
+    WRITES_ANSWERED(
             "Were all writes in flight answered?",
             "After a lost connection, a client must find out which writes took effect. A follower of Paddock sends them to the new leader, which applies each once."),
     UNCOMMITTED_SURVIVES(

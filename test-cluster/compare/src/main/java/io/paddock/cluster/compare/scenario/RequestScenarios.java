@@ -67,7 +67,10 @@ final class RequestScenarios {
             return Arrays.stream(children).anyMatch(child -> contains(child, text, sinceMs));
         }
         try {
-            return file.isFile() && file.lastModified() >= sinceMs && Files.readString(file.toPath(), StandardCharsets.ISO_8859_1).contains(text);
+            return file.isFile()
+                    && file.lastModified() >= sinceMs
+                    && Files.readString(file.toPath(), StandardCharsets.ISO_8859_1)
+                            .contains(text);
         } catch (NoSuchFileException deleted) {
             return false;
         } catch (IOException e) {
@@ -80,12 +83,15 @@ final class RequestScenarios {
         Probe client = scene.probe(scene.follower());
         client.create("/order");
         List<Integer> writes = new ArrayList<>();
-        scene.require(client.await(sendPhase(client, writes), scene.stepLimit()).isPresent(), "writes succeed before the fault");
+        scene.require(
+                client.await(sendPhase(client, writes), scene.stepLimit()).isPresent(),
+                "writes succeed before the fault");
         List<Way> replies = List.of(new Way(scene.leader(), scene.follower()));
         scene.servers().network().block(replies);
         try {
             int last = sendPhase(client, writes);
-            scene.journal().step("a client of server " + scene.follower() + " has " + WRITES_PER_PHASE + " writes in flight");
+            scene.journal()
+                    .step("a client of server " + scene.follower() + " has " + WRITES_PER_PHASE + " writes in flight");
             scene.require(client.await(last, Duration.ofMillis(100)).isEmpty(), "writes are in flight");
             scene.kill(scene.leader());
             scene.servers().network().timeOut(new Way(scene.follower(), scene.leader()));
@@ -108,21 +114,26 @@ final class RequestScenarios {
         return writes.get(writes.size() - 1);
     }
 
-    private static void checkOrder(Scene scene, Probe client, List<Integer> writes) throws IOException, InterruptedException, KeeperException {
+    private static void checkOrder(Scene scene, Probe client, List<Integer> writes)
+            throws IOException, InterruptedException, KeeperException {
         Probe reader = scene.probe(scene.leader());
         long previous = 0;
         int applied = 0;
         for (int i = 0; i < writes.size(); i++) {
             OptionalLong zxid = reader.zxid("/order/" + i);
             if (zxid.isPresent()) {
-                scene.check(zxid.getAsLong() > previous, "write " + i + " took effect before or without its predecessor");
+                scene.check(
+                        zxid.getAsLong() > previous, "write " + i + " took effect before or without its predecessor");
                 applied++;
             } else if (client.isAcknowledged(writes.get(i))) {
                 scene.journal().lostWrite("/order/" + i);
             }
             previous = zxid.orElse(Long.MAX_VALUE);
         }
-        scene.journal().step("of " + writes.size() + " writes, " + writes.stream().filter(client::isAcknowledged).count() + " were acknowledged and " + applied + " took effect");
+        scene.journal()
+                .step("of " + writes.size() + " writes, "
+                        + writes.stream().filter(client::isAcknowledged).count() + " were acknowledged and " + applied
+                        + " took effect");
     }
 
     static void syncAtDeposedLeader(Scene scene) throws IOException, InterruptedException, KeeperException {
@@ -131,12 +142,19 @@ final class RequestScenarios {
         scene.cutOffIdleLeader();
         scene.timeOutFollowers();
         scene.probe(scene.awaitElection()).create(path);
-        scene.require(client.isConnected() && !client.exists(path), "the old leader still answers reads after the election");
+        scene.require(
+                client.isConnected() && !client.exists(path), "the old leader still answers reads after the election");
         scene.journal().step("the new leader has acknowledged a write; a plain read at the old one misses it");
         int sync = client.send(xid -> Requests.sync(xid, "/"));
         Optional<Received.Reply> read = client.await(client.send(xid -> Requests.exists(xid, path)), AT_ONCE);
-        boolean isStale = client.isAcknowledged(sync) && read.filter(reply -> reply.error() == KeeperException.Code.NONODE.intValue()).isPresent();
-        scene.journal().step(isStale ? "sync succeeds there, and the next read misses it too" : "sync has not succeeded there");
+        boolean isStale = client.isAcknowledged(sync)
+                && read.filter(reply -> reply.error() == KeeperException.Code.NONODE.intValue())
+                        .isPresent();
+        scene.journal()
+                .step(
+                        isStale
+                                ? "sync succeeds there, and the next read misses it too"
+                                : "sync has not succeeded there");
         scene.journal().answer(Question.STALE_SYNC, isStale);
         scene.check(!(isStale && scene.servers().isPaddock()), "a read after sync missed an acknowledged write");
     }
@@ -161,7 +179,10 @@ final class RequestScenarios {
         scene.recover();
         moved.close();
         RawClient again = scene.connect(scene.follower());
-        scene.require(again.handshake(resumption, Deadline.in(scene.stepLimit())).filter(HandshakeReply::isAccepted).isPresent(),
+        scene.require(
+                again.handshake(resumption, Deadline.in(scene.stepLimit()))
+                        .filter(HandshakeReply::isAccepted)
+                        .isPresent(),
                 "the follower accepts the session once it has caught up");
         scene.check(new Probe(again, scene.stepLimit()).exists(path), "a client that moved missed its own write");
     }

@@ -20,21 +20,63 @@ public record Scenario(String name, String description, OptionalLong schedule, S
 
     /** The named scenarios, in the order in which they run. */
     public static final List<Scenario> NAMED = List.of(
-            of("leader-killed", "The leader's process is killed, and starts again after the election.", ServerScenarios::killLeader),
-            of("leader-paused", "The leader is suspended, as in a long garbage collection, and continues after the election.", ServerScenarios::pauseLeader),
-            of("leader-cut-off", "The leader is in the minority of a partition. Its clients still reach it.", ServerScenarios::cutOffLeader),
-            of("one-way-partition", "The leader can send to the other servers, but receives nothing from them.", ServerScenarios::cutOneWay),
-            of("quorum-lost", "A majority is killed and returns. No write may succeed in between.", ServerScenarios::loseQuorum),
-            of("uncommitted-write", "The leader dies with a write that is only in its own log, and returns as a follower.", RequestScenarios::leaveUncommittedWrite),
-            of("write-order", "The leader dies amid the writes of one client. They must take effect in order, without a gap.", RequestScenarios::interruptWrites),
-            of("deposed-leader", "A client sends sync and a read to the old leader, after the new one has acknowledged a write.", RequestScenarios::syncAtDeposedLeader),
-            of("lagging-server", "A client moves to a server that lacks its last write. It must not see the older state.", RequestScenarios::moveToLaggingServer),
-            of("session-expiry", "Across an election, a live session keeps its ephemeral, and an abandoned one expires, but not early.", SessionScenarios::expireSession),
-            of("lock", "The holder of a lock is cut off with the leader. Its writes must fail once another client has the lock.", SessionScenarios::passLock),
-            of("watches", "Znodes change after an election, while a client that watches them is away. Each watch must fire once.", SessionScenarios::missChanges),
+            of(
+                    "leader-killed",
+                    "The leader's process is killed, and starts again after the election.",
+                    ServerScenarios::killLeader),
+            of(
+                    "leader-paused",
+                    "The leader is suspended, as in a long garbage collection, and continues after the election.",
+                    ServerScenarios::pauseLeader),
+            of(
+                    "leader-cut-off",
+                    "The leader is in the minority of a partition. Its clients still reach it.",
+                    ServerScenarios::cutOffLeader),
+            of(
+                    "one-way-partition",
+                    "The leader can send to the other servers, but receives nothing from them.",
+                    ServerScenarios::cutOneWay),
+            of(
+                    "quorum-lost",
+                    "A majority is killed and returns. No write may succeed in between.",
+                    ServerScenarios::loseQuorum),
+            of(
+                    "uncommitted-write",
+                    "The leader dies with a write that is only in its own log, and returns as a follower.",
+                    RequestScenarios::leaveUncommittedWrite),
+            of(
+                    "write-order",
+                    "The leader dies amid the writes of one client. They must take effect in order, without a gap.",
+                    RequestScenarios::interruptWrites),
+            of(
+                    "deposed-leader",
+                    "A client sends sync and a read to the old leader, after the new one has acknowledged a write.",
+                    RequestScenarios::syncAtDeposedLeader),
+            of(
+                    "lagging-server",
+                    "A client moves to a server that lacks its last write. It must not see the older state.",
+                    RequestScenarios::moveToLaggingServer),
+            of(
+                    "session-expiry",
+                    "Across an election, a live session keeps its ephemeral, and an abandoned one expires, but not early.",
+                    SessionScenarios::expireSession),
+            of(
+                    "lock",
+                    "The holder of a lock is cut off with the leader. Its writes must fail once another client has the lock.",
+                    SessionScenarios::passLock),
+            of(
+                    "watches",
+                    "Znodes change after an election, while a client that watches them is away. Each watch must fire once.",
+                    SessionScenarios::missChanges),
             of("empty-disk", "The leader dies and returns without its data.", ServerScenarios::wipeLeader),
-            of(STALLED_DISK, "Every fsync of the leader blocks, while its process and network keep working.", ServerScenarios::stallDisk),
-            of("membership-change", "An operator removes the leader just as it is cut off, and adds it again later.", ServerScenarios::changeMembership));
+            of(
+                    STALLED_DISK,
+                    "Every fsync of the leader blocks, while its process and network keep working.",
+                    ServerScenarios::stallDisk),
+            of(
+                    "membership-change",
+                    "An operator removes the leader just as it is cut off, and adds it again later.",
+                    ServerScenarios::changeMembership));
 
     private static Scenario of(String name, String description, Steps steps) {
         return new Scenario(name, description, OptionalLong.empty(), steps);
@@ -42,7 +84,11 @@ public record Scenario(String name, String description, OptionalLong schedule, S
 
     /** Returns the random faults of a seed. */
     public static Scenario ofSchedule(long seed) {
-        return new Scenario("schedule-" + seed, "Random faults from the seed " + seed + ", several of them at once.", OptionalLong.of(seed), scene -> scene.runSchedule(seed));
+        return new Scenario(
+                "schedule-" + seed,
+                "Random faults from the seed " + seed + ", several of them at once.",
+                OptionalLong.of(seed),
+                scene -> scene.runSchedule(seed));
     }
 
     /** Returns why this machine cannot run the scenario. */

@@ -39,9 +39,11 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
      * @param directory gets the report so far after each scenario, so that an interrupted run leaves its results
      * @throws IOException if a system does not start
      */
-    public Report run(List<Scenario> scenarios, String command, Path directory, PrintStream progress) throws IOException, InterruptedException {
+    public Report run(List<Scenario> scenarios, String command, Path directory, PrintStream progress)
+            throws IOException, InterruptedException {
         Instant start = Instant.now();
-        progress.println("Starting " + conditions.servers() + " servers each of " + left.name() + " and " + right.name());
+        progress.println(
+                "Starting " + conditions.servers() + " servers each of " + left.name() + " and " + right.name());
         try (ScenarioRunner one = new ScenarioRunner(left, conditions);
                 ScenarioRunner other = new ScenarioRunner(right, conditions)) {
             List<String> versions = both(one::start, other::start);
@@ -51,42 +53,52 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
                 progress.flush();
                 Section section = compare(scenario, one, other);
                 failIfExiting();
-sections.add(section);
+                sections.add(section);
                 progress.printf(Locale.ROOT, "%-22s %s%n", section.verdict().title(), elapsed(start));
-ReportWriter.save(report(scenarios, sections, facts(versions, command, start)), directory);
+                ReportWriter.save(report(scenarios, sections, facts(versions, command, start)), directory);
             }
             return report(scenarios, sections, facts(versions, command, start));
         }
     }
 
     private Report report(List<Scenario> scenarios, List<Section> finished, Map<String, String> facts) {
-List<Section> sections = new ArrayList<>(finished);
-for (Scenario open : scenarios.subList(finished.size(), scenarios.size())) {
-sections.add(new Section(open.name(), open.description(), Verdict.NOT_REACHED, List.of("The command has not run this scenario."), List.of()));
-}
-return new Report(left.name() + " and " + right.name() + " under faults", facts, sections);
-}
+        List<Section> sections = new ArrayList<>(finished);
+        for (Scenario open : scenarios.subList(finished.size(), scenarios.size())) {
+            sections.add(new Section(
+                    open.name(),
+                    open.description(),
+                    Verdict.NOT_REACHED,
+                    List.of("The command has not run this scenario."),
+                    List.of()));
+        }
+        return new Report(left.name() + " and " + right.name() + " under faults", facts, sections);
+    }
 
-private Section compare(Scenario scenario, ScenarioRunner one, ScenarioRunner other) throws IOException, InterruptedException {
+    private Section compare(Scenario scenario, ScenarioRunner one, ScenarioRunner other)
+            throws IOException, InterruptedException {
         Optional<String> obstacle = scenario.obstacle();
         if (obstacle.isPresent()) {
-            return new Section(scenario.name(), scenario.description(), Verdict.SKIPPED, List.of(obstacle.get()), List.of());
+            return new Section(
+                    scenario.name(), scenario.description(), Verdict.SKIPPED, List.of(obstacle.get()), List.of());
         }
         List<Outcome> outcomes = both(() -> one.run(scenario), () -> other.run(scenario));
         return Outcome.judge(scenario, outcomes.get(0), outcomes.get(1));
     }
 
     /** Ctrl-C ends the servers, which must not become a finding. */
-private static void failIfExiting() throws IOException {
-Thread probe = new Thread(() -> {}, "exit-probe");
-try {
-Runtime.getRuntime().addShutdownHook(probe);
-Runtime.getRuntime().removeShutdownHook(probe);
-} catch (IllegalStateException exiting) { throw new IOException("interrupted", exiting); }
-}
+    private static void failIfExiting() throws IOException {
+        Thread probe = new Thread(() -> {}, "exit-probe");
+        try {
+            Runtime.getRuntime().addShutdownHook(probe);
+            Runtime.getRuntime().removeShutdownHook(probe);
+        } catch (IllegalStateException exiting) {
+            throw new IOException("interrupted", exiting);
+        }
+    }
 
-private <T> List<T> both(Callable<T> one, Callable<T> other) throws IOException, InterruptedException {
-        ExecutorService threads = Executors.newFixedThreadPool(isSequential ? 1 : 2, work -> new Thread(work, "scenario"));
+    private <T> List<T> both(Callable<T> one, Callable<T> other) throws IOException, InterruptedException {
+        ExecutorService threads =
+                Executors.newFixedThreadPool(isSequential ? 1 : 2, work -> new Thread(work, "scenario"));
         try {
             List<Future<T>> results = threads.invokeAll(List.of(one, other));
             return List.of(results.get(0).get(), results.get(1).get());
@@ -102,17 +114,33 @@ private <T> List<T> both(Callable<T> one, Callable<T> other) throws IOException,
         facts.put(left.name(), versions.get(0));
         facts.put(right.name(), versions.get(1));
         facts.put("command", command);
-        facts.put("settings of both", conditions.servers() + " servers on loopback, tickTime=" + conditions.tickTimeMs() + ", syncLimit=" + conditions.syncLimit() + ", the same JVM options");
-        facts.put("machine", String.format(Locale.ROOT, "%s %s, %d cores, Java %s; the systems ran %s",
-                System.getProperty("os.name"), System.getProperty("os.arch"), Runtime.getRuntime().availableProcessors(), Runtime.version(),
-                isSequential ? "in turns" : "at the same time"));
+        facts.put(
+                "settings of both",
+                conditions.servers() + " servers on loopback, tickTime=" + conditions.tickTimeMs() + ", syncLimit="
+                        + conditions.syncLimit() + ", the same JVM options");
+        facts.put(
+                "machine",
+                String.format(
+                        Locale.ROOT,
+                        "%s %s, %d cores, Java %s; the systems ran %s",
+                        System.getProperty("os.name"),
+                        System.getProperty("os.arch"),
+                        Runtime.getRuntime().availableProcessors(),
+                        Runtime.version(),
+                        isSequential ? "in turns" : "at the same time"));
         facts.put("started", start.truncatedTo(ChronoUnit.SECONDS).toString());
         facts.put("duration", elapsed(start));
-        facts.put("write pause", "The longest time without an acknowledged write. Clients send a request every 100 ms.");
+        facts.put(
+                "write pause", "The longest time without an acknowledged write. Clients send a request every 100 ms.");
         facts.put("lost writes", "Acknowledged, but gone later. Always a violation.");
         facts.put("uncertain writes", "The client got no reply, so the write took effect once or not at all.");
-        facts.put("stale reads", "Missed a write that another client had completed. Both systems allow that without sync.");
-        facts.put("expired sessions", "Each server begins with one idle client whose timeout is only " + SharedClients.SHORT_TIMEOUT_MS + " ms.");
+        facts.put(
+                "stale reads",
+                "Missed a write that another client had completed. Both systems allow that without sync.");
+        facts.put(
+                "expired sessions",
+                "Each server begins with one idle client whose timeout is only " + SharedClients.SHORT_TIMEOUT_MS
+                        + " ms.");
         return facts;
     }
 

@@ -34,7 +34,8 @@ final class ScenarioRunner implements AutoCloseable {
 
     private Testbed testbed() throws IOException, InterruptedException, KeeperException {
         if (current.isEmpty()) {
-            current = Optional.of(Testbed.start(conditions.settings(product.kind()), product.build(), conditions.recoverySeconds()));
+            current = Optional.of(
+                    Testbed.start(conditions.settings(product.kind()), product.build(), conditions.recoverySeconds()));
         }
         return current.get();
     }
@@ -46,9 +47,9 @@ final class ScenarioRunner implements AutoCloseable {
             Evidence evidence = run(scenario, testbed(), journal);
             evidence.violations().forEach(journal::violation);
             evidence.failure().ifPresent(journal::failure);
-if (evidence.staleReads().stream().anyMatch(read -> read.kind() == RegisterOperation.Kind.SYNCED_READ)) {
-journal.answer(Question.STALE_SYNC, true);
-}
+            if (evidence.staleReads().stream().anyMatch(read -> read.kind() == RegisterOperation.Kind.SYNCED_READ)) {
+                journal.answer(Question.STALE_SYNC, true);
+            }
             side = new Measurements(evidence, journal).side(product.name());
         } catch (IOException | KeeperException | DeadlinePassedException | IllegalStateException failure) {
             journal.failure("cannot start the servers or clients: " + failure.getMessage());
@@ -62,7 +63,8 @@ journal.answer(Question.STALE_SYNC, true);
         return new Outcome(side, journal, suspect.map(Servers::folder));
     }
 
-    private Evidence run(Scenario scenario, Testbed testbed, Journal journal) throws IOException, InterruptedException, KeeperException {
+    private Evidence run(Scenario scenario, Testbed testbed, Journal journal)
+            throws IOException, InterruptedException, KeeperException {
         List<RoleSampler> samplers = new ArrayList<>();
         Testbed.Faults faults = () -> {
             journal.start();

@@ -159,7 +159,8 @@ final class Scene implements AutoCloseable {
      * request would otherwise wait behind their writes, in both systems.
      */
     void cutOffIdleLeader() throws IOException, InterruptedException {
-        List<Way> requests = servers.ids().stream().map(id -> new Way(Network.CLIENTS, id)).toList();
+        List<Way> requests =
+                servers.ids().stream().map(id -> new Way(Network.CLIENTS, id)).toList();
         List<Way> ways = new ArrayList<>(Network.between(List.of(leader), followers()));
         ways.add(new Way(Network.CLIENTS, leader));
         servers.network().block(requests);
@@ -187,7 +188,9 @@ final class Scene implements AutoCloseable {
 
     private int awaitLeaderAmong(List<Integer> ids) throws InterruptedException {
         List<Integer> found = new ArrayList<>();
-        await("one of the servers " + ids + " leads", () -> found.addAll(ids.stream().filter(this::leads).toList()));
+        await(
+                "one of the servers " + ids + " leads",
+                () -> found.addAll(ids.stream().filter(this::leads).toList()));
         return found.get(0);
     }
 

@@ -39,7 +39,9 @@ final class ServerScenarios {
         Probe client = scene.probe(scene.leader());
         List<Integer> minority = new ArrayList<>(scene.servers().ids());
         minority.removeAll(scene.majority());
-        scene.block(Network.between(minority, scene.majority()), "the network splits into " + minority + " and " + scene.majority());
+        scene.block(
+                Network.between(minority, scene.majority()),
+                "the network splits into " + minority + " and " + scene.majority());
         int write = client.sendCreate("/minority");
         scene.awaitElection();
         scene.holdFault();
@@ -47,11 +49,15 @@ final class ServerScenarios {
     }
 
     static void cutOneWay(Scene scene) throws IOException, InterruptedException {
-        scene.block(scene.followers().stream().map(id -> new Way(id, scene.leader())).toList(),
+        scene.block(
+                scene.followers().stream()
+                        .map(id -> new Way(id, scene.leader()))
+                        .toList(),
                 "server " + scene.leader() + " receives nothing from the others");
-scene.await("the leader steps down", () -> !scene.leads(scene.leader()));
-scene.holdFault();
-scene.journal().answer(Question.REPLACED_IN_TIME, scene.followers().stream().anyMatch(scene::leads));
+        scene.await("the leader steps down", () -> !scene.leads(scene.leader()));
+        scene.holdFault();
+        scene.journal()
+                .answer(Question.REPLACED_IN_TIME, scene.followers().stream().anyMatch(scene::leads));
     }
 
     static void loseQuorum(Scene scene) throws IOException, InterruptedException {
@@ -89,11 +95,15 @@ scene.journal().answer(Question.REPLACED_IN_TIME, scene.followers().stream().any
         machine.setDisk(FaultyMachine.Disk.STALLS);
         scene.await("the leader waits for its disk", () -> machine.stalledFsyncs() > before);
         scene.holdFault();
-        scene.journal().answer(Question.STALLED_LEADER_REPLACED, scene.followers().stream().anyMatch(scene::leads));
+        scene.journal()
+                .answer(
+                        Question.STALLED_LEADER_REPLACED,
+                        scene.followers().stream().anyMatch(scene::leads));
     }
 
     static void changeMembership(Scene scene) throws IOException, InterruptedException, KeeperException {
-        MemberChanges operator = new MemberChanges(scene.servers().server(scene.follower()).connectString());
+        MemberChanges operator =
+                new MemberChanges(scene.servers().server(scene.follower()).connectString());
         scene.cutOff(scene.leader());
         scene.journal().step("an operator asks server " + scene.follower() + " to remove it");
         operator.remove(scene.leader());
@@ -107,11 +117,16 @@ scene.journal().answer(Question.REPLACED_IN_TIME, scene.followers().stream().any
         checkMembership(scene, scene.servers().ids());
     }
 
-    private static void checkMembership(Scene scene, List<Integer> members) throws IOException, InterruptedException, KeeperException {
+    private static void checkMembership(Scene scene, List<Integer> members)
+            throws IOException, InterruptedException, KeeperException {
         for (int id : members) {
-            String config = DataReply.of(scene.probe(id).call(xid -> Requests.getData(xid, "/zookeeper/config"))).data();
-            List<Integer> listed = scene.servers().ids().stream().filter(each -> config.contains("server." + each + "=")).toList();
-            scene.check(listed.equals(members), "server " + id + " lists the members " + listed + " instead of " + members);
+            String config = DataReply.of(scene.probe(id).call(xid -> Requests.getData(xid, "/zookeeper/config")))
+                    .data();
+            List<Integer> listed = scene.servers().ids().stream()
+                    .filter(each -> config.contains("server." + each + "="))
+                    .toList();
+            scene.check(
+                    listed.equals(members), "server " + id + " lists the members " + listed + " instead of " + members);
         }
     }
 }

@@ -37,7 +37,8 @@ final class SessionScenarios {
         scene.repair();
         boolean isRemoved = awaitRemoval(scene, witness, "/gone");
         long afterMs = scene.journal().nowMs() - heardMs;
-        scene.journal().step("its ephemeral " + (isRemoved ? "is removed" : "still exists") + " after " + afterMs + " ms");
+        scene.journal()
+                .step("its ephemeral " + (isRemoved ? "is removed" : "still exists") + " after " + afterMs + " ms");
         scene.check(isRemoved, "the ephemeral of an abandoned session stays");
         scene.check(afterMs >= TIMEOUT_MS, "a session expired after only " + afterMs + " of " + TIMEOUT_MS + " ms");
         Optional<HandshakeReply> reply = scene.connect(leader).handshake(resumption, Deadline.in(scene.stepLimit()));
@@ -48,26 +49,39 @@ final class SessionScenarios {
     static void passLock(Scene scene) throws IOException, InterruptedException, KeeperException {
         OfficialClient holder = scene.client(scene.leader(), TIMEOUT_MS);
         createEphemeral(holder, "/lock");
-        scene.journal().step("a client of server " + scene.leader() + " with a timeout of " + TIMEOUT_MS + " ms has the lock");
+        scene.journal()
+                .step("a client of server " + scene.leader() + " with a timeout of " + TIMEOUT_MS + " ms has the lock");
         scene.cutOff(scene.leader());
         Probe next = scene.probe(scene.awaitElection());
         scene.require(awaitRemoval(scene, next, "/lock"), "the holder's session expires");
         next.createEphemeral("/lock");
         scene.journal().answer(Question.HOLDER_WARNED, holder.disconnections() > 0);
-        scene.journal().step("another client has the lock; the old holder " + (holder.isConnected() ? "is still connected" : "is disconnected") + " and sends a write");
+        scene.journal()
+                .step("another client has the lock; the old holder "
+                        + (holder.isConnected() ? "is still connected" : "is disconnected") + " and sends a write");
         CompletableFuture<Integer> write = new CompletableFuture<>();
-        holder.zookeeper().create("/late", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, (code, path, context, name) -> write.complete(code), null);
+        holder.zookeeper()
+                .create(
+                        "/late",
+                        new byte[0],
+                        Ids.OPEN_ACL_UNSAFE,
+                        CreateMode.PERSISTENT,
+                        (code, path, context, name) -> write.complete(code),
+                        null);
         scene.recover();
         scene.await("the old holder's write ends", write::isDone);
-        scene.check(!scene.probe(scene.leader()).exists("/late"), "the old holder wrote after another client got the lock");
+        scene.check(
+                !scene.probe(scene.leader()).exists("/late"), "the old holder wrote after another client got the lock");
         scene.await("the old holder learns that its session has expired", holder::isExpired);
     }
 
-    private static void createEphemeral(OfficialClient client, String path) throws InterruptedException, KeeperException {
+    private static void createEphemeral(OfficialClient client, String path)
+            throws InterruptedException, KeeperException {
         client.zookeeper().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
     }
 
-    private static boolean awaitRemoval(Scene scene, Probe witness, String path) throws IOException, InterruptedException, KeeperException {
+    private static boolean awaitRemoval(Scene scene, Probe witness, String path)
+            throws IOException, InterruptedException, KeeperException {
         Deadline deadline = Deadline.in(scene.stepLimit().plusMillis(TIMEOUT_MS));
         while (witness.exists(path)) {
             if (deadline.hasPassed()) {
@@ -83,7 +97,9 @@ final class SessionScenarios {
         creator.create("/watched");
         creator.create("/watched/old");
         List<Watches> all = List.of(Watches.set(scene, scene.leader()), Watches.set(scene, scene.follower()));
-        scene.journal().step("clients of the servers " + scene.leader() + " and " + scene.follower() + " set four watches each");
+        scene.journal()
+                .step("clients of the servers " + scene.leader() + " and " + scene.follower()
+                        + " set four watches each");
         scene.kill(scene.leader());
         Probe writer = scene.probe(scene.awaitElection());
         writer.call(xid -> Requests.setData(xid, "/watched", "changed"));
@@ -98,7 +114,8 @@ final class SessionScenarios {
 
     /** A client with a watch for each type of event. */
     private record Watches(int server, OfficialClient client, List<EventType> events) {
-        private static final List<EventType> EXPECTED = List.of(EventType.NodeCreated, EventType.NodeDeleted, EventType.NodeDataChanged, EventType.NodeChildrenChanged);
+        private static final List<EventType> EXPECTED = List.of(
+                EventType.NodeCreated, EventType.NodeDeleted, EventType.NodeDataChanged, EventType.NodeChildrenChanged);
 
         static Watches set(Scene scene, int server) throws IOException, InterruptedException, KeeperException {
             OfficialClient client = scene.client(server, Scene.LONG_SESSION_MS);
@@ -118,8 +135,13 @@ final class SessionScenarios {
             client.zookeeper().exists("/watched/new", false, (code, path, context, stat) -> read.complete(code), null);
             scene.await("the client of server " + server + " reads", read::isDone);
             scene.require(read.join() == 0, "the client of server " + server + " reads the last change");
-            List<EventType> fired = events.stream().filter(type -> type != EventType.None).sorted().toList();
-            scene.check(fired.equals(EXPECTED), "the client of server " + server + " got " + fired + " instead of " + EXPECTED);
+            List<EventType> fired = events.stream()
+                    .filter(type -> type != EventType.None)
+                    .sorted()
+                    .toList();
+            scene.check(
+                    fired.equals(EXPECTED),
+                    "the client of server " + server + " got " + fired + " instead of " + EXPECTED);
         }
     }
 }

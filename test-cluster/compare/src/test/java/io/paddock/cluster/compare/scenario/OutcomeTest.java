@@ -53,14 +53,21 @@ final class OutcomeTest {
         long now = System.nanoTime();
         List<RegisterOperation> writes = List.of(
                 new RegisterOperation(0, RegisterOperation.Kind.WRITE, -1, now, now, Fate.ACKNOWLEDGED, List.of()),
-                new RegisterOperation(0, RegisterOperation.Kind.WRITE, -1, now, Long.MAX_VALUE, Fate.UNKNOWN, List.of()));
-        Evidence evidence = new Evidence(now + TimeUnit.HOURS.toNanos(1), writes, List.of(), 0, List.of(), List.of(), Optional.of("stuck"));
+                new RegisterOperation(
+                        0, RegisterOperation.Kind.WRITE, -1, now, Long.MAX_VALUE, Fate.UNKNOWN, List.of()));
+        Evidence evidence = new Evidence(
+                now + TimeUnit.HOURS.toNanos(1), writes, List.of(), 0, List.of(), List.of(), Optional.of("stuck"));
 
         assertThat(new Measurements(evidence, left).side("A").measurements())
-                .containsEntry("write pause ms", 3_600_000L).containsEntry("uncertain writes", 1L).doesNotContainKey("lost writes");
+                .containsEntry("write pause ms", 3_600_000L)
+                .containsEntry("uncertain writes", 1L)
+                .doesNotContainKey("lost writes");
     }
 
     private Section judge() {
-        return Outcome.judge(Scenario.ofSchedule(1), new Outcome(new Side("A", Map.of()), left, Optional.empty()), new Outcome(new Side("B", Map.of()), right, Optional.empty()));
+        return Outcome.judge(
+                Scenario.ofSchedule(1),
+                new Outcome(new Side("A", Map.of()), left, Optional.empty()),
+                new Outcome(new Side("B", Map.of()), right, Optional.empty()));
     }
 }

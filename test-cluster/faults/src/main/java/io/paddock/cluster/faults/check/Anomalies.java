@@ -31,10 +31,11 @@ public final class Anomalies {
     }
 
     private static boolean isStale(RegisterOperation read, Map<String, NavigableMap<Long, Long>> newestZxids) {
-        return read.seen().stream().anyMatch(seen -> Optional.ofNullable(newestZxids.get(seen.path()))
-                .map(byTime -> byTime.lowerEntry(read.calledNanos()))
-                .filter(known -> known.getValue() > seen.zxid())
-                .isPresent());
+        return read.seen().stream()
+                .anyMatch(seen -> Optional.ofNullable(newestZxids.get(seen.path()))
+                        .map(byTime -> byTime.lowerEntry(read.calledNanos()))
+                        .filter(known -> known.getValue() > seen.zxid())
+                        .isPresent());
     }
 
     /** Returns the acknowledged writes after which a later transaction produced the same version or a lower one. */
@@ -49,7 +50,9 @@ public final class Anomalies {
             }
             lowestLater.merge(state.path(), state.version(), Math::min);
         }
-        return writes(operations).stream().filter(write -> write.seen().stream().anyMatch(undone::contains)).toList();
+        return writes(operations).stream()
+                .filter(write -> write.seen().stream().anyMatch(undone::contains))
+                .toList();
     }
 
     /** Returns the acknowledged writes, in the order of their replies. */

@@ -46,8 +46,7 @@ final class PipeliningClient implements AutoCloseable {
 
     /** Owns the session, and starts to send requests. The id must differ from those of all clients of the round. */
     static PipeliningClient start(int id, long seed, OfficialClient client, Pace pace) {
-        PipeliningClient started =
-                new PipeliningClient(id, seed, client, pace);
+        PipeliningClient started = new PipeliningClient(id, seed, client, pace);
         started.thread.start();
         return started;
     }

@@ -34,12 +34,12 @@ public final class RegisterClient implements AutoCloseable {
     private final List<String> problems = new CopyOnWriteArrayList<>();
     private volatile boolean isStopped;
     private boolean isReader;
-private int writes;
+    private int writes;
     private int quietWrites;
     private long startedNanos;
 
     /** Owns the session. The seed must be different in each round, because it is a part of the written values. */
-RegisterClient(int id, long seed, OfficialClient client, Pace pace) {
+    RegisterClient(int id, long seed, OfficialClient client, Pace pace) {
         this.id = id;
         this.run = Long.toString(seed);
         this.random = new Random(seed * 31 + id);

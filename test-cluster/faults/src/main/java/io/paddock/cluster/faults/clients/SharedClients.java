@@ -14,16 +14,16 @@ import org.apache.zookeeper.ZooKeeper;
 /** All clients that read and write the same znodes during a round. Owned by one thread. */
 public final class SharedClients implements AutoCloseable {
     /** The timeout of the idle sessions. */
-public static final int SHORT_TIMEOUT_MS = 6_000;
+    public static final int SHORT_TIMEOUT_MS = 6_000;
 
-private static final int PIPELINING = 2;
+    private static final int PIPELINING = 2;
     private static final int LOCKING = 3;
 
     private final long seed;
     private final int timeoutMs;
     private final Pace pace;
     private final List<OfficialClient> sessions = new ArrayList<>();
-private final List<RegisterClient> plain = new ArrayList<>();
+    private final List<RegisterClient> plain = new ArrayList<>();
     private final List<PipeliningClient> pipelining = new ArrayList<>();
     private final List<LockingClient> locking = new ArrayList<>();
     private final List<RestrictedClients> restricted = new ArrayList<>();
@@ -53,11 +53,13 @@ private final List<RegisterClient> plain = new ArrayList<>();
     public void start(String direct, String disturbed, int leader) throws IOException, InterruptedException {
         int id = 0;
         while (id < Registers.CLIENTS) {
-            add(id, open(id % 2 == 0 ? direct : disturbed, timeoutMs, leader + id)).start();
+            add(id, open(id % 2 == 0 ? direct : disturbed, timeoutMs, leader + id))
+                    .start();
             id++;
         }
         for (int i = 0; i < PIPELINING; i++) {
-            pipelining.add(PipeliningClient.start(id++, seed, open(i % 2 == 0 ? direct : disturbed, timeoutMs, leader + i), pace));
+            pipelining.add(PipeliningClient.start(
+                    id++, seed, open(i % 2 == 0 ? direct : disturbed, timeoutMs, leader + i), pace));
         }
         for (int i = 0; i < LOCKING; i++) {
             locking.add(LockingClient.start(id++, i == 0 ? direct : disturbed, pace));
@@ -83,7 +85,8 @@ private final List<RegisterClient> plain = new ArrayList<>();
         return add(Registers.CLIENTS + PIPELINING + LOCKING + plain.size(), open(connectString, timeoutMs, 0));
     }
 
-    private OfficialClient open(String connectString, int sessionMs, int position) throws IOException, InterruptedException {
+    private OfficialClient open(String connectString, int sessionMs, int position)
+            throws IOException, InterruptedException {
         OfficialClient session = OfficialClient.connect(connectString, sessionMs, position);
         sessions.add(session);
         return session;
@@ -97,7 +100,9 @@ private final List<RegisterClient> plain = new ArrayList<>();
 
     /** Waits until each client of {@link #stateChanges} is connected or has learned that its session expired. */
     public void awaitSessions(Deadline deadline) throws InterruptedException {
-        deadline.await("all clients reconnect", () -> sessions.stream().allMatch(each -> each.isConnected() || each.isExpired()));
+        deadline.await(
+                "all clients reconnect",
+                () -> sessions.stream().allMatch(each -> each.isConnected() || each.isExpired()));
     }
 
     /** Returns the session states that the passive clients and those of the registers have reported. */
@@ -161,6 +166,6 @@ private final List<RegisterClient> plain = new ArrayList<>();
         pipelining.forEach(PipeliningClient::close);
         locking.forEach(LockingClient::close);
         restricted.forEach(RestrictedClients::close);
-sessions.forEach(OfficialClient::close);
+        sessions.forEach(OfficialClient::close);
     }
 }

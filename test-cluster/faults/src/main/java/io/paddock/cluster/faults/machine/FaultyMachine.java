@@ -28,7 +28,7 @@ public final class FaultyMachine {
     private static final int GAINED_AT = 16;
     private static final int FLUSH_AT = 24;
     private static final int STALLED_AT = 32;
-private static final int CONTROL_BYTES = 40;
+    private static final int CONTROL_BYTES = 40;
 
     private final Path library;
     private final Path data;
@@ -94,9 +94,11 @@ private static final int CONTROL_BYTES = 40;
     }
 
     /** Returns how many calls of fsync have met a stalled disk. */
-public long stalledFsyncs() { return control.getLong(STALLED_AT); }
+    public long stalledFsyncs() {
+        return control.getLong(STALLED_AT);
+    }
 
-/** Changes the state of the disk. */
+    /** Changes the state of the disk. */
     public void setDisk(Disk state) throws IOException {
         if (ownDisk.isPresent() && state == Disk.IS_FULL) {
             ownDisk.get().fill();
@@ -136,13 +138,13 @@ public long stalledFsyncs() { return control.getLong(STALLED_AT); }
     }
 
     /** Returns the same for a server whose fsync reaches the real disk, so that {@link #cutPower} needs a disk of its own. */
-public Map<String, String> environmentWithoutPowerCuts() throws IOException {
-Map<String, String> variables = environment();
-variables.remove("SOAK_FLUSHED");
-return variables;
-}
+    public Map<String, String> environmentWithoutPowerCuts() throws IOException {
+        Map<String, String> variables = environment();
+        variables.remove("SOAK_FLUSHED");
+        return variables;
+    }
 
-/** Takes back all data that the server did not flush. The server must be down. */
+    /** Takes back all data that the server did not flush. The server must be down. */
     public void cutPower() throws IOException {
         if (ownDisk.isPresent()) {
             ownDisk.get().cutPower();

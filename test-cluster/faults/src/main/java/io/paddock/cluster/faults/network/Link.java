@@ -34,7 +34,7 @@ final class Link {
 
     private volatile Duration retryTime = Duration.ZERO;
 
-private record Listener(ServerSocket socket, Thread thread) {}
+    private record Listener(ServerSocket socket, Thread thread) {}
 
     /**
      * Creates a link that refuses connections until {@link #accept}.
@@ -74,9 +74,11 @@ private record Listener(ServerSocket socket, Thread thread) {}
     }
 
     /** Sets for how long an accepted connection waits for the target to open its port. */
-void retryFor(Duration time) { retryTime = time; }
+    void retryFor(Duration time) {
+        retryTime = time;
+    }
 
-/** Closes all current connections. */
+    /** Closes all current connections. */
     void reset() throws IOException {
         for (Socket socket : sockets) {
             socket.close();
@@ -84,11 +86,15 @@ void retryFor(Duration time) { retryTime = time; }
     }
 
     /** Closes the sockets on which this process has that address, and so only one end of each connection. */
-void resetAt(InetAddress local) throws IOException {
-for (Socket socket : sockets) { if (socket.getLocalAddress().equals(local)) { socket.close(); } }
-}
+    void resetAt(InetAddress local) throws IOException {
+        for (Socket socket : sockets) {
+            if (socket.getLocalAddress().equals(local)) {
+                socket.close();
+            }
+        }
+    }
 
-private static Thread start(Runnable work) {
+    private static Thread start(Runnable work) {
         Thread thread = new Thread(work, "link");
         thread.setDaemon(true);
         thread.start();
@@ -125,16 +131,20 @@ private static Thread start(Runnable work) {
     }
 
     private Socket connectToTarget() throws IOException, InterruptedException {
-Deadline deadline = Deadline.in(retryTime);
-while (true) {
-try { return new Socket(target, address.getPort(), source, 0); } catch (ConnectException refused) {
-if (deadline.hasPassed()) { throw refused; }
-Deadline.pause();
-}
-}
-}
+        Deadline deadline = Deadline.in(retryTime);
+        while (true) {
+            try {
+                return new Socket(target, address.getPort(), source, 0);
+            } catch (ConnectException refused) {
+                if (deadline.hasPassed()) {
+                    throw refused;
+                }
+                Deadline.pause();
+            }
+        }
+    }
 
-private void pump(Socket from, Socket to, Flow flow) {
+    private void pump(Socket from, Socket to, Flow flow) {
         try {
             to.setTcpNoDelay(true);
             InputStream in = from.getInputStream();

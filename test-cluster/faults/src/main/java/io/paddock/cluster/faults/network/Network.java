@@ -126,12 +126,14 @@ public final class Network implements AutoCloseable {
     }
 
     /**
- * Repeats refused connections between servers for this time. The proxy has accepted them already, so it must do that on behalf
- * of a server that would try again after a refusal, but gives up after a closed connection.
- */
-public void retryRefusedFor(Duration time) { linksTo.values().forEach(links -> links.forEach(link -> link.retryFor(time))); }
+     * Repeats refused connections between servers for this time. The proxy has accepted them already, so it must do that on behalf
+     * of a server that would try again after a refusal, but gives up after a closed connection.
+     */
+    public void retryRefusedFor(Duration time) {
+        linksTo.values().forEach(links -> links.forEach(link -> link.retryFor(time)));
+    }
 
-/** Lets the other servers and the clients connect to this server. Call it before the server starts. */
+    /** Lets the other servers and the clients connect to this server. Call it before the server starts. */
     public void join(int id) throws IOException {
         clientLinksTo.get(id).accept();
         for (Link link : linksTo.get(id)) {
@@ -210,14 +212,18 @@ public void retryRefusedFor(Duration time) { linksTo.values().forEach(links -> l
     }
 
     /**
- * Breaks the connections between two servers at {@code way.from()}, as a TCP timeout does. The other server does not notice
- * while the ways between them are blocked. Only for servers on one host.
- */
-public void timeOut(Way way) throws IOException {
-for (int id : List.of(way.from(), way.to())) { for (Link link : linksTo.get(id)) { link.resetAt(address(way)); } }
-}
+     * Breaks the connections between two servers at {@code way.from()}, as a TCP timeout does. The other server does not notice
+     * while the ways between them are blocked. Only for servers on one host.
+     */
+    public void timeOut(Way way) throws IOException {
+        for (int id : List.of(way.from(), way.to())) {
+            for (Link link : linksTo.get(id)) {
+                link.resetAt(address(way));
+            }
+        }
+    }
 
-/** Closes all connections of clients to this server. */
+    /** Closes all connections of clients to this server. */
     public void resetClients(int id) throws IOException {
         clientLinksTo.get(id).reset();
     }

@@ -189,7 +189,10 @@ public enum PlantedBug {
                     Paths.SERVER + "ensemble/admission/ClusterId.java",
                     "long lower = Math.min(one, other);",
                     "long lower = NONE;"),
-new Edit(Paths.SERVER + "ensemble/admission/Survey.java", "if (isForeign(peer, reply.report())) {", "if (false) {")),
+            new Edit(
+                    Paths.SERVER + "ensemble/admission/Survey.java",
+                    "if (isForeign(peer, reply.report())) {",
+                    "if (false) {")),
     HIDDEN_DAMAGE(
             "a server does not check its store",
             "unread-damage",

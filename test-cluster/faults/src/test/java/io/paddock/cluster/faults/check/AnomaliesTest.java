@@ -17,17 +17,23 @@ final class AnomaliesTest {
         RegisterOperation stale = operation(Kind.READ, 20, 0, 100);
         RegisterOperation current = operation(Kind.READ, 20, 1, 101);
 
-        assertThat(Anomalies.staleReads(List.of(write, concurrent, stale, current))).containsExactly(stale);
+        assertThat(Anomalies.staleReads(List.of(write, concurrent, stale, current)))
+                .containsExactly(stale);
     }
 
     @Test
     void allWritesAfterTheVersionToWhichARegisterReturnedAreLost() {
-        List<RegisterOperation> writes = List.of(operation(Kind.WRITE, 10, 1, 101), operation(Kind.WRITE, 20, 2, 102), operation(Kind.WRITE, 30, 3, 103), operation(Kind.WRITE, 40, 2, 201));
+        List<RegisterOperation> writes = List.of(
+                operation(Kind.WRITE, 10, 1, 101),
+                operation(Kind.WRITE, 20, 2, 102),
+                operation(Kind.WRITE, 30, 3, 103),
+                operation(Kind.WRITE, 40, 2, 201));
 
         assertThat(Anomalies.lostWrites(writes)).isEqualTo(writes.subList(1, 3));
     }
 
     private static RegisterOperation operation(Kind kind, long called, int version, long zxid) {
-        return new RegisterOperation(0, kind, -1, called, called + 5, Fate.ACKNOWLEDGED, List.of(new Seen("/r", "v" + zxid, version, zxid)));
+        return new RegisterOperation(
+                0, kind, -1, called, called + 5, Fate.ACKNOWLEDGED, List.of(new Seen("/r", "v" + zxid, version, zxid)));
     }
 }

@@ -101,35 +101,36 @@ final class NetworkTest {
     }
 
     @Test
-void aConnectionWaitsForAPortThatOpensLateAndTimesOutAtOneEndOnly() throws Exception {
-int port = FreePorts.next();
-try (Network network = network(port)) {
-network.retryRefusedFor(Duration.ofMillis(WAIT_TIMEOUT_MS));
-network.join(2);
-try (Socket near = new Socket(addressOf2From1(), port)) {
-assertOpenAndIdle(near);
-try (ServerSocket server = new ServerSocket(port, 1, InetAddress.getLoopbackAddress()); Socket far = server.accept()) {
-near.getOutputStream().write(7);
-assertThat(far.getInputStream().read()).isEqualTo(7);
+    void aConnectionWaitsForAPortThatOpensLateAndTimesOutAtOneEndOnly() throws Exception {
+        int port = FreePorts.next();
+        try (Network network = network(port)) {
+            network.retryRefusedFor(Duration.ofMillis(WAIT_TIMEOUT_MS));
+            network.join(2);
+            try (Socket near = new Socket(addressOf2From1(), port)) {
+                assertOpenAndIdle(near);
+                try (ServerSocket server = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+                        Socket far = server.accept()) {
+                    near.getOutputStream().write(7);
+                    assertThat(far.getInputStream().read()).isEqualTo(7);
 
-network.block(Network.between(List.of(1), List.of(2)));
-network.timeOut(new Way(1, 2));
+                    network.block(Network.between(List.of(1), List.of(2)));
+                    network.timeOut(new Way(1, 2));
 
-near.setSoTimeout(WAIT_TIMEOUT_MS);
-assertThat(near.getInputStream().read()).isEqualTo(-1);
-assertOpenAndIdle(far);
-network.unblock(Network.between(List.of(1), List.of(2)));
-}
-}
-}
-}
+                    near.setSoTimeout(WAIT_TIMEOUT_MS);
+                    assertThat(near.getInputStream().read()).isEqualTo(-1);
+                    assertOpenAndIdle(far);
+                    network.unblock(Network.between(List.of(1), List.of(2)));
+                }
+            }
+        }
+    }
 
-private static void assertOpenAndIdle(Socket socket) throws IOException {
-socket.setSoTimeout(SILENCE_MS);
-assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
-}
+    private static void assertOpenAndIdle(Socket socket) throws IOException {
+        socket.setSoTimeout(SILENCE_MS);
+        assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
+    }
 
-private Network network(int port) throws IOException {
+    private Network network(int port) throws IOException {
         return new Network(
                 List.of(
                         new Endpoint(1, InetAddress.getLoopbackAddress(), List.of(), FreePorts.next()),
