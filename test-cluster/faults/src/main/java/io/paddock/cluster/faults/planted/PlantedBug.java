@@ -166,7 +166,7 @@ public enum PlantedBug {
             new Edit(
                     Paths.SERVER + "storage/backup/RestoredTree.java",
                     "if (znode.isEphemeral()) {",
-                    "if (znode.isEphemeral() && zxid < 0) {")),
+                    "if (false) {")),
     ERASED_EVIDENCE(
             "a server with an old copy of its data is accepted at its second start",
             "old-copy",
