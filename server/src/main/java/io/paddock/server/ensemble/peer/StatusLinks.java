@@ -21,6 +21,11 @@ final class StatusLinks {
 
     private static final long UNUSED_SECONDS_MAX = 30;
 
+    /** Five minutes. Only a new connection shows that a name has moved, or that a certificate has expired. */
+    private static final int PERIODS_MAX = 10;
+
+    private static final long ANSWER_SECONDS_MAX = 3;
+
     /** A new address, or a new hello, needs a new connection. */
     record Target(int server, PeerAddress address, PeerMessage.Hello hello) {}
 
@@ -63,7 +68,17 @@ final class StatusLinks {
         void add(CompletableFuture<Bytes> answer) {
             wasUsed = true;
             requests.add(new Request(answer, channel.isPresent()));
-            channel.ifPresent(open -> Connections.send(open, new PeerMessage.StatusRequest()));
+            if (channel.isPresent()) {
+                Connections.send(channel.get(), new PeerMessage.StatusRequest());
+                Future<?> timer = loop.schedule(() -> askAgain(answer), ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+                Future<?> unused = answer.whenComplete((status, failure) -> timer.cancel(false));
+            }
+        }
+
+        /** A probe has no time-out, and the peer's machine may be gone. If it is only slow, its answer here still counts. */
+        private void askAgain(CompletableFuture<Bytes> answer) {
+            links.remove(target, this);
+            request(target, answer);
         }
 
         /** After a partition, a new connection answers long before TCP retransmits on the old one. */
@@ -80,13 +95,14 @@ final class StatusLinks {
             for (int left = requests.size(); left > 0; left--) {
                 Connections.send(open, new PeerMessage.StatusRequest());
             }
-            closeIfUnused(open);
+            closeLater(open, PERIODS_MAX);
         }
 
-        private void closeIfUnused(Channel open) {
-            if (wasUsed && open.isActive()) {
+        private void closeLater(Channel open, int periodsLeft) {
+            if (wasUsed && periodsLeft > 0 && open.isActive()) {
                 wasUsed = false;
-                Future<?> unused = loop.schedule(() -> closeIfUnused(open), UNUSED_SECONDS_MAX, TimeUnit.SECONDS);
+                Future<?> unused =
+                        loop.schedule(() -> closeLater(open, periodsLeft - 1), UNUSED_SECONDS_MAX, TimeUnit.SECONDS);
             } else {
                 Connections.close(open);
             }

@@ -1,0 +1,77 @@
+package io.paddock.server.ensemble.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.paddock.tree.Bytes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class StatusLinksTest {
+
+    private static final StatusLinks.Target TARGET = new StatusLinks.Target(
+            1, new PeerAddress("127.0.0.1", 1), new PeerMessage.Hello("test", 2, 1, 0, PeerMessage.Purpose.PROBE));
+
+    private final EmbeddedChannel clock = new EmbeddedChannel();
+    private final EmbeddedChannel first = new EmbeddedChannel();
+    private final List<Conversation> connections = new ArrayList<>();
+    private final StatusLinks links = new StatusLinks(clock.eventLoop(), (target, link) -> connections.add(link));
+
+    @BeforeEach
+    void connect() {
+        clock.freezeTime();
+        links.request(TARGET, new CompletableFuture<>());
+        connections.get(0).welcomed(first, new PeerMessage.Welcome(1, 1, 0, Standing.MEMBER, ""));
+        answerOnTheFirstConnection();
+    }
+
+    @Test
+    void aProbeDoesNotWaitForTheEndOfASilentConnection() {
+        CompletableFuture<Bytes> probe = new CompletableFuture<>();
+        links.request(TARGET, probe);
+
+        pass(3);
+
+        assertThat(connections).hasSize(2);
+        connections.get(1).ended(new IOException("no route"));
+        assertThat(probe).isCompletedExceptionally();
+    }
+
+    @Test
+    void aSlowAnswerStillCounts() {
+        CompletableFuture<Bytes> probe = new CompletableFuture<>();
+        links.request(TARGET, probe);
+
+        pass(20);
+        answerOnTheFirstConnection();
+
+        assertThat(probe).isCompletedWithValue(Bytes.EMPTY);
+    }
+
+    @Test
+    void aConnectionInUseEndsAfterFiveMinutes() {
+        for (int seconds = 0; seconds < 300; seconds += 10) {
+            assertThat(first.isOpen()).isTrue();
+            links.request(TARGET, new CompletableFuture<>());
+            answerOnTheFirstConnection();
+            pass(10);
+        }
+
+        assertThat(connections).hasSize(1);
+        assertThat(first.isOpen()).isFalse();
+    }
+
+    private void answerOnTheFirstConnection() {
+        connections.get(0).received(first, new PeerMessage.StatusReply(Bytes.EMPTY));
+    }
+
+    private void pass(long seconds) {
+        clock.advanceTimeBy(seconds, TimeUnit.SECONDS);
+        clock.runPendingTasks();
+    }
+}
