@@ -21,6 +21,8 @@ final class JvmPlanner {
     private static final String JMX = "-Dcom.sun.management.jmxremote";
     private static final Predicate<String> COLLECTOR =
             matching("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC");
+    private static final Predicate<String> TENURING =
+            matching("-XX:((Initial|Max)TenuringThreshold=.*|\\+AlwaysTenure)");
     private static final Predicate<String> OPENS_PORT =
             matching(JMX + ".*\\.port=.*|-javaagent:.*|-agentlib:jdwp=.*|-Xrunjdwp:.*");
     private static final Predicate<String> TAKES_MEMORY =
@@ -240,10 +242,13 @@ final class JvmPlanner {
 
     private List<String> defaults(List<String> given) {
         List<String> options = new ArrayList<>(fromFile);
-        // Java rejects two collectors.
-        if (Stream.concat(given.stream(), implicit.keySet().stream().flatMap(name -> environment.words(name).stream()))
-                .anyMatch(COLLECTOR)) {
-            options.removeIf(COLLECTOR);
+        List<String> chosen = new ArrayList<>(given);
+        implicit.keySet().forEach(name -> chosen.addAll(environment.words(name)));
+        // Java rejects two collectors, and an initial threshold above the maximum.
+        for (Predicate<String> kind : List.of(COLLECTOR, TENURING)) {
+            if (chosen.stream().anyMatch(kind)) {
+                options.removeIf(kind);
+            }
         }
         // Later releases of Java warn of what Netty and RocksDB do unless it is allowed.
         if (host.javaRelease() >= 22) {

@@ -97,6 +97,14 @@ final class JvmPlannerTest {
                 .containsExactly(options.split(" ", -1));
     }
 
+    @ParameterizedTest
+    @CsvSource({"JVMFLAGS=-XX:+AlwaysTenure", "JAVA_TOOL_OPTIONS=-XX:MaxTenuringThreshold=0"})
+    void theOperatorsTenuringReplacesTheDefault(String variable) throws Exception {
+        host.file("/paddock/conf/jvm.options", "-XX:InitialTenuringThreshold=1");
+
+        assertThat(host.with(variable).jvmPlan().defaults()).containsExactly("-Xmx1g", "-Xms64m");
+    }
+
     @Test
     void jmxLocalOnlyAlsoRestrictsThePortForJmx() throws Exception {
         assertThat(host.with("JMXPORT=9010 JMXLOCALONLY=true").jvmPlan().given())
