@@ -16,6 +16,7 @@ import io.paddock.store.Position;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -51,7 +52,7 @@ public final class RestoreTrial {
      */
     public record Limits(int requestBytesMax, long tableBytesMax) {}
 
-    private record Kept(long version, PreparedTree tree, long sinceNanos) {}
+    private record Kept(long version, PreparedTree tree, long checksum, long sinceNanos) {}
 
     private final CurrentTree tree;
     private final Supplier<Position> position;
@@ -141,6 +142,7 @@ public final class RestoreTrial {
                 limits.tableBytesMax(),
                 Files.getFileStore(work).getUsableSpace());
         PreparedTree prepared = PreparedTree.verified(new UnchangedUpload(tree, wanted), needs, work);
+        long checksum = prepared.checksum();
         Path folder = work.resolve("completed");
         prepared.complete(tree, position.get(), withoutOrigins -> {}, folder);
         try (StateStore built = opener.open(folder)) {
@@ -150,7 +152,7 @@ public final class RestoreTrial {
         }
         DataDirectory.delete(folder);
         requireVersion(wanted);
-        kept = Optional.of(new Kept(wanted, prepared, System.nanoTime()));
+        kept = Optional.of(new Kept(wanted, prepared, checksum, System.nanoTime()));
         return needs;
     }
 
@@ -160,13 +162,13 @@ public final class RestoreTrial {
         }
     }
 
-    /** Moves the tree of this version of the upload to {@code target}, if it is ready. Deletes that of another one. */
+    /** Moves the tree of this version of the upload to {@code target}, if it is intact. Deletes any other one. */
     public Optional<PreparedTree> take(long wanted, Path target) throws IOException {
         if (!files.tryLock()) {
             return Optional.empty();
         }
         try {
-            Optional<Kept> taken = kept.filter(found -> found.version() == wanted && Files.isDirectory(work));
+            Optional<Kept> taken = kept.filter(found -> found.version() == wanted && isIntact(found));
             kept = Optional.empty();
             if (taken.isPresent()) {
                 Files.move(work, target, StandardCopyOption.ATOMIC_MOVE);
@@ -177,6 +179,18 @@ public final class RestoreTrial {
         } finally {
             files.unlock();
         }
+    }
+
+    private boolean isIntact(Kept waiting) {
+        try {
+            if (waiting.tree().checksum() == waiting.checksum()) {
+                return true;
+            }
+            LOG.info("building the tree again, because the files in {} have changed", work);
+        } catch (IOException | UncheckedIOException failed) {
+            LOG.info("building the tree again: {}", SystemErrors.explain(failed));
+        }
+        return false;
     }
 
     /** Deletes the waiting tree if its upload has changed, or no restore has followed. Does nothing if none waits. */

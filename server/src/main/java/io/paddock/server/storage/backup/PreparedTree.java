@@ -12,9 +12,15 @@ import io.paddock.store.WriteBehindStore;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
  * The part of a restored state that depends only on the upload, on disk. So a server can build it before the log entry
@@ -97,6 +103,19 @@ public record PreparedTree(Path directory, long savedZxid) {
         if (!store.change(path, change)) {
             throw InvalidBackupException.impossible(path, "has children, but is missing");
         }
+    }
+
+    /** Reads all files. RocksDB itself would open a store whose files are missing or truncated as an earlier state. */
+    public long checksum() throws IOException {
+        CRC32C checksum = new CRC32C();
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+        }
+        return checksum.getValue();
     }
 
     /**

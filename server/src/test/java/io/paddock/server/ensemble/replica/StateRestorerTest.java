@@ -17,13 +17,17 @@ import io.paddock.store.StoreCheck;
 import io.paddock.store.StoreSettings;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The trial of an upload, and the batches that restore or refuse it. */
@@ -160,6 +164,28 @@ final class StateRestorerTest {
 
         assertThat(server.read()).containsKey("/other").doesNotContainKey("/tried");
         assertThat(server.trialDirectory()).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"*, true", "*.sst, false"})
+    void theTreeOfATrialIsBuiltAgainIfItsFilesHaveChanged(String names, boolean isDeleted) throws IOException {
+        server.upload(new ForgedBackup().with("/a").bytes());
+        server.verify(LIMITS);
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(server.trialDirectory().resolve("store"), names)) {
+            for (Path file : files) {
+                if (isDeleted) {
+                    Files.delete(file);
+                } else {
+                    Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 1));
+                }
+            }
+        }
+
+        server.apply(RestoreBatch.ofVerified(server.version()));
+
+        assertThat(server.read()).containsKey("/a");
+        assertThat(server.store().check(StoreCheck.COMPLETE)).isEmpty();
     }
 
     @Test
