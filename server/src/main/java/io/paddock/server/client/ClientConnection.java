@@ -549,6 +549,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
+        if (pipeline == null) {
+            // A server that stops may close a connection before it is active.
+            return;
+        }
         countDrop();
         state = State.CLOSING;
         frames.close();
@@ -561,7 +565,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private void countDrop() {
-        if (state != State.CLOSING) {
+        if (state != State.CLOSING && pipeline != null) {
             gate.statistics().count(Counter.CONNECTION_DROP_COUNT);
             pipeline.lost(address);
         }

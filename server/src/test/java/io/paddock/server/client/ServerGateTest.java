@@ -107,6 +107,17 @@ class ServerGateTest {
 
     /** If it were refused, it would try the other servers, which have no leader either, and then pause. */
     @Test
+    void aConnectionMayEndBeforeItIsActive() {
+        ClientConnection connection = new ClientConnection(gate);
+        EmbeddedChannel channel = new EmbeddedChannel();
+        channel.pipeline().addLast(connection);
+
+        connection.channelInactive(channel.pipeline().firstContext());
+
+        assertThat(gate.connections().all()).isEmpty();
+    }
+
+    @Test
     void aClientWaitsAsLongAsALeaderIsExpected() {
         EmbeddedChannel channel = new EmbeddedChannel(new ClientConnection(gate));
         channel.writeInbound(handshake(0, 0, Bytes.of(new byte[16])));
