@@ -116,4 +116,14 @@ public final class ConnectionTable implements ConnectedClients {
     void sendWritersAway(String reason) {
         connections.forEach(connection -> connection.sendAway(reason, true));
     }
+
+    /** A leader elsewhere may expire these sessions. Their clients need the other half of the timeout to move, or to give up their locks. */
+    void sendAwayBeforeExpiry(long aloneMs) {
+        for (ClientConnection connection : connections) {
+            int timeoutMs = connection.pipeline().timeoutMs();
+            if (timeoutMs > 0 && aloneMs > timeoutMs / 2) {
+                connection.sendAway("no leader for " + aloneMs + " ms", false);
+            }
+        }
+    }
 }

@@ -56,6 +56,8 @@ public final class ServiceLevel {
             serveReaders(aloneMs);
         } else if (aloneMs > settings.syncLimitMs()) {
             gate.connections().sendAllAway("no leader for " + aloneMs + " ms");
+        } else {
+            gate.connections().sendAwayBeforeExpiry(aloneMs);
         }
     }
 
