@@ -189,6 +189,15 @@ final class StateRestorerTest {
     }
 
     @Test
+    void theIntactTreeOfATrialIsUsed() throws IOException {
+        server.upload(new ForgedBackup().with("/a").bytes());
+        server.verify(LIMITS);
+
+        assertThat(server.trial().take(server.version(), folder.resolve("taken")))
+                .isPresent();
+    }
+
+    @Test
     void theTreeOfATrialIsDeletedWithItsUpload() throws IOException {
         verdictOn(new ForgedBackup());
 
