@@ -22,7 +22,7 @@ final class LeaderlessServerTest {
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
                 RawClient patient = RawClient.openSession(ensemble.server(1).address(), LONG_MS);
                 RawClient hurried = RawClient.openSession(ensemble.server(1).address(), SHORT_MS)) {
-            ensemble.server(2).kill();
+            ensemble.server(2).kill9();
 
             Deadline deadline = Deadline.in(Duration.ofMinutes(1));
             assertThat(hurried.take(deadline).kind()).isEqualTo(Received.Kind.END);
