@@ -65,7 +65,7 @@ record StoredLimits(Znode parent, Znode znode, List<ClientLimit> all) {
 
     /** Returns whether data of ZooKeeper or of an early release has its own znode in the place of the parent. */
     boolean isPathTaken() {
-        return parent.exists() && !parent.acl().equals(Acl.READ_ONLY);
+        return parent.exists() && !znode.exists() && !parent.acl().equals(Acl.READ_ONLY);
     }
 
     /** Returns the transaction that stores other limits. It fails if these have changed meanwhile. */
@@ -77,9 +77,9 @@ record StoredLimits(Znode parent, Znode znode, List<ClientLimit> all) {
         }
         if (!znode.exists()) {
             steps.add(creation(PATH, data));
-        } else if (limits.isEmpty()) {
+        } else if (limits.isEmpty() && znode.stat().numChildren() == 0) {
             steps.add(new Command.Delete(PATH, znode.stat().version()));
-            if (parent.stat().numChildren() == 1 && !isPathTaken()) {
+            if (parent.stat().numChildren() == 1) {
                 steps.add(new Command.Delete(OperatorPaths.ROOT, parent.stat().version()));
             }
         } else {

@@ -78,8 +78,8 @@ public final class OperatorPaths {
         if (!path.startsWith(ZnodePath.ZOOKEEPER)) {
             return write;
         }
-        if (path.equals(ZnodePath.CLIENT_LIMITS)) {
-            // Its ACL does not protect it with skipACL.
+        if (path.equals(ZnodePath.CLIENT_LIMITS) && write.kind() != Command.Kind.SET_ACL) {
+            // Its ACL does not protect it with skipACL, or after the super user has set those of the whole tree.
             return FORBIDDEN;
         }
         boolean isReserved = ZnodePath.isWithin(path, ROOT)

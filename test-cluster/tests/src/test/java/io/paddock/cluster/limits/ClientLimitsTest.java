@@ -191,6 +191,19 @@ final class ClientLimitsTest {
     }
 
     @Test
+    void limitsStayProtectedAndChangeableAfterTheSuperUserHasSetAllAcls() {
+        shell(1, "limit block digest:earlier");
+
+        shell(1, "setAcl -R /zookeeper/paddock world:anyone:cdrwa");
+
+        shellAs("ann:pw", 1, "set /zookeeper/paddock/client-limits none", status -> status == 4);
+        assertThat(shell(1, "limit block digest:later")).contains("digest:earlier", "digest:later");
+        shell(1, "limit remove digest:earlier");
+        shell(1, "limit remove digest:later");
+        assertThat(shell(1, "ls /zookeeper")).doesNotContain("paddock");
+    }
+
+    @Test
     void aRestoreBringsBackTheLimitsOfItsBackup(@TempDir Path directory) throws Exception {
         Path backup = directory.resolve("backup");
         shell(1, "limit block digest:earlier");
