@@ -206,6 +206,9 @@ final class Options {
         refuseIf(
                 special == Special.BACKUP && against.equals("zookeeper"),
                 "--special backup needs Paddock, so it does not take --against zookeeper");
+        refuseIf(
+                special == Special.LIMIT && against.equals("zookeeper"),
+                "--special limit needs Paddock, so it does not take --against zookeeper");
         refuseIf(hasTls && special != Special.STEADY, "--tls is only for --special steady");
         refuseIf(
                 special == Special.STEADY && keyspace().valueBytes() > SteadyPlan.VALUE_BYTES_MAX,
