@@ -10,8 +10,10 @@ import java.util.regex.Pattern;
 
 /** Finds the holders and waiters among the children of a lock or an election of Curator, kazoo or the shell. */
 public final class LockQueue {
-    private static final Pattern NAME =
-            Pattern.compile("(lock-|latch-|__lock__|__WRIT__|__READ__|__rlock__)(\\d{10}|-\\d{9,10})$");
+    /** Excludes longer words, such as {@code block-} and {@code clock-}. */
+    private static final Pattern NAME = Pattern.compile(
+            "((?<!\\p{Alpha})(?:lock|latch)-|__lock__|__WRIT__|__READ__|__rlock__)(\\d{10}|-\\d{9,10})$");
+
     private static final Set<String> READERS = Set.of("__READ__", "__rlock__");
 
     /**

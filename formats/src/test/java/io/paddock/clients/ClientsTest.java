@@ -19,6 +19,12 @@ class ClientsTest {
     }
 
     @Test
+    void aWordThatOnlyEndsLikeALockIsNoContender() {
+        assertThat(LockQueue.of(List.of("block-0000000001", "clock-0000000002", "lock-0000000003")))
+                .containsExactly(new LockQueue.Place("lock-0000000003", false, true));
+    }
+
+    @Test
     void readersShareALockUpToTheFirstWriter() {
         List<String> names = List.of(
                 "_c_z-__READ__0000000001",

@@ -60,6 +60,9 @@ final class AclCommand implements ShellCommand {
         Collection<FetchedZnode> znodes = Subtree.read(
                         call, call.zooKeeper(), root, Detail.ACL, path -> isIncluded(path, action, edit))
                 .values();
+        if (call.has("--password")) {
+            checkAlgorithm(edit.added().orElseThrow().getId(), znodes);
+        }
         if (action.equals("find")) {
             find(call.output(), edit, znodes);
         } else {
@@ -140,6 +143,14 @@ final class AclCommand implements ShellCommand {
             case "/zookeeper" -> !action.equals("add") && !edit.old().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE);
             default -> true;
         };
+    }
+
+    /** No login would match the new hash, so replacing the old one would lock the user out. */
+    private static void checkAlgorithm(Id computed, Collection<FetchedZnode> znodes) {
+        if (DigestHashes.areOfAnotherAlgorithm(znodes.stream().flatMap(znode -> znode.acl().stream()), computed)) {
+            throw ShellFailure.refused("The hashes in these ACLs come from another digestAlg than that of --password:"
+                    + " pass digest:USER:HASH instead. Nothing was changed");
+        }
     }
 
     private static void find(Output output, AclEdit edit, Collection<FetchedZnode> znodes) {

@@ -7,9 +7,12 @@ import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 
@@ -17,6 +20,8 @@ import org.apache.zookeeper.KeeperException;
 final class LocksCommand implements ShellCommand {
     /** The most sessions that a server describes at once. */
     private static final int SESSIONS_MAX = 500;
+
+    private static final Pattern LEASE = Pattern.compile("/leases/_c_[^/]*-lease-\\d{10}$");
 
     private record Row(LockQueue.Place place, FetchedZnode znode) {
         long session() {
@@ -69,7 +74,32 @@ final class LocksCommand implements ShellCommand {
                 LockQueue.of(children).stream()
                         .map(place -> new Row(place, znodes.get(ZnodePaths.child(lock, place.name()))))
                         .toList()));
+        znodes.values().stream()
+                .filter(znode -> LEASE.matcher(znode.path()).find(root.length() - 1))
+                .sorted(Comparator.comparingLong(znode -> znode.stat().getCzxid()))
+                .collect(Collectors.groupingBy(znode -> ZnodePaths.parent(ZnodePaths.parent(znode.path()))))
+                .forEach((semaphore, leases) -> addSemaphore(locks, semaphore, leases));
         return locks;
+    }
+
+    /**
+     * The clients of Curator's semaphores wait in an inner lock. Its holder is only the first waiter, although it has
+     * already created the last lease.
+     */
+    private static void addSemaphore(Map<String, List<Row>> locks, String path, List<FetchedZnode> leases) {
+        List<Row> waiters = Objects.requireNonNullElse(locks.remove(ZnodePaths.child(path, "locks")), List.of());
+        int last = leases.size() - 1;
+        boolean isLastWaiting = last > 0
+                && !waiters.isEmpty()
+                && waiters.get(0).session() == leases.get(last).stat().getEphemeralOwner();
+        List<FetchedZnode> holders = isLastWaiting ? leases.subList(0, last) : leases;
+        boolean isShared = holders.size() > 1;
+        List<Row> rows = new ArrayList<>(locks.getOrDefault(path, List.of()));
+        holders.forEach(lease -> rows.add(
+                new Row(new LockQueue.Place("leases/" + ZnodePaths.name(lease.path()), isShared, true), lease)));
+        waiters.forEach(row ->
+                rows.add(new Row(new LockQueue.Place("locks/" + row.place().name(), isShared, false), row.znode())));
+        locks.put(path, rows);
     }
 
     private static SessionClients clients(Invocation call, List<String> ids)

@@ -3,7 +3,10 @@ package io.paddock.shell.tree;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 
 /** Finds digest ids that no password matches, usually because the password itself stands in the place of its hash. */
 public final class DigestHashes {
@@ -23,6 +26,21 @@ public final class DigestHashes {
                         + ": is no password hash, so no login matches it; see 'help acl'")
                 .distinct()
                 .toList();
+    }
+
+    /** Returns whether these entries contain hashes, but none of the algorithm that has produced this digest id. */
+    public static boolean areOfAnotherAlgorithm(Stream<ACL> entries, Id computed) {
+        Set<Integer> lengths = entries.map(ACL::getId)
+                .filter(id -> id.getScheme().equals("digest"))
+                .map(DigestHashes::hashOf)
+                .filter(DigestHashes::isHash)
+                .map(String::length)
+                .collect(Collectors.toSet());
+        return !lengths.isEmpty() && !lengths.contains(hashOf(computed).length());
+    }
+
+    private static String hashOf(Id id) {
+        return id.getId().substring(id.getId().indexOf(':') + 1);
     }
 
     private static boolean isHash(String text) {

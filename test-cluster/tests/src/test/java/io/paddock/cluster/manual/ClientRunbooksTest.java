@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreMutex;
 import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -105,6 +106,28 @@ final class ClientRunbooksTest {
             follow("stuck-lock.md", line -> line.replaceFirst("0x\\w+", session));
 
             assertThat(acquired.get()).isTrue();
+        }
+    }
+
+    @Test
+    void theFirstWaiterOfASemaphoreIsNotNamedAsItsHolder() throws Exception {
+        try (CuratorFramework holder = curator("first:a");
+                CuratorFramework waiter = curator("second:b")) {
+            InterProcessSemaphoreMutex held = new InterProcessSemaphoreMutex(holder, "/semaphore");
+            held.acquire();
+            FutureTask<Boolean> acquired = new FutureTask<>(
+                    () -> new InterProcessSemaphoreMutex(waiter, "/semaphore").acquire(2, TimeUnit.MINUTES));
+            new Thread(acquired, "waiter").start();
+            soon().await(
+                            "two leases",
+                            () -> shell.run("ls", "/semaphore/leases").contains(","));
+
+            String printed = shell.run("locks", "/semaphore");
+            held.release();
+
+            assertThat(acquired.get()).isTrue();
+            assertThat(printed)
+                    .matches("LOCK.*\n/semaphore +holds .*digest:first\n/semaphore +waits .*digest:second\n");
         }
     }
 
