@@ -261,7 +261,7 @@ public final class LiveStatus implements ServerStatus {
                 bytesBelow(data.log()));
     }
 
-    private static long bytesBelow(Path directory) {
+    private long bytesBelow(Path directory) {
         SizeCount count = new SizeCount();
         try {
             Files.walkFileTree(directory, count);
@@ -272,13 +272,21 @@ public final class LiveStatus implements ServerStatus {
     }
 
     /** Adds up the lengths of files, and ignores those that are deleted meanwhile. */
-    private static final class SizeCount extends SimpleFileVisitor<Path> {
+    private final class SizeCount extends SimpleFileVisitor<Path> {
         private final Set<Object> counted = new HashSet<>();
         private long bytes;
 
+        /** The past has its own figure, and too many files for each check of the health. */
+        @Override
+        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            return directory.equals(data.past()) || directory.equals(data.pastLog())
+                    ? FileVisitResult.SKIP_SUBTREE
+                    : FileVisitResult.CONTINUE;
+        }
+
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            // Checkpoints and the past consist of hard links.
+            // Checkpoints consist of hard links.
             bytes += attributes.fileKey() == null || counted.add(attributes.fileKey()) ? attributes.size() : 0;
             return FileVisitResult.CONTINUE;
         }
