@@ -91,7 +91,7 @@ public record DataDirectory(Path root, Path logRoot) {
 
     /** The scratch store and the results for requests about the past. */
     public Path replay() {
-        return root.resolve("replay");
+        return root.resolve("past-replay");
     }
 
     public Path log() {

@@ -54,7 +54,7 @@ final class WayBack {
 
     /** Only these concern the replicated state. Backups and log files stay. */
     private static final Pattern OWN = Pattern.compile(
-            "checkpoints|changes|replay|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
+            "checkpoints|changes|past-replay|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
                     + "|diverged|store-is-damaged|recovery-order|store-is-behind|replacement|"
                     + TakeoverFiles.AUTHENTICATION + "|" + TakeoverFiles.DECISION);
 

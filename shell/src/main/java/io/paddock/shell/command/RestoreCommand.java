@@ -62,6 +62,13 @@ final class RestoreCommand implements ShellCommand {
         PlanWriter writer = new PlanWriter(call);
         Apply apply = writer.prepareWithoutMarker(client, scope, plan);
         ProvisionOptions.announce(call, plan);
+        // After the plan, which is too long for a screen in this case.
+        int transactions = apply.transactionCount();
+        if (transactions > 1) {
+            call.output()
+                    .remark("Warning: this takes " + transactions + " transactions. Stop the writers of " + root
+                            + " first: in between, they could get a sequence number that was used before");
+        }
         if (!call.has("--dry-run")) {
             writer.write(call.session().servers(), scope, plan, apply);
         } else if (!plan.isEmpty()) {

@@ -229,6 +229,11 @@ public final class Apply {
         return !acls.late().isEmpty();
     }
 
+    /** Returns the number of transactions that write znodes and sequence numbers. */
+    public int transactionCount() {
+        return Batches.cut(writes, Batches.Limit.ofBytes(bytesMax)).size();
+    }
+
     /** Returns the number that the progress reaches. */
     public int stepCount() {
         return acls.early().size() + writes.size() + acls.late().size();

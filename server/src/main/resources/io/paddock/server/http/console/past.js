@@ -76,6 +76,18 @@ export function pastSection(path, restored, signal) {
 
 const before = zxid => `0x${(BigInt(zxid) - 1n).toString(16)}`;
 
+/** The page shows local times, but the server takes a time without an offset for UTC. */
+function withZone(text) {
+  const [, day, time] = /^(?:(\d{4}-\d\d-\d\d)[T ])?(\d\d:[\d:.]+)$/.exec(text) ?? [];
+  const now = new Date();
+  const today = new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().split('T')[0];
+  const local = new Date(`${day ?? today}T${time}`);
+  if (!day && local > now) {
+    local.setDate(local.getDate() - 1);
+  }
+  return time && !Number.isNaN(local.getTime()) ? local.toISOString() : text;
+}
+
 function transactions(changes) {
   const byZxid = new Map(changes.map(({zxid}) => [zxid, []]));
   changes.forEach(change => byZxid.get(change.zxid).push(change));
@@ -100,7 +112,7 @@ function openRestore(path, at, done) {
   const prunes = element('input', {type: 'checkbox', name: 'prunes'});
   const progress = element('p.hint', {role: 'status'});
   const choice = element('div.content', {},
-    field('As of', input, 'An age such as 15m, a time in UTC such as 2026-03-01T14:30:00Z, or a zxid.'),
+    field('As of', input, 'An age such as 15m, a local time such as 14:30 or 2026-03-01T14:30, or a zxid.'),
     element('label.check', {}, prunes, 'Delete the znodes that were created since'),
     progress);
   const review = element('div.review');
@@ -128,7 +140,7 @@ function openRestore(path, at, done) {
   }
 
   async function prepare() {
-    const address = `past${encoded(path)}?${new URLSearchParams({at: input.value.trim(), forRestore: 'true'})}`;
+    const address = `past${encoded(path)}?${new URLSearchParams({at: withZone(input.value.trim()), forRestore: 'true'})}`;
     const past = await readPast(address, progress, closed.signal).finally(() => fill(progress));
     const next = await restoration(past, prunes.checked);
     if (next.changes.length === 0) {
@@ -151,6 +163,12 @@ async function restoration({path, zxid, znodes}, prunes) {
   }
   const plan = await tried(path, planOf(wanted, subtree, prunes), subtree)
     .catch(failure => Promise.reject(new Failure(`${messageOf(failure)} The shell handles more: restore ${path} --at ${zxid}`)));
-  const ephemerals = znodes.length - wanted.length;
-  return {...plan, isRestore: true, warnings: [...plan.warnings, ...(ephemerals > 0 ? [`The plan leaves out ${counted(ephemerals, 'ephemeral znode')}.`] : [])]};
+  const warnings = [...plan.warnings];
+  if (znodes.length > wanted.length) {
+    warnings.push(`The plan leaves out ${counted(znodes.length - wanted.length, 'ephemeral znode')}.`);
+  }
+  if (plan.changes.some(({after}) => after?.nextSequence !== undefined)) {
+    warnings.push(`Stop the writers of ${path} first: until the restore has ended, they could get a sequence number that was used before.`);
+  }
+  return {...plan, isRestore: true, warnings};
 }

@@ -18,25 +18,81 @@ final class NaivePast {
             List.of(ROOT, ROOT, "/m/a", "/m/a", "/m/b", "/m/a/x", "/m/a/y", "/m/b/x", "/m/a/x/z");
     private static final int EPHEMERAL = 1;
     private static final int SEQUENTIAL = 2;
+    private static final int CONTAINER = 4;
+    private static final int TTL = 5;
+    private static final long DAY_MS = 86_400_000;
 
     final NavigableMap<Long, Map<String, Node>> states = new TreeMap<>(Map.of(0L, Map.of()));
     /** The operations and paths of each transaction, in no order. */
     final NavigableMap<Long, List<String>> changes = new TreeMap<>();
 
-    record Node(String data, long czxid, long mzxid, int version, int creates, long owner) {}
+    /** @param owner a session, or ZooKeeper's encoding of a container or a TTL */
+    record Node(String data, long czxid, long mzxid, int version, int creates, long owner, String acl, int aversion) {
+        Node withData(String other, long zxid) {
+            return new Node(other, czxid, zxid, version + 1, creates, owner, acl, aversion);
+        }
 
-    record Write(String kind, String path, String data, int flags) {
+        Node withAcl(String other) {
+            return new Node(data, czxid, mzxid, version, creates, owner, other, aversion + 1);
+        }
+
+        Node withChild() {
+            return new Node(data, czxid, mzxid, version, creates + 1, owner, acl, aversion);
+        }
+    }
+
+    /** @param variant chooses the ACL and the TTL */
+    record Write(String kind, String path, String data, int flags, int variant) {
         static Write of(Random random) {
-            String kind = List.of("create", "create", "create", "create", "set", "set", "delete", "tree")
-                    .get(random.nextInt(8));
+            String kind = List.of("create", "create", "create", "create", "set", "set", "setAcl", "delete", "tree")
+                    .get(random.nextInt(9));
             String path = PATHS.get(random.nextInt(PATHS.size()));
             int flags = path.length() > "/m/a".length() ? random.nextInt(4) : 0;
-            return new Write(kind, path, ("v" + random.nextInt(100)).repeat(random.nextInt(4) == 0 ? 100 : 1), flags);
+            if (random.nextInt(3) == 0) {
+                // The ensemble keeps a container that never had a child.
+                flags = path.equals("/m/a/y") ? CONTAINER : TTL;
+            }
+            return new Write(
+                    kind,
+                    path,
+                    ("v" + random.nextInt(100)).repeat(random.nextInt(4) == 0 ? 100 : 1),
+                    flags,
+                    1 + random.nextInt(30));
+        }
+
+        String acl() {
+            return "31:world:anyone," + variant + ":ip:10.0.0." + variant;
+        }
+
+        long owner(long session) {
+            return switch (flags) {
+                case CONTAINER -> Long.MIN_VALUE;
+                case TTL -> (0xffL << 56) | (variant * DAY_MS);
+                default -> (flags & EPHEMERAL) == 0 ? 0 : session;
+            };
+        }
+
+        private WireWriter withAcl(WireWriter out) {
+            out.int32(2).int32(31).text("world").text("anyone");
+            return out.int32(variant).text("ip").text("10.0.0." + variant);
+        }
+
+        private Request creation(int xid) {
+            WireWriter out = withAcl(new WireWriter().text(path).text(data)).int32(flags);
+            return flags == TTL
+                    ? new Request(
+                            xid, OpCode.CREATE_TTL, out.int64(variant * DAY_MS).toBytes())
+                    : new Request(xid, flags == CONTAINER ? OpCode.CREATE_CONTAINER : OpCode.CREATE, out.toBytes());
         }
 
         Request request(int xid) {
             return switch (kind) {
-                case "create" -> Requests.create(xid, path, data, flags);
+                case "create" -> creation(xid);
+                case "setAcl" ->
+                    new Request(
+                            xid,
+                            OpCode.SET_ACL,
+                            withAcl(new WireWriter().text(path)).int32(-1).toBytes());
                 case "set" -> Requests.setData(xid, path, data);
                 case "delete" -> Requests.delete(xid, path);
                 default ->
@@ -65,9 +121,9 @@ final class NaivePast {
                 .toList();
         if (write.kind().equals("create")) {
             create(tree, write, session, zxid);
-        } else if (write.kind().equals("set") && old != null) {
-            tree.put(path, new Node(write.data(), old.czxid(), zxid, old.version() + 1, old.creates(), old.owner()));
-            changes.get(zxid).add("set " + path);
+        } else if (write.kind().startsWith("set") && old != null) {
+            tree.put(path, write.kind().equals("set") ? old.withData(write.data(), zxid) : old.withAcl(write.acl()));
+            changes.get(zxid).add(write.kind() + " " + path);
         } else if (write.kind().equals("tree") || subtree.size() == 1) {
             remove(subtree, "delete", zxid);
         }
@@ -77,16 +133,13 @@ final class NaivePast {
     private void create(Map<String, Node> tree, Write write, long session, long zxid) {
         String above = write.path().substring(0, write.path().lastIndexOf('/'));
         Node parent = tree.get(above);
-        if (!above.isEmpty() && (parent == null || parent.owner() != 0)) {
+        if (!above.isEmpty() && (parent == null || parent.owner() == session)) {
             return;
         }
         String path = write.path() + ((write.flags() & SEQUENTIAL) == 0 ? "" : "%010d".formatted(parent.creates()));
-        if (tree.putIfAbsent(
-                        path, new Node(write.data(), zxid, zxid, 0, 0, (write.flags() & EPHEMERAL) == 0 ? 0 : session))
+        if (tree.putIfAbsent(path, new Node(write.data(), zxid, zxid, 0, 0, write.owner(session), write.acl(), 0))
                 == null) {
-            tree.computeIfPresent(
-                    above,
-                    (key, old) -> new Node(old.data(), old.czxid(), old.mzxid(), old.version(), old.creates() + 1, 0));
+            tree.computeIfPresent(above, (key, old) -> old.withChild());
             changes.get(zxid).add("create " + path);
         }
     }

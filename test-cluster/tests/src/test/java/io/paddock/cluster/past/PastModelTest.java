@@ -63,6 +63,7 @@ final class PastModelTest {
                 .withSteadyLeader()
                 .withConfig(
                         "DigestAuthenticationProvider.superDigest", DigestIds.idOf(LOGIN, DigestIds.DEFAULT_ALGORITHM))
+                .withConfig("extendedTypesEnabled", "true")
                 .withConfig("paddock.snapshotLogBytes", "1M")
                 .withConfig("paddock.logEntriesKept", "0")
                 .withConfig("paddock.diskReserveBytes", "0"));
@@ -231,7 +232,11 @@ final class PastModelTest {
                 stat.mzxid(),
                 stat.version(),
                 stat.childCreates(),
-                stat.owner());
+                stat.owner(),
+                znode.acl().stream()
+                        .map(entry -> entry.permissions() + ":" + entry.scheme() + ":" + entry.id())
+                        .collect(Collectors.joining(",")),
+                stat.aversion());
     }
 
     private void compareOffline(ServerProcess server) throws Exception {
