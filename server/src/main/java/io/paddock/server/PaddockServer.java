@@ -56,8 +56,10 @@ import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
 import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.server.storage.past.PastFiles;
 import io.paddock.server.takeover.TakeoverFiles;
 import io.paddock.server.takeover.TakeoverMessages;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -168,6 +170,8 @@ public final class PaddockServer implements AutoCloseable {
 
     private DataDirectory lockDirectories() throws IOException {
         DataDirectory directories = DataDirectory.of(config);
+        // Locking writes too.
+        PastFiles.makeRoomToStart(directories, File::getUsableSpace);
         List<DirectoryLock> locks = directories.lock();
         scope.own(Part.LOCKS, () -> locks.forEach(DirectoryLock::close));
         directories.prepare();

@@ -27,6 +27,7 @@ final class ZnodeCollector implements Collector {
     private final Consumer<PastRecord> result;
     private final boolean wantsNumbers;
     private OptionalLong reachedZxid = OptionalLong.empty();
+    private boolean isBeforeFirstStep;
 
     ZnodeCollector(PastQuery query, ScratchReplica replica, Viewer viewer, Consumer<PastRecord> result) {
         this.query = query;
@@ -34,11 +35,13 @@ final class ZnodeCollector implements Collector {
         this.viewer = viewer;
         this.result = result;
         this.wantsNumbers = query.kind() == PastQuery.Kind.NUMBERS || query.kind() == PastQuery.Kind.RESTORE;
+        this.isBeforeFirstStep = replica.position().index() < 0;
     }
 
     @Override
     public void beforeStep(Decision.Step step, long timeMs) {
         if (query.at().includes(step.outcome().zxid(), timeMs)) {
+            isBeforeFirstStep = false;
             return;
         }
         reach();
@@ -167,6 +170,9 @@ final class ZnodeCollector implements Collector {
     @Override
     public Replay.Summary finish() {
         reach();
-        return new Replay.Summary(reachedZxid.orElseThrow(), "");
+        // Another ensemble may have used more numbers after its backup.
+        boolean isUnknown = query.kind() == PastQuery.Kind.NUMBERS && isBeforeFirstStep;
+        String remark = isUnknown ? "this ensemble began after " + query.at() : "";
+        return new Replay.Summary(reachedZxid.orElseThrow(), remark);
     }
 }

@@ -8,6 +8,7 @@ import io.paddock.server.storage.PrivateFiles;
 import io.paddock.store.Position;
 import io.paddock.store.StoreException;
 import io.paddock.store.WriteBehindStore;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,9 @@ import org.slf4j.LoggerFactory;
  */
 public record PastFiles(DataDirectory data, KeptLog log) {
     private static final Logger LOG = LoggerFactory.getLogger(PastFiles.class);
+
+    /** A running server gives up its past with far more free space than this. */
+    private static final long START_BYTES = 64L << 20;
 
     /** Returns the past of a server whose Raft segments are in {@code logDirectory}. */
     public static PastFiles in(DataDirectory data, Path logDirectory) {
@@ -101,6 +106,17 @@ public record PastFiles(DataDirectory data, KeptLog log) {
         for (Path segment : segments.headMap(Objects.requireNonNullElse(segments.floorKey(oldest.index() + 1), 0L))
                 .values()) {
             Files.delete(segment);
+        }
+    }
+
+    /** Deletes the past if a disk has filled before the server could free it, because a start must write. */
+    public static void makeRoomToStart(DataDirectory data, ToLongFunction<File> freeBytes) throws IOException {
+        // The total is 0 for a missing directory, and for a file system that reports no sizes.
+        if (Stream.of(data.past().toFile(), data.pastLog().toFile())
+                .anyMatch(
+                        directory -> directory.getTotalSpace() > 0 && freeBytes.applyAsLong(directory) < START_BYTES)) {
+            LOG.info("deleting the past, because a disk is nearly full");
+            delete(data);
         }
     }
 

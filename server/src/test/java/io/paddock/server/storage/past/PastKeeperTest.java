@@ -106,6 +106,21 @@ final class PastKeeperTest {
         assertThat(keeper.shrink()).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"data", "log"})
+    void aStartOnAFullDiskGivesUpThePast(String full) throws IOException {
+        start(ROOMY);
+        snapshots(2);
+
+        PastFiles.makeRoomToStart(files.data(), file -> 1L << 30);
+        assertThat(bases()).hasSize(3);
+        PastFiles.makeRoomToStart(
+                files.data(), file -> file.toPath().startsWith(directory.resolve(full)) ? 0 : 1L << 30);
+
+        assertThat(files.data().past()).doesNotExist();
+        assertThat(files.data().pastLog()).doesNotExist();
+    }
+
     @Test
     void thePastBeginsAnewAfterAnEarlierReleaseHasPurgedTheLog() throws IOException {
         start(ROOMY);

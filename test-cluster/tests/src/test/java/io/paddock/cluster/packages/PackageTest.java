@@ -61,6 +61,7 @@ final class PackageTest {
         } finally {
             assertThat(run("bin/stop-server.sh", config.toString())).contains("Stopped process");
         }
+        assertThat(run("bin/paddock", "log", "/a", config.toString())).containsPattern("create .* /a\n");
     }
 
     @Test

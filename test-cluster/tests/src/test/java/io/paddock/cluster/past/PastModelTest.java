@@ -88,23 +88,25 @@ final class PastModelTest {
             Deadline.pause();
         }
         write();
-        for (ServerProcess server : ensemble.servers()) {
+        // The leader gets the new release when it loses its data, which saves a start and an election.
+        ServerProcess wiped = leader();
+        ServerProcess crashed = ensemble.server(wiped.id() % 3 + 1);
+        for (ServerProcess server : List.of(crashed, ensemble.server(crashed.id() % 3 + 1))) {
             server.stop();
             server.install(Optional.empty());
             start(server);
         }
         write();
-        ServerProcess crashed = ensemble.awaitRole("follower", Duration.ofMinutes(2));
         purge();
         String backup = directory.resolve("backup").toString();
-        shell(leader()).run("snapshot", "save", backup);
+        shell(crashed).run("snapshot", "save", backup);
         long saved = model.states.lastKey();
         crashed.kill9();
         write();
         start(crashed);
-        ServerProcess wiped = ensemble.server(crashed.id() % 3 + 1);
         wiped.stop();
         wiped.wipe();
+        wiped.install(Optional.empty());
         start(wiped);
         int firstOfWiped = phases.size();
         write();

@@ -11,6 +11,7 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.past.PastStatus;
 import io.paddock.shell.EmbeddedShell;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -160,6 +161,40 @@ final class RestoreTest {
     }
 
     @Test
+    void aPlanWarnsIfWritersCouldGetAnOldNumberBetweenItsTransactions() throws Exception {
+        run("create /parts" + "; create -s /parts/n".repeat(10));
+        String restore = "restore /parts --dry-run --at " + now();
+        run("rm -r /parts");
+
+        assertThat(fail(restore)).contains("11 to create").doesNotContain("Warning");
+        assertThat(fail(restore + " --batch-bytes 500")).contains("Stop the writers of /parts");
+    }
+
+    @Test
+    void theNumbersAfterABackupThatIsOlderThanTheEnsembleAreReportedAsUnknown() throws Exception {
+        PastClient past = new PastClient(client.zookeeper());
+        PastStatus older = past.await("numbers,1d/lost");
+        past.result(older);
+        PastStatus newer = past.await("numbers," + now() + "/lost");
+        past.result(newer);
+
+        assertThat(older.message()).startsWith("this ensemble began after");
+        assertThat(newer.message()).isEmpty();
+    }
+
+    @Test
+    void theSizeOfTheDataDirectoryLeavesOutThePast() throws Exception {
+        Path past = Files.createDirectories(ensemble.server(1).dataFolder().resolve("past"));
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(past.resolve("sparse").toFile(), "rw")) {
+            sparse.setLength(1L << 30);
+
+            assertThat(Long.parseLong(ensemble.server(1).words().monitor().get("zk_data_dir_bytes")))
+                    .isBetween(1L, sparse.length() - 1);
+        }
+    }
+
+    @Test
     void newerZnodesStayUnlessPrunedAndEphemeralsAlwaysStay() throws Exception {
         run("create /prune old; create /prune-not old");
         String restore = "restore /prune --yes --no-backup --at " + now();
@@ -227,7 +262,7 @@ final class RestoreTest {
                 past.get(id + "/end");
             }
             assertThat(past.records("znode," + now())).hasSize(1);
-            assertThat(ensemble.server(1).dataFolder().resolve("replay")).isEmptyDirectory();
+            assertThat(ensemble.server(1).dataFolder().resolve("past-replay")).isEmptyDirectory();
         }
     }
 }
