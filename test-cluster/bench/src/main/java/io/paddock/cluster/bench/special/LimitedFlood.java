@@ -2,6 +2,7 @@ package io.paddock.cluster.bench.special;
 
 import io.paddock.cluster.bench.load.Keyspace;
 import io.paddock.cluster.bench.load.LoadRun;
+import io.paddock.cluster.bench.load.LoadSpec;
 import io.paddock.cluster.bench.load.Row;
 import io.paddock.cluster.bench.load.RowRunner;
 import io.paddock.cluster.bench.measure.BenchFailure;
@@ -59,23 +60,23 @@ final class LimitedFlood {
         int sessions = plan.amounts().sessions().orElse(SESSIONS);
         int bytes = plan.amounts().valueBytes();
         new RowRunner(servers, ROOT, plan.span(), 1).warm(plan.warmup(), sessions, bytes);
+        LoadSpec others = Row.W1.spec(sessions, new Keyspace(KEYS, bytes, false));
         List<OfficialClient> flood = new ArrayList<>();
-        try (LoadRun others = LoadRun.prepare(servers, Row.W1.spec(sessions, new Keyspace(KEYS, bytes, false)), ROOT);
-                OfficialClient operator = connect(servers.addresses().get(0))) {
+        try (OfficialClient operator = connect(servers.addresses().get(0))) {
             operator.zookeeper().create(FLOODED, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            double before = measure(others, servers.name(), "before");
+            double before = measure(others, servers, "before");
             for (InetSocketAddress address : servers.addresses()) {
                 flood.add(beginFlood(address));
             }
-            measure(others, servers.name(), "flooded");
+            measure(others, servers, "flooded");
             request(operator, "limit", "rate=" + RATE + " digest:flood");
-            double limited = measure(others, servers.name(), "limited");
+            double limited = measure(others, servers, "limited");
             facts.add("connections that the flood has lost", servers.name(), (double)
                     flood.stream().mapToLong(OfficialClient::disconnections).sum());
             request(operator, "removed-limit", "digest:flood");
             flood.forEach(OfficialClient::close);
             // The flood has warmed the servers up further, which must not flatter the limit.
-            double normal = Math.min(before, measure(others, servers.name(), "afterwards"));
+            double normal = Math.min(before, measure(others, servers, "afterwards"));
             facts.add("p99 limited / normal", servers.name(), limited / normal);
         } finally {
             flood.forEach(OfficialClient::close);
@@ -86,10 +87,15 @@ final class LimitedFlood {
         return OfficialClient.connect(address.getHostString() + ":" + address.getPort(), SESSION_TIMEOUT_MS);
     }
 
-    private double measure(LoadRun others, String side, String phase) {
+    /** Each phase has its own sessions, because a measurement leaves requests in flight. */
+    private double measure(LoadSpec others, OwnServers servers, String phase) {
+        String side = servers.name();
         long beginNanos = System.nanoTime();
         floodWrites.set(0);
-        Figures figures = others.measure(plan.span());
+        Figures figures;
+        try (LoadRun run = LoadRun.prepare(servers, others, ROOT + "-" + phase)) {
+            figures = run.measure(plan.span());
+        }
         facts.add(phase + ": writes/s of the flood", side, floodWrites.get() * 1e9 / (System.nanoTime() - beginNanos));
         facts.add(phase + ": writes/s of the others", side, figures.value(Metric.OPERATIONS));
         facts.add(phase + ": p99 us of the others", side, figures.value(Metric.WRITE_P99));
