@@ -74,7 +74,8 @@ class ZooKeeperEnvironmentTest {
 
         Installation.Outcome started = run("zkServer.sh", "start-foreground", config.toString());
 
-        assertThat(started.text()).contains("=flag, -Dfirst, -Dsecond, -Dpaddock.launcher.shell", "[-Xmx1000m, -XX");
+        assertThat(started.text())
+                .contains("=flag, -Dfirst, -Dsecond, -Dpaddock.launcher.shell", "[-Xmx1000m, -Xms64m, -XX");
     }
 
     @Test
