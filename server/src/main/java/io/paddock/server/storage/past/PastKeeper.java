@@ -55,7 +55,7 @@ public final class PastKeeper implements AutoCloseable {
     }
 
     /**
-     * Deletes a past that may belong to other data. Call this before Raft starts.
+     * Deletes a past that may belong to other data, or lacks its log. Call this before Raft starts.
      *
      * @param applied the last entry in the store
      */
@@ -65,8 +65,12 @@ public final class PastKeeper implements AutoCloseable {
         this.settings = settings;
         this.nowMs = nowMs;
         this.scheduler = scheduler;
-        boolean isAhead = PastFiles.kept(files.data()).stream().anyMatch(base -> base.index() > applied);
-        if (!settings.isOn() || isAhead || files.log().firstLive().isEmpty()) {
+        List<Base> kept = PastFiles.kept(files.data());
+        boolean isAhead = kept.stream().anyMatch(base -> base.index() > applied);
+        // An operator has moved the log to another dataLogDir, or deleted only the past there.
+        boolean lacksLog = kept.stream().anyMatch(base -> !base.isEmpty())
+                && files.log().keptSegments().isEmpty();
+        if (!settings.isOn() || isAhead || lacksLog || files.log().firstLive().isEmpty()) {
             PastFiles.delete(files.data());
         }
     }

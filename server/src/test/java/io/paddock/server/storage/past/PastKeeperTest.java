@@ -134,12 +134,16 @@ final class PastKeeperTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"off", "no log", "older store"})
+    @ValueSource(strings = {"off", "no log", "older store", "moved log"})
     void aStartDeletesAPastThatItMustNotUse(String reason) throws IOException {
         start(ROOMY);
         snapshots(1);
         if (reason.equals("no log")) {
             Files.delete(openSegment());
+        }
+        if (reason.equals("moved log")) {
+            DataDirectory moved = new DataDirectory(files.data().root(), directory);
+            files = PastFiles.in(moved, Files.move(files.data().log(), moved.log()));
         }
         next = reason.equals("older store") ? 5 : next;
 
