@@ -21,7 +21,7 @@ class TrialTakeoverTest {
     void aRequestThatTimesOutEndsOnlyTheTrial(@TempDir Path folder) throws IOException {
         List<Integer> ports = new ArrayList<>();
         List<Throwable> fatal = new CopyOnWriteArrayList<>();
-        TrialTakeover.Client impatient = port -> {
+        TrialEnsemble.Client impatient = port -> {
             ports.add(port);
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 socket.setSoTimeout(1);
