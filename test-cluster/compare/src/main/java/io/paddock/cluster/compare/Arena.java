@@ -95,6 +95,10 @@ public final class Arena {
         String root = "run" + runs++;
         try (ScriptRunner one = new ScriptRunner(targets.get(0), root, sandbox, mode);
                 ScriptRunner other = new ScriptRunner(targets.get(1), root, sandbox, mode)) {
+            if (left.isOtherBuild() || right.isOtherBuild()) {
+                one.ignoreEventZxids();
+                other.ignoreEventZxids();
+            }
             return play.on(new Match(one, other, sandbox, explanations));
         }
     }

@@ -4,17 +4,13 @@ import io.paddock.cluster.compare.report.Report;
 import io.paddock.cluster.compare.report.ReportWriter;
 import io.paddock.cluster.compare.report.Section;
 import io.paddock.cluster.compare.report.Verdict;
-import io.paddock.cluster.ensemble.ReleasedBuild;
-import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.script.Script;
 import io.paddock.cluster.traffic.RecordCommand;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,7 +75,7 @@ public final class CompareMain {
             scenarios = CompareOptions.selectsScripts(line.parseArgs(arguments))
                     ? Optional.empty()
                     : Optional.of(new ScenarioCommand(options));
-            if (options.failovers > 0 && !options.allowsFailovers()) {
+            if (!options.allowsFailovers() && options.failovers > 0) {
                 throw new ParameterException(line, "expected two ensembles of 3 that are started here for --failovers");
             }
         } catch (ParameterException | IllegalArgumentException e) {
@@ -111,7 +107,7 @@ public final class CompareMain {
             }
             status = compareAll() ? 0 : 1;
             if (options.report.isPresent()) {
-                ReportWriter.publish(report(), options.report.get(), out);
+                status = ReportWriter.publish(report(), options.report.get(), out);
             }
         } catch (IOException | RuntimeException e) {
             status = 1;
@@ -132,8 +128,8 @@ public final class CompareMain {
     }
 
     private boolean compareAll() throws IOException, InterruptedException {
-        try (Contestant left = contestant(options.left, List.of(), options.zookeeper);
-                Contestant right = contestant(options.right, List.of(), options.zookeeper)) {
+        try (Contestant left = new SideOption(options.left).open(List.of(), options.zookeeper);
+                Contestant right = new SideOption(options.right).open(List.of(), options.zookeeper)) {
             Arena arena = new Arena(left, right, KnownDifferences.all());
             if (options.script().isPresent()) {
                 Path file = options.script().get();
@@ -155,7 +151,7 @@ public final class CompareMain {
             Optional<Difference> found = difference(script, arena);
             if (found.isPresent()) {
                 different.incrementAndGet();
-                addFinding(script, found.get().text());
+                addFinding(script, Verdict.VIOLATION, found.get().text());
                 out.printf(
                         Locale.ROOT,
                         "%s: DIFFERENT%n%s",
@@ -169,7 +165,7 @@ public final class CompareMain {
             }
             arena.keepFiles();
             unfinished.incrementAndGet();
-            addFinding(script, "not finished: " + e.getMessage() + "\n");
+            addFinding(script, Verdict.NOT_REACHED, "not finished: " + e.getMessage() + "\n");
             out.printf(Locale.ROOT, "%s: NOT FINISHED %s%n%s", script.name(), e.getMessage(), repetition(script));
         }
         requests.addAndGet(script.requestCount());
@@ -204,12 +200,12 @@ public final class CompareMain {
                 again.map(Difference::text).orElse("the difference does not appear on every run\n"));
     }
 
-    private void addFinding(Script script, String text) {
+    private void addFinding(Script script, Verdict verdict, String text) {
         findings.add(new Section(
                 script.name(),
                 "A script of " + script.requestCount() + " requests.",
-                Verdict.VIOLATION,
-                List.of(text + repetition(script)),
+                verdict,
+                List.of(Redaction.of(text) + repetition(script)),
                 List.of()));
     }
 
@@ -244,12 +240,13 @@ public final class CompareMain {
         }
         return String.format(
                 Locale.ROOT,
-                "  repeat it with: paddock compare --left %s --right %s --seeds 1 --first-seed %s --requests %d --failovers %d%n",
+                "  repeat it with: paddock compare --left %s --right %s --seeds 1 --first-seed %s --requests %d --failovers %d%s%n",
                 options.left,
                 options.right,
                 script.name().substring(script.name().indexOf(' ') + 1),
                 options.requests,
-                options.failovers);
+                options.failovers,
+                options.zookeeper.map(build -> " --zookeeper " + build.name()).orElse(""));
     }
 
     private void printSummary(String prefix) {
@@ -266,24 +263,5 @@ public final class CompareMain {
     private String verdict() {
         String differing = different.get() == 0 ? "alike" : different.get() + " DIFFERENT";
         return unfinished.get() == 0 ? differing : differing + ", " + unfinished.get() + " NOT FINISHED";
-    }
-
-    static Contestant contestant(String side, List<String> jvmArguments, Optional<ReleasedBuild> zookeeper)
-            throws IOException, InterruptedException {
-        String[] parts = side.split(":", 2);
-        boolean isKind =
-                Arrays.stream(ServerKind.values()).anyMatch(kind -> kind.name().equalsIgnoreCase(parts[0]));
-        if (isKind) {
-            int size = parts.length == 1 ? 1 : Integer.parseInt(parts[1]);
-            ServerKind kind = ServerKind.valueOf(parts[0].toUpperCase(Locale.ROOT));
-            return Contestant.fresh(
-                    kind, size, jvmArguments, kind == ServerKind.ZOOKEEPER ? zookeeper : Optional.empty());
-        }
-        List<InetSocketAddress> servers = Arrays.stream(side.split(",", -1))
-                .map(server -> new InetSocketAddress(
-                        server.substring(0, server.lastIndexOf(':')),
-                        Integer.parseInt(server.substring(server.lastIndexOf(':') + 1))))
-                .toList();
-        return Contestant.running(side, servers);
     }
 }

@@ -111,9 +111,13 @@ final class CompareOptions {
         return shrink.equals("yes");
     }
 
-    /** Whether this process starts both sides as ensembles that survive the loss of one server. */
+    /**
+     * Whether this process starts both sides as ensembles that survive the loss of one server.
+     *
+     * @throws IllegalArgumentException if a side is invalid
+     */
     boolean allowsFailovers() {
-        return left.matches("[^:]*:[3-9]") && right.matches("[^:]*:[3-9]");
+        return Math.min(new SideOption(left).ownServers(), new SideOption(right).ownServers()) >= 3;
     }
 
     /** Reads the value of {@code --zookeeper}. */

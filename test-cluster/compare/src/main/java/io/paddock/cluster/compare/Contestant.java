@@ -58,6 +58,11 @@ public sealed interface Contestant extends AutoCloseable {
         return false;
     }
 
+    /** Whether the servers are a user's installation, which may be an older release. */
+    default boolean isOtherBuild() {
+        return false;
+    }
+
     /** Returns a contestant of servers that are already running, and that a comparison must not disturb. */
     static Contestant running(String name, List<InetSocketAddress> servers) {
         return new Running(name, servers, true);
@@ -190,6 +195,11 @@ public sealed interface Contestant extends AutoCloseable {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+
+        @Override
+        public boolean isOtherBuild() {
+            return build.isPresent();
         }
 
         /** Puts the leader first, so that a server number in a script means the same role on both sides. */

@@ -32,6 +32,13 @@ public record Observation(String session, String what, List<Value> values) {
                 .findFirst();
     }
 
+    Observation without(String field) {
+        return new Observation(
+                session,
+                what,
+                values.stream().filter(value -> !value.name().equals(field)).toList());
+    }
+
     /** Formats the observation as one line, for reports and golden files. */
     public String text() {
         return values.stream()

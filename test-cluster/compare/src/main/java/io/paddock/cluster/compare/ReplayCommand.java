@@ -24,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -44,10 +43,6 @@ import picocli.CommandLine.Parameters;
 final class ReplayCommand implements Subcommand {
     private static final String DEFAULT = " (${DEFAULT-VALUE})";
     private static final String SCRIPT = "difference.script";
-    private static final int NOTE_CHARACTERS_MAX = 4_000;
-
-    /** The values that may hold a user's secrets. A list is that of {@code setWatches}. */
-    private static final Pattern SECRET = Pattern.compile("\\b(data|auth|extra)=[^\\s\\[~]\\S*");
 
     @Parameters(
             paramLabel = "SOURCE",
@@ -89,17 +84,18 @@ final class ReplayCommand implements Subcommand {
     public int execute(PrintStream out) throws IOException, InterruptedException {
         require(shrink, "yes|no", "yes or no for --shrink");
         require(serverHeap, "[1-9]\\d*[mMgG]", "a size such as 4g for --server-heap");
-        for (String side : List.of(left, right)) {
-            require(side, "(?i)zookeeper|paddock|[^,]+:\\d+(,[^,]+:\\d+)*", "zookeeper, paddock or host:port");
-        }
+        List<SideOption> sides = List.of(new SideOption(left), new SideOption(right));
         Traffic traffic = open();
-        Files.createDirectories(report);
+        ReportWriter.prepare(report);
         out.println("Replaying " + traffic.description() + " on " + left + " and " + right + " ...");
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("left", left);
         facts.put("right", right);
+        zookeeper.ifPresent(build -> facts.put("ZooKeeper installation", build.name()));
         return ReportWriter.publish(
-                new Report("Replay on " + left + " and " + right, facts, List.of(replay(traffic, out))), report, out);
+                new Report("Replay on " + left + " and " + right, facts, List.of(replay(traffic, sides, out))),
+                report,
+                out);
     }
 
     private static void require(String value, String pattern, String expected) {
@@ -118,7 +114,7 @@ final class ReplayCommand implements Subcommand {
         return isOfZooKeeper ? ZooKeeperFiles.open(source, logs) : ScriptFile.open(source);
     }
 
-    private Section replay(Traffic traffic, PrintStream out) throws InterruptedException {
+    private Section replay(Traffic traffic, List<SideOption> sides, PrintStream out) throws InterruptedException {
         List<String> jvmArguments = List.of(
                 "-Xmx" + serverHeap,
                 // These servers may run long enough to gain from the optimizing compiler.
@@ -127,8 +123,8 @@ final class ReplayCommand implements Subcommand {
                 "-Dzookeeper.nio.numWorkerThreads=0",
                 // The root of the run lengthens each path.
                 "-Djute.maxbuffer=" + 2 * RecordingProxy.REQUEST_BYTES_MAX);
-        try (Contestant one = CompareMain.contestant(left, jvmArguments, zookeeper);
-                Contestant other = CompareMain.contestant(right, jvmArguments, zookeeper)) {
+        try (Contestant one = sides.get(0).open(jvmArguments, zookeeper);
+                Contestant other = sides.get(1).open(jvmArguments, zookeeper)) {
             Arena arena = new Arena(one, other, KnownDifferences.all());
             Replay.Result result =
                     arena.play(ScriptRunner.Mode.REPLAY, match -> new Replay(match, out::println).run(traffic));
@@ -191,13 +187,8 @@ final class ReplayCommand implements Subcommand {
         }
     }
 
-    /** A report is for passing on, so it has paths but no data. */
     private static Section section(Traffic traffic, Verdict verdict, List<String> notes, List<Side> sides) {
-        List<String> shown = notes.stream()
-                .map(note -> SECRET.matcher(note).replaceAll("$1=(hidden)"))
-                .map(note ->
-                        note.length() > NOTE_CHARACTERS_MAX ? note.substring(0, NOTE_CHARACTERS_MAX) + " ..." : note)
-                .toList();
+        List<String> shown = notes.stream().map(Redaction::of).toList();
         return new Section(
                 "replay", "Both sides got the requests of " + traffic.description() + ".", verdict, shown, sides);
     }

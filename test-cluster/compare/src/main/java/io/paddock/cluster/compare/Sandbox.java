@@ -102,13 +102,7 @@ final class Sandbox {
     /** Removes the zxid of each header, which other clients advance, and the timeout, which depends on settings. */
     List<Observation> comparable(List<Observation> observations) {
         return observations.stream()
-                .map(each -> new Observation(
-                        each.session(),
-                        each.what(),
-                        each.values().stream()
-                                .filter(value -> !value.name().equals("zxid")
-                                        && !value.name().equals("timeout"))
-                                .toList()))
+                .map(each -> each.without("zxid").without("timeout"))
                 .toList();
     }
 

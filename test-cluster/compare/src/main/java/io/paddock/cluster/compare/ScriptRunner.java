@@ -42,6 +42,7 @@ final class ScriptRunner implements AutoCloseable {
     private Target target;
     private int unheardSteps;
     private long stepNumber;
+    private boolean ignoresEventZxids;
     private Deadline silence = Deadline.in(SILENCE_MAX);
 
     /** How much work the runner spends on sessions that do not act. */
@@ -94,10 +95,20 @@ final class ScriptRunner implements AutoCloseable {
             observations.get(observations.size() - 1).addAll(settleAll());
         }
         sandbox.ifPresent(present -> observations.replaceAll(present::comparable));
+        if (ignoresEventZxids) {
+            observations.replaceAll(step -> step.stream()
+                    .map(each -> each.what().equals(Observation.EVENT) ? each.without("zxid") : each)
+                    .toList());
+        }
         Transcript transcript =
                 Normalizer.normalize(new Transcript(part, observations), stage.firstZxid(), sessionNames);
         sessionNames.keySet().retainAll(sessionsEver.keySet());
         return transcript;
+    }
+
+    /** Before ZooKeeper 3.9, an event does not name its transaction. */
+    void ignoreEventZxids() {
+        ignoresEventZxids = true;
     }
 
     Stage stage() {

@@ -2,13 +2,47 @@ package io.paddock.cluster.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.ensemble.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CompareMainTest {
+    @ParameterizedTest
+    @CsvSource({"zookeeper, 1", "Paddock:3, 3", "zookeeper:2181, 0", "'paddock:2181,paddock:2182', 0"})
+    void aPortIsNotANumberOfServers(String side, int started) {
+        assertThat(new SideOption(side).ownServers()).isEqualTo(started);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "data=[hunter2]",
+                "auth=ann:hunter2",
+                "token=hunter2",
+                "body=hunter2",
+                "acl=[1:auth:ann:hunter2,31:digest:ann:hunter2]"
+            })
+    void aReportHidesDataAndCredentials(String argument) {
+        assertThat(Redaction.of("path=$/a " + argument + " flags=0"))
+                .contains("path=$/a", "flags=0")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void anUnreachableServerIsNoViolation(@TempDir Path directory) throws Exception {
+        String server = "127.0.0.1:" + FreePorts.next();
+
+        CommandRun.of("--seeds", 1, "--left", server, "--right", server, "--report", directory)
+                .expect(3, "not reached: 1, violation: 0");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         --help                           | 0 | how many scripts to run (10)
@@ -20,6 +54,7 @@ final class CompareMainTest {
             --scenarios all --seeds 1        | 2 | cannot combine --seeds
             --schedules 0                    | 2 | expected 1 to 1000 for --schedules
             --schedules 1 --left paddock:3   | 2 | only on servers that they start
+            --left nowhere                   | 2 | expected zookeeper, paddock or host:port
             --servers 4                      | 2 | expected 3 or 5
             --plant weed                     | 2 | unknown bug weed
             --zookeeper src                  | 2 | found no ZooKeeper in src

@@ -3,6 +3,7 @@ package io.paddock.cluster.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleExtension;
+import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.script.Script;
 import java.io.IOException;
@@ -92,6 +93,30 @@ final class PlantedDifferenceTest {
         });
 
         assertThat(found.field()).isEqualTo("what");
+    }
+
+    @Test
+    void eventsWithoutZxidsAreAcceptedOnlyFromAUsersInstallation() throws IOException, InterruptedException {
+        Script script = Script.parse("watch", """
+                ann open timeout=60000 readOnly=no server=0
+                ann exists path=$ watch=1
+                ann setData path=$ data= version=-1
+                """);
+        ReleasedBuild build = new ReleasedBuild("installed", ServerKind.ZOOKEEPER.classPath(), List.of());
+        TamperingProxy.Defect asBefore39 = frame -> List.of(
+                ByteBuffer.wrap(frame).getInt() == EVENT_XID
+                        ? ByteBuffer.wrap(frame).putLong(Integer.BYTES, -1).array()
+                        : frame);
+
+        try (TamperingProxy proxy = TamperingProxy.before(server(RIGHT), asBefore39);
+                Contestant installed = new SideOption("zookeeper").open(List.of(), Optional.of(build))) {
+            Contestant older = Contestant.dedicated("older", List.of(proxy.address()));
+
+            assertThat(arena(proxy).compare(script).unexplained().map(Difference::field))
+                    .contains("zxid");
+            assertThat(new Arena(installed, older, List.of()).compare(script).unexplained())
+                    .isEmpty();
+        }
     }
 
     @Test

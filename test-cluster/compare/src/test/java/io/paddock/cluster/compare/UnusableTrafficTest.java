@@ -92,6 +92,14 @@ final class UnusableTrafficTest {
     }
 
     @Test
+    void aReplayThatCannotWriteItsReportDoesNotStart() throws Exception {
+        Path file = Files.writeString(directory.resolve("recording"), RECORDING);
+        Files.createDirectories(directory.resolve("report.html/occupied"));
+
+        CommandRun.of("replay", "--report", directory, file).expect(2, "cannot write the report to " + directory);
+    }
+
+    @Test
     void aFailedStartOfARecordingChangesNoFile() throws Exception {
         Path earlier = Files.writeString(directory.resolve("earlier"), RECORDING);
         String server = "127.0.0.1:" + FreePorts.next();

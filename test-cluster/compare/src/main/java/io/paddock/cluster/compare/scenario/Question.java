@@ -16,13 +16,13 @@ enum Question {
             "A write without a reply may take effect or not, but on all servers alike."),
     STALE_SYNC(
             "Did a read after sync return old data?",
-            "ZooKeeper documents that sync is not a quorum operation. Paddock's sync goes through the log."),
+            "ZooKeeper documents that sync is not a quorum operation. It calls this situation unlikely in practice. Paddock's sync goes through the log."),
     LAGGING_REJECTS(
             "Did the server that is behind close the connection at once?",
             "ZooKeeper rejects such a client, which then tries another server. Paddock lets it wait."),
     HOLDER_WARNED(
             "Was the old holder disconnected before the next client got the lock?",
-            "A server that is cut off answers pings for about syncLimit ticks, which can outlast a session. Use a fencing token."),
+            "Both systems disconnect the clients of a server that is cut off, but a slow server or client can be too late. Use a fencing token."),
     STALLED_LEADER_REPLACED(
             "Was the leader with the stalled disk replaced?",
             "ZooKeeper's leader stays, and commits with the disks of its followers. Paddock pauses writes and transfers the leadership.");

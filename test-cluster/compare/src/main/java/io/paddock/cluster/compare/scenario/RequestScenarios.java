@@ -24,16 +24,13 @@ import org.apache.zookeeper.KeeperException;
 
 /** The scenarios that follow single requests through a fault. */
 final class RequestScenarios {
-    /** A server that answers from its own memory does so within this time. */
-    private static final Duration AT_ONCE = Duration.ofSeconds(2);
-
     private static final int WRITES_PER_PHASE = 30;
 
     private RequestScenarios() {}
 
     static void leaveUncommittedWrite(Scene scene) throws IOException, InterruptedException, KeeperException {
         String path = "/only-at-the-old-leader";
-        long sinceMs = System.currentTimeMillis() - AT_ONCE.toMillis();
+        long sinceMs = System.currentTimeMillis() - scene.atOnce().toMillis();
         Probe client = scene.probe(scene.leader());
         scene.cutOffIdleLeader();
         int write = client.sendCreate(path);
@@ -146,7 +143,7 @@ final class RequestScenarios {
                 client.isConnected() && !client.exists(path), "the old leader still answers reads after the election");
         scene.journal().step("the new leader has acknowledged a write; a plain read at the old one misses it");
         int sync = client.send(xid -> Requests.sync(xid, "/"));
-        Optional<Received.Reply> read = client.await(client.send(xid -> Requests.exists(xid, path)), AT_ONCE);
+        Optional<Received.Reply> read = client.await(client.send(xid -> Requests.exists(xid, path)), scene.atOnce());
         boolean isStale = client.isAcknowledged(sync)
                 && read.filter(reply -> reply.error() == KeeperException.Code.NONODE.intValue())
                         .isPresent();
@@ -171,7 +168,7 @@ final class RequestScenarios {
         RawClient moved = scene.connect(scene.follower());
         moved.sendBytes(resumption.frame());
         Probe early = new Probe(moved, scene.stepLimit());
-        TimeUnit.MILLISECONDS.sleep(AT_ONCE.toMillis() / 2);
+        TimeUnit.MILLISECONDS.sleep(scene.atOnce().toMillis() / 2);
         scene.journal().answer(Question.LAGGING_REJECTS, !early.isConnected());
         if (early.isConnected() && moved.session().isAccepted()) {
             scene.check(early.exists(path), "a client that moved saw the state before its own write");

@@ -26,9 +26,9 @@ final class RoleSampler {
     }
 
     /** Uses {@code srvr}, because {@code mntr} is expensive for ZooKeeper. */
-    static Mark.Kind role(ServerProcess server) {
+    static Mark.Kind role(ServerProcess server, Duration timeout) {
         try {
-            String answer = new FourLetterClient(server.address(), TIMEOUT).answer("srvr");
+            String answer = new FourLetterClient(server.address(), timeout).answer("srvr");
             if (answer.contains("Mode: leader")) {
                 return Mark.Kind.LEADER;
             }
@@ -40,11 +40,11 @@ final class RoleSampler {
 
     private void sample(ServerProcess server, Journal journal) {
         long fromMs = 0;
-        Mark.Kind role = role(server);
+        Mark.Kind role = role(server, TIMEOUT);
         try {
             while (!stopped.await(PERIOD_MS, TimeUnit.MILLISECONDS)) {
                 long askedMs = journal.nowMs();
-                Mark.Kind next = role(server);
+                Mark.Kind next = role(server, TIMEOUT);
                 if (next != role) {
                     long changedMs = next == Mark.Kind.NO_ROLE ? askedMs : journal.nowMs();
                     add(server, role, fromMs, changedMs);

@@ -94,7 +94,7 @@ public record Scenario(String name, String description, OptionalLong schedule, S
     /** Returns why this machine cannot run the scenario. */
     Optional<String> obstacle() {
         return name.equals(STALLED_DISK) && !FaultyMachine.isPossible()
-                ? Optional.of("Stalling a disk needs a C compiler (cc).")
+                ? Optional.of("Stalling a disk needs a C compiler (cc) and the C library's headers.")
                 : Optional.empty();
     }
 

@@ -103,6 +103,7 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
             List<Future<T>> results = threads.invokeAll(List.of(one, other));
             return List.of(results.get(0).get(), results.get(1).get());
         } catch (ExecutionException failed) {
+            failIfExiting();
             throw new IOException(failed.getCause());
         } finally {
             threads.shutdown();
@@ -133,7 +134,9 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
         facts.put(
                 "write pause", "The longest time without an acknowledged write. Clients send a request every 100 ms.");
         facts.put("lost writes", "Acknowledged, but gone later. Always a violation.");
-        facts.put("uncertain writes", "The client got no reply, so the write took effect once or not at all.");
+        facts.put(
+                "uncertain writes",
+                "Ended with ConnectionLoss, also while the client was reconnecting. Each took effect once or not at all.");
         facts.put(
                 "stale reads",
                 "Missed a write that another client had completed. Both systems allow that without sync.");

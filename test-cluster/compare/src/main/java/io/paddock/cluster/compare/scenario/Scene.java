@@ -26,6 +26,7 @@ final class Scene implements AutoCloseable {
     private static final long LEAD_IN_MS = 700;
 
     private static final long DRAIN_MS = 300;
+    private static final long AT_ONCE_MS_MIN = 2_000;
 
     private final Testbed testbed;
     private final Servers servers;
@@ -57,6 +58,11 @@ final class Scene implements AutoCloseable {
         return conditions.stepLimit();
     }
 
+    /** Returns the time within which a server answers from its own memory. Users of a busy machine raise the tick. */
+    Duration atOnce() {
+        return Duration.ofMillis(Math.max(AT_ONCE_MS_MIN, conditions.tickTimeMs()));
+    }
+
     /** Returns the server that led at the start. */
     int leader() {
         return leader;
@@ -76,8 +82,9 @@ final class Scene implements AutoCloseable {
         return followers().subList(0, conditions.servers() / 2 + 1);
     }
 
+    /** Waits for the answer, because a slow server has not stepped down. The server must not be suspended. */
     boolean leads(int id) {
-        return RoleSampler.role(servers.server(id)) == Mark.Kind.LEADER;
+        return RoleSampler.role(servers.server(id), stepLimit()) == Mark.Kind.LEADER;
     }
 
     /** Ends the scenario as "not reached" unless the claim is true. */

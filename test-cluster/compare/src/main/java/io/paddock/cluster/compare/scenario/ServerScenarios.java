@@ -104,10 +104,12 @@ final class ServerScenarios {
     static void changeMembership(Scene scene) throws IOException, InterruptedException, KeeperException {
         MemberChanges operator =
                 new MemberChanges(scene.servers().server(scene.follower()).connectString());
+        Probe client = scene.probe(scene.follower());
         scene.cutOff(scene.leader());
         scene.journal().step("an operator asks server " + scene.follower() + " to remove it");
         operator.remove(scene.leader());
         scene.journal().step("the removal is acknowledged");
+        scene.journal().answer(Question.CONNECTION_SURVIVES, client.isConnected());
         checkMembership(scene, scene.followers());
         scene.holdFault();
         scene.repair();

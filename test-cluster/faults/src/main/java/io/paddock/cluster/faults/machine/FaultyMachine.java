@@ -110,10 +110,10 @@ public final class FaultyMachine {
         control.putLong(DISK_AT, state.number);
     }
 
-    /** Returns whether this machine can run the library: it needs Linux and a C compiler. */
+    /** Returns whether this machine can run the library: it needs Linux, a C compiler and the C library's headers. */
     public static boolean isPossible() {
         try {
-            Programs.run("cc", "--version");
+            Programs.run("cc", "-fsyntax-only", "-include", "dlfcn.h", "-x", "c", "/dev/null");
             return System.getProperty("os.name").equals("Linux");
         } catch (IOException noCompiler) {
             return false;
