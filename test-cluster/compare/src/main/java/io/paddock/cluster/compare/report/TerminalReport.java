@@ -39,7 +39,8 @@ final class TerminalReport {
         table.heading(upper);
         table.heading(lower);
         for (Section section : report.sections()) {
-            List<Cell> start = List.of(Cell.of(section.name()), Cell.of(section.verdict().title()));
+            List<Cell> start =
+                    List.of(Cell.of(section.name()), Cell.of(section.verdict().title()));
             if (section.sides().isEmpty()) {
                 table.line(start);
             }

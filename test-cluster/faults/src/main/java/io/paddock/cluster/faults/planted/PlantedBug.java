@@ -163,10 +163,7 @@ public enum PlantedBug {
     RESTORED_EPHEMERAL(
             "a restore brings back the ephemerals of the snapshot",
             "kill",
-            new Edit(
-                    Paths.SERVER + "storage/backup/RestoredTree.java",
-                    "if (znode.isEphemeral()) {",
-                    "if (false) {")),
+            new Edit(Paths.SERVER + "storage/backup/RestoredTree.java", "if (znode.isEphemeral()) {", "if (false) {")),
     ERASED_EVIDENCE(
             "a server with an old copy of its data is accepted at its second start",
             "old-copy",
