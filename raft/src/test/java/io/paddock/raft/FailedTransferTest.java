@@ -73,7 +73,7 @@ final class FailedTransferTest {
                     "all copies",
                     () -> followers.get(0).last() == followers.get(1).last());
             RaftServerImpl server = (RaftServerImpl) leader.raft().division();
-            server.serverExecutor = new QuickThread(server.serverExecutor);
+            FinalFields.set(server, "serverExecutor", new QuickThread(server.serverExecutor));
             ensemble.peer(1).close();
 
             assertThat(leader.raft().transferLeadership(1).toCompletableFuture().get(30, TimeUnit.SECONDS))

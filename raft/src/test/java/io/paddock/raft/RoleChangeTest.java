@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,10 +67,11 @@ final class RoleChangeTest {
             FollowerInfo follower =
                     leader.getLogAppenders().findFirst().orElseThrow().getFollower();
 
-            leader.readIndexSupplier = () -> {
+            Supplier<Long> delayed = () -> {
                 server.getState().updateCurrentTerm(3);
                 return 5L;
             };
+            FinalFields.set(leader, "readIndexSupplier", delayed);
 
             assertThatThrownBy(() -> leader.newAppendEntriesRequestProto(follower, List.of(), LAST, 1))
                     .hasMessageContaining("term 2 has ended");

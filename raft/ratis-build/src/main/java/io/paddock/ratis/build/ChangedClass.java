@@ -12,6 +12,7 @@ import org.objectweb.asm.Type;
 /** Applies the changes to one class, while its names are still upstream's. */
 final class ChangedClass extends ClassVisitor {
     private static final String ORIGINAL = "$ratis";
+    private static final String CONSTRUCTOR = "<init>";
     private static final int VISIBILITY = Opcodes.ACC_PRIVATE | Opcodes.ACC_PROTECTED | Opcodes.ACC_PUBLIC;
 
     private final String name;
@@ -20,8 +21,6 @@ final class ChangedClass extends ClassVisitor {
     private final Map<String, String> calls;
     /** The changes of this class that have not been applied yet. */
     private final Set<String> missing;
-
-    private boolean isInterface;
 
     ChangedClass(ClassVisitor next, String name, Changes changes) {
         super(Opcodes.ASM9, next);
@@ -39,7 +38,6 @@ final class ChangedClass extends ClassVisitor {
 
     @Override
     public void visit(int version, int access, String type, String signature, String parent, String[] interfaces) {
-        isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
         super.visit(version, visible(access), type, signature, parent, interfaces);
     }
 
@@ -50,9 +48,11 @@ final class ChangedClass extends ClassVisitor {
 
     @Override
     public FieldVisitor visitField(int access, String field, String descriptor, String signature, Object value) {
-        int changed =
-                isOpened && !isInterface && value == null ? visible(access) & ~Opcodes.ACC_FINAL : visible(access);
-        return super.visitField(changed, field, descriptor, signature, value);
+        if (changes.fieldsOf(name).containsKey(field)) {
+            throw new IllegalStateException(
+                    "changes.txt adds a field that " + RelocatedNames.dotted(name) + " already has: " + field);
+        }
+        return super.visitField(visible(access), field, descriptor, signature, value);
     }
 
     @Override
@@ -67,7 +67,29 @@ final class ChangedClass extends ClassVisitor {
         }
         String kept = wrapper == null ? method : method + ORIGINAL;
         MethodVisitor body = super.visitMethod(visible(access), kept, descriptor, signature, exceptions);
-        return new RedirectedCalls(body, calls, missing::remove);
+        return new RedirectedCalls(
+                method.equals(CONSTRUCTOR) ? settingAddedFields(body) : body, calls, missing::remove);
+    }
+
+    /** Sets the added fields even before the superclass's constructor runs, so that no method sees them unset. */
+    private MethodVisitor settingAddedFields(MethodVisitor constructor) {
+        return new MethodVisitor(Opcodes.ASM9, constructor) {
+            @Override
+            public void visitCode() {
+                super.visitCode();
+                changes.fieldsOf(name).forEach((field, type) -> {
+                    visitVarInsn(Opcodes.ALOAD, 0);
+                    visitTypeInsn(Opcodes.NEW, type);
+                    visitInsn(Opcodes.DUP);
+                    visitMethodInsn(Opcodes.INVOKESPECIAL, type, CONSTRUCTOR, "()V", false);
+                    visitFieldInsn(Opcodes.PUTFIELD, name, field, descriptorOf(type));
+                });
+            }
+        };
+    }
+
+    private static String descriptorOf(String type) {
+        return Type.getObjectType(type).getDescriptor();
     }
 
     private void passOn(MethodVisitor body, int access, String method, String descriptor, String wrapper) {
@@ -91,6 +113,11 @@ final class ChangedClass extends ClassVisitor {
         if (!missing.isEmpty()) {
             throw new IllegalStateException("changes.txt changes methods or calls that " + RelocatedNames.dotted(name)
                     + " does not have: " + String.join(", ", missing));
+        }
+        for (Map.Entry<String, String> field : changes.fieldsOf(name).entrySet()) {
+            int access = Opcodes.ACC_PUBLIC | Opcodes.ACC_FINAL;
+            super.visitField(access, field.getKey(), descriptorOf(field.getValue()), null, null)
+                    .visitEnd();
         }
         super.visitEnd();
     }

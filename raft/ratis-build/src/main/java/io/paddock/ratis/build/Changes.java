@@ -18,7 +18,8 @@ import java.util.TreeSet;
  * copy FILE CLASS TO     copy a file from the jar with this class
  * omit PREFIX            leave out classes whose names begin so
  * replace CLASS SHA256   leave the class out: our sources have one of the same name
- * open CLASS SHA256      make all members of the class public
+ * open CLASS SHA256      make all members of the class public; final fields stay final
+ *   field NAME CLASS     add a final field, which the constructors set to new CLASS()
  *   wrap METHOD CLASS    have callers of the method call the static method of the same name in CLASS, with the receiver first;
  *                        the original stays, as METHOD$ratis. METHOD may go on with its descriptor, to choose among several
  *   call FROM TO         in this class, call the static method TO in place of FROM; both are written as CLASS.METHOD
@@ -37,6 +38,7 @@ record Changes(
         Map<String, String> replaced,
         Map<String, String> opened,
         Map<String, String> checked,
+        Map<String, Map<String, String>> fields,
         Map<String, Map<String, String>> wrapped,
         Map<String, Map<String, String>> calls) {
 
@@ -51,6 +53,7 @@ record Changes(
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
+                new LinkedHashMap<>(),
                 new LinkedHashMap<>(),
                 new LinkedHashMap<>(),
                 new LinkedHashMap<>(),
@@ -96,6 +99,7 @@ record Changes(
             return false;
         }
         switch (words[0]) {
+            case "field" -> put(fields, name, words[1], ours(words[2]));
             case "wrap" -> put(wrapped, name, words[1], ours(words[2]));
             case "call" -> put(calls, name, words[1].replace('.', '/'), ours(words[2]));
             default -> {
@@ -123,6 +127,11 @@ record Changes(
     String wrapperOf(String name, String method, String descriptor) {
         Map<String, String> methods = wrapped.getOrDefault(name, Map.of());
         return methods.getOrDefault(method + descriptor, methods.get(method));
+    }
+
+    /** The fields that are added to a class, with their types. */
+    Map<String, String> fieldsOf(String name) {
+        return fields.getOrDefault(name, Map.of());
     }
 
     /** The calls that are redirected in a class. */

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +18,9 @@ final class BuildRatisTest {
 
     private static final String CLASS = "server.impl.RoleInfo";
     private static final String DIGEST = "0a6b816432bc3b87e215e7546619a3c81e2b0366402d2094049cf37930de84c7";
+    private static final String SIGNAL = "util.AwaitForSignal";
+    private static final String OPEN_SIGNAL =
+            "open " + SIGNAL + " e8d353dfb28dafd0d1151aaf0a0aff208e0c30eea8236f0051fe080526a1c062";
 
     @TempDir
     private Path directory;
@@ -55,6 +62,43 @@ final class BuildRatisTest {
     @Test
     void theBuildRefusesToChangeAnUnusedClass() {
         assertThatThrownBy(() -> build("open " + CLASS + " " + DIGEST)).hasMessageContaining(CLASS);
+    }
+
+    @Test
+    void theBuildRefusesToAddAnExistingField() {
+        assertThatThrownBy(() -> build("root " + SIGNAL, OPEN_SIGNAL, "  field name server.Ours"))
+                .hasMessageContaining("already has: name");
+    }
+
+    @Test
+    void theFinalFieldsOfAnOpenedClassStayFinal() throws Exception {
+        build("root " + SIGNAL, OPEN_SIGNAL);
+
+        try (URLClassLoader built = builtClasses()) {
+            Field name = built.loadClass("io.paddock.ratis." + SIGNAL).getField("name");
+
+            assertThat(Modifier.toString(name.getModifiers())).isEqualTo("public final");
+        }
+    }
+
+    @Test
+    void eachInstanceHasItsOwnValueInAnAddedField() throws Exception {
+        build("root " + SIGNAL, "root conf.Parameters", OPEN_SIGNAL, "  field added conf.Parameters");
+
+        try (URLClassLoader built = builtClasses()) {
+            Class<?> type = built.loadClass("io.paddock.ratis." + SIGNAL);
+            Field added = type.getField("added");
+            Object first = added.get(type.getConstructor(Object.class).newInstance("first"));
+            Object second = added.get(type.getConstructor(Object.class).newInstance("second"));
+
+            assertThat(first).isNotNull().isNotSameAs(second);
+            assertThat(Modifier.toString(added.getModifiers())).isEqualTo("public final");
+        }
+    }
+
+    private URLClassLoader builtClasses() throws IOException {
+        URL[] classes = {directory.resolve("classes").toUri().toURL()};
+        return new URLClassLoader(classes, getClass().getClassLoader());
     }
 
     @Test

@@ -11,7 +11,8 @@ final class ApplyWait {
 
     private ApplyWait() {}
 
-    static boolean await(AwaitForSignal signal, long unusedTime, TimeUnit unusedUnit) throws InterruptedException {
+    static boolean awaitWithLongTimeout(AwaitForSignal signal, long unusedTime, TimeUnit unusedUnit)
+            throws InterruptedException {
         return signal.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -9,7 +9,7 @@ final class FollowerAnswer {
     private FollowerAnswer() {}
 
     /** Waking a thread of {@code unused} takes as long as the answer. */
-    static <T> CompletableFuture<T> whenCompleteAsync(
+    static <T> CompletableFuture<T> whenCompleteInline(
             CompletableFuture<T> appended, BiConsumer<? super T, ? super Throwable> action, Executor unused) {
         return appended.whenComplete(action);
     }

@@ -70,19 +70,19 @@ final class JointConsensus {
     }
 
     /** Whether a server may lead: old voters may until the change is committed. */
-    static boolean containsInConf(RaftConfigurationImpl members, RaftPeerId id, RaftPeerRole... roles) {
+    static boolean isInEitherConf(RaftConfigurationImpl members, RaftPeerId id, RaftPeerRole... roles) {
         return members.containsInConf(id, roles) || members.containsInOldConf(id);
     }
 
     /** Whether a server that starts has a vote. */
-    static boolean containsInBothConfs(RaftConfigurationImpl members, RaftPeerId id) {
-        return containsInConf(members, id);
+    static boolean startsAsVoter(RaftConfigurationImpl members, RaftPeerId id) {
+        return isInEitherConf(members, id);
     }
 
     /** Whether a server becomes a follower now. An observer does once it has a vote. */
     static boolean shouldSetFollower(RaftServerImpl server, RaftPeerRole role, boolean isForced) {
         return role == RaftPeerRole.LISTENER
-                ? containsInConf(server.getRaftConf(), server.getId())
+                ? isInEitherConf(server.getRaftConf(), server.getId())
                 : server.shouldSetFollower$ratis(role, isForced);
     }
 
@@ -100,7 +100,7 @@ final class JointConsensus {
      * be here yet. The candidate's log decides.
      */
     static RaftPeer checkConf(VoteContext vote) {
-        return containsInConf(vote.conf, vote.candidateId)
+        return isInEitherConf(vote.conf, vote.candidateId)
                 ? vote.conf.getPeer(vote.candidateId)
                 : RaftPeer.newBuilder().setId(vote.candidateId).build();
     }
@@ -136,7 +136,7 @@ final class JointConsensus {
     private static boolean isObserver(RaftServerImpl server) {
         return server.isRunning()
                 && server.getInfo().isListener()
-                && !containsInConf(server.getRaftConf(), server.getId());
+                && !isInEitherConf(server.getRaftConf(), server.getId());
     }
 
     private static RequestVoteReplyProto voteWhileAdded(

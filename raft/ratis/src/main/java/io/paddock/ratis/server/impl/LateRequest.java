@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 final class LateRequest {
     private LateRequest() {}
 
-    static void error(Logger log, String format, Object[] arguments) {
+    static void errorUnlessLate(Logger log, String format, Object[] arguments) {
         if (arguments[arguments.length - 1] instanceof ServerNotReadyException) {
             log.debug(format, arguments);
         } else {

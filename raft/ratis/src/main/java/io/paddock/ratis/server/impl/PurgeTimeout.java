@@ -15,7 +15,7 @@ public final class PurgeTimeout {
     private PurgeTimeout() {}
 
     /** Starts no timer. */
-    static void onTimeout(
+    static void skipTimer(
             TimeoutExecutor timers,
             TimeDuration timeout,
             CheckedRunnable<?> task,

@@ -11,7 +11,7 @@ import io.paddock.ratis.server.leader.LeaderState.StepDownReason;
 final class RemovedLeader {
     private RemovedLeader() {}
 
-    static void close(RaftServerImpl server) {
+    static void stepDown(RaftServerImpl server) {
         long term = server.getState().getCurrentTerm();
         server.getRole().getLeaderState().ifPresent(leader -> leader.stepDown(term, StepDownReason.FORCE));
     }

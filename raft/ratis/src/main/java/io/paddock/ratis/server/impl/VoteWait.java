@@ -35,7 +35,7 @@ public final class VoteWait {
         EXTRA_MS.set(phase == LeaderElection.Phase.PRE_VOTE ? 0 : extraMs(state.getCurrentTerm(), lastTerm));
     }
 
-    static TimeDuration getRandomElectionTimeout(LeaderElection.ServerInterface server) {
+    static TimeDuration extendedElectionTimeout(LeaderElection.ServerInterface server) {
         return server.getRandomElectionTimeout().add(EXTRA_MS.get(), TimeUnit.MILLISECONDS);
     }
 }

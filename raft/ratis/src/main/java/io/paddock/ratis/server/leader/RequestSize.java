@@ -13,7 +13,7 @@ final class RequestSize {
     private RequestSize() {}
 
     /** Adds an entry to a request if it fits. Returns whether the appender should offer another one. */
-    static <E> boolean offer(DataQueue<E> request, E entry) {
+    static <E> boolean offerUntilFull(DataQueue<E> request, E entry) {
         return request.offer(entry) && request.getNumBytes() < FULL_BYTES;
     }
 }

@@ -26,7 +26,7 @@ final class FlushedAppend {
     /** Entries after the truncation count as not flushed, even if earlier ones with the same indices were. */
     static SegmentedRaftLog.Task truncate(SegmentedRaftLogWorker writer, TruncationSegments segments, long index) {
         SegmentedRaftLog.Task cut = writer.truncate$ratis(segments, index);
-        PendingCuts.add(writer, cut, index);
+        writer.pendingCuts.add(cut, index);
         CompletableFuture<Void> unused =
                 cut.getFuture().thenRun(() -> writer.writeTasks.updateIndex(writer.getFlushIndex()));
         return cut;

@@ -27,7 +27,6 @@ final class LogShutdown {
         writer.running = false;
         writer.queue.offer(new EmptyTask());
         ConcurrentUtils.shutdownAndWait(FLUSH_TIME_MAX, writer.workerThreadExecutor, null);
-        PendingCuts.drop(writer);
         writer.close$ratis();
     }
 }

@@ -10,32 +10,30 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class PendingCuts {
 
-    /** Of all logs in this process, because a class of Ratis cannot get a field. Nearly always empty. */
-    private static final Queue<Cut> CUTS = new ConcurrentLinkedQueue<>();
+    /** Nearly always empty. */
+    private final Queue<Cut> cuts = new ConcurrentLinkedQueue<>();
 
-    private record Cut(SegmentedRaftLogWorker writer, SegmentedRaftLog.Task task, long index) {}
-
-    private PendingCuts() {}
+    private record Cut(SegmentedRaftLog.Task task, long index) {}
 
     /** Called before any entry from {@code index} on is appended again. */
-    static void add(SegmentedRaftLogWorker writer, SegmentedRaftLog.Task task, long index) {
-        CUTS.add(new Cut(writer, task, index));
-    }
-
-    /** Forgets the truncations of a closed log. */
-    static void drop(SegmentedRaftLogWorker writer) {
-        CUTS.removeIf(cut -> cut.writer() == writer);
+    void add(SegmentedRaftLog.Task task, long index) {
+        cuts.add(new Cut(task, index));
     }
 
     static long getFlushIndex(SegmentedRaftLogWorker writer) {
-        long last = Long.MAX_VALUE;
-        if (!CUTS.isEmpty()) {
-            CUTS.removeIf(cut -> cut.task().getFuture().isDone());
-            for (Cut cut : CUTS) {
-                last = cut.writer() == writer ? Math.min(last, cut.index() - 1) : last;
-            }
-        }
+        long last = writer.pendingCuts.lastKeptIndex();
         // Read last: a truncation lowers the index before it is done.
         return Math.min(last, writer.getFlushIndex$ratis());
+    }
+
+    private long lastKeptIndex() {
+        long last = Long.MAX_VALUE;
+        if (!cuts.isEmpty()) {
+            cuts.removeIf(cut -> cut.task().getFuture().isDone());
+            for (Cut cut : cuts) {
+                last = Math.min(last, cut.index() - 1);
+            }
+        }
+        return last;
     }
 }
