@@ -5,7 +5,7 @@ import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.peer.PeerChannel;
-import io.paddock.server.ensemble.peer.Presence;
+import io.paddock.server.ensemble.protocol.Presence;
 import io.paddock.server.ensemble.reconfig.AbsentObservers;
 import io.paddock.server.ensemble.reconfig.ConfigNode;
 import io.paddock.server.ensemble.reconfig.DynamicFile;

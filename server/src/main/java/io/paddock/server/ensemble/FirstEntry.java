@@ -7,7 +7,7 @@ import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.peer.PeerChannel;
-import io.paddock.server.ensemble.peer.Release;
+import io.paddock.server.ensemble.protocol.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

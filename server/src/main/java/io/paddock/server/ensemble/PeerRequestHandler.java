@@ -7,12 +7,12 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.server.ensemble.leader.SessionDuties;
 import io.paddock.server.ensemble.peer.PeerHandler;
-import io.paddock.server.ensemble.peer.PeerReport;
-import io.paddock.server.ensemble.peer.PeerStatus;
-import io.paddock.server.ensemble.peer.Presence;
-import io.paddock.server.ensemble.peer.Release;
-import io.paddock.server.ensemble.peer.SessionReport;
-import io.paddock.server.ensemble.peer.Standing;
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.PeerReport;
+import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.Presence;
+import io.paddock.server.ensemble.protocol.Release;
+import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.reconfig.MembersLeader;
 import io.paddock.server.ensemble.replica.LeaderContact;
 import io.paddock.server.ensemble.replica.Leadership;
@@ -133,12 +133,12 @@ public final class PeerRequestHandler implements PeerHandler {
     }
 
     @Override
-    public Standing standing(int server) {
+    public MembershipStatus standing(int server) {
         ServerReport own = admission.report();
         if (parts.isEmpty() || own.membership().isEmpty()) {
-            return own.hasLog() ? Standing.NOT_YET : Standing.UNDECIDED;
+            return own.hasLog() ? MembershipStatus.NOT_YET : MembershipStatus.UNDECIDED;
         }
-        return own.membership().includes(server) ? Standing.MEMBER : Standing.STRANGER;
+        return own.membership().includes(server) ? MembershipStatus.MEMBER : MembershipStatus.STRANGER;
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.paddock.server.ensemble;
 
 import io.paddock.raft.Quorum;
-import io.paddock.server.ensemble.peer.PeerReport;
-import io.paddock.server.ensemble.peer.PeerStatus;
-import io.paddock.server.ensemble.peer.Presence;
+import io.paddock.server.ensemble.protocol.PeerReport;
+import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.Presence;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.paddock.server.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.ensemble.peer.PeerReport;
-import io.paddock.server.ensemble.peer.PeerStatus;
-import io.paddock.server.ensemble.peer.Presence;
+import io.paddock.server.ensemble.protocol.PeerReport;
+import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.Presence;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.Rollback;
 import io.paddock.server.ensemble.admission.ServerReport;
-import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

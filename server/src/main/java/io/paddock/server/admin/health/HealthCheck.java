@@ -4,7 +4,7 @@ import io.paddock.raft.Quorum;
 import io.paddock.server.admin.health.Problem.Severity;
 import io.paddock.server.admin.status.Condition;
 import io.paddock.server.admin.status.MemberFigures.Member;
-import io.paddock.server.ensemble.peer.Release;
+import io.paddock.server.ensemble.protocol.Release;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

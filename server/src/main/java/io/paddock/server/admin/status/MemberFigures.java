@@ -5,7 +5,7 @@ import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Role;
-import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.admin.monitor.ServerStatus.RaftStatus;
 import io.paddock.server.admin.monitor.ServerStatus.TreeFigures;
 import io.paddock.server.config.HostPort;
-import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.process.ProductVersion;

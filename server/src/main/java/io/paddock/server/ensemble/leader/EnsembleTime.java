@@ -3,7 +3,7 @@ package io.paddock.server.ensemble.leader;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.peer.PeerChannel;
-import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerStatus;
 import java.util.Set;
 import java.util.stream.Collectors;
 

@@ -2,8 +2,8 @@ package io.paddock.server.ensemble.leader;
 
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
-import io.paddock.server.ensemble.peer.SessionReport;
-import io.paddock.server.ensemble.peer.SessionReport.Heard;
+import io.paddock.server.ensemble.protocol.SessionReport;
+import io.paddock.server.ensemble.protocol.SessionReport.Heard;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;

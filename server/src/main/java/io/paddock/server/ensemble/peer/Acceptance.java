@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.peer;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.Quorum;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.peer;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 
 /** Operations on connections without waiting for the result. Thread-safe. */
 @SuppressWarnings(

@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.peer;
 
 import io.netty.channel.Channel;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 
 /** Handles a connection that this server has opened. All calls are on the event loop. */
 interface Conversation {

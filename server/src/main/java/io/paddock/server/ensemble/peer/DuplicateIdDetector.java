@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.peer;
 
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

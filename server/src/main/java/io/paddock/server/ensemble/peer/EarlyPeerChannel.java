@@ -8,6 +8,8 @@ import io.paddock.raft.FatalHandler;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.process.EventLoops;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
@@ -98,7 +100,7 @@ public final class EarlyPeerChannel implements AutoCloseable {
                 Connections.send(
                         channel,
                         new PeerMessage.Welcome(
-                                settings.serverId(), incarnation, 0, Standing.NOT_YET, settings.roster()));
+                                settings.serverId(), incarnation, 0, MembershipStatus.NOT_YET, settings.roster()));
             }
             return isWelcomed;
         }

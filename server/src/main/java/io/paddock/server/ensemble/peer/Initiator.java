@@ -5,6 +5,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.ReadTimeoutException;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.io.IOException;
 
 /** Sends the hello on a connection that this server has opened. Owned by the event loop. */

@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.peer;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;

@@ -2,6 +2,8 @@ package io.paddock.server.ensemble.peer;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -106,7 +108,7 @@ final class LeaderWait {
     }
 
     private static String standing(int server, PeerMessage.Welcome welcome) {
-        return welcome.standing() == Standing.STRANGER
+        return welcome.standing() == MembershipStatus.STRANGER
                 ? "server " + server
                         + " to accept it as a member of the ensemble (reconfig -add, or the server.N lines there)"
                 : "";

@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.peer;
 
 import io.netty.channel.Channel;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.tree.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

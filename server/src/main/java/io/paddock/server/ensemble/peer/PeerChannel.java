@@ -10,6 +10,12 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.admission.PeerNetwork;
+import io.paddock.server.ensemble.protocol.EarlierAnswers;
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.PeerMessage;
+import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerStatusCodec;
+import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.process.EventLoops;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
@@ -298,7 +304,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
      * @param roster see {@link PeerSettings#roster}
      * @param status its own condition
      */
-    public record Greeting(Standing standing, String roster, PeerStatus status) {}
+    public record Greeting(MembershipStatus standing, String roster, PeerStatus status) {}
 
     @Override
     public CompletionStage<Optional<LogPosition>> fetch(int server, Path target) {

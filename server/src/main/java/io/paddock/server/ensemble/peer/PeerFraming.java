@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageCodec;
 import io.netty.handler.codec.TooLongFrameException;
+import io.paddock.server.ensemble.protocol.PeerCodec;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.List;
 
 /**

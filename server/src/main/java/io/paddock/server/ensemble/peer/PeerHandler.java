@@ -1,5 +1,9 @@
 package io.paddock.server.ensemble.peer;
 
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.SessionReport;
+
 /** Processes messages from other servers. Unless stated otherwise, calls are on the event loop and must not block. */
 public interface PeerHandler {
 
@@ -24,7 +28,7 @@ public interface PeerHandler {
     void onNotLeader(int server);
 
     /** Returns the status of {@code server} in this server's ensemble. */
-    Standing standing(int server);
+    MembershipStatus standing(int server);
 
     /**
      * Changes the members on request of {@code server}. Runs in its own thread and returns the reply when it is done,

@@ -17,6 +17,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.raft.PeerTls;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.IdleConnections;
 import io.paddock.server.process.OnDemandThreads;

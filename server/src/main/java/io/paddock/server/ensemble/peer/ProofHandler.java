@@ -6,6 +6,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.raft.PeerProof;
 import io.paddock.raft.ProofExchange;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

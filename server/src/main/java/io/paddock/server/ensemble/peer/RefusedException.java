@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.peer;
 
+import io.paddock.server.ensemble.protocol.OtherVersionException;
 import java.io.IOException;
 
 /** Another server has refused the connection. */

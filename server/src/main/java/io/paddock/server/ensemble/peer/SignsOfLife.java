@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.peer;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.concurrent.TimeUnit;
 
 /**

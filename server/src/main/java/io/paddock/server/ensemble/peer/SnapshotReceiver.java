@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.peer;
 import io.netty.channel.Channel;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

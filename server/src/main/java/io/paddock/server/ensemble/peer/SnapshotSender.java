@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.peer;
 import io.netty.channel.Channel;
 import io.paddock.raft.Checkpoint;
 import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.tree.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

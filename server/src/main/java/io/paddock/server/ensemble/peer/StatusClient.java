@@ -2,6 +2,9 @@ package io.paddock.server.ensemble.peer;
 
 import io.paddock.raft.Quorum;
 import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.ensemble.protocol.PeerMessage;
+import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerStatusCodec;
 import io.paddock.server.process.EventLoops;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

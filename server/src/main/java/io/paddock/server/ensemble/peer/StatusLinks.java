@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.peer;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.tree.Bytes;
 import java.util.ArrayDeque;
 import java.util.HashMap;

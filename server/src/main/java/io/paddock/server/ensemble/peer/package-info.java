@@ -1,6 +1,5 @@
 /**
- * The messages between servers other than Raft's, on the second port of server.N: forwarded batches, reports of
- * sessions, snapshots, and identities.
- * Does not know the contents of batches and reports.
+ * The connections between servers on the peer port. They carry forwarded batches, session reports, snapshots, the status
+ * and questions. The package {@code protocol} has the messages and their bytes.
  */
 package io.paddock.server.ensemble.peer;

@@ -6,6 +6,7 @@ import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleText;
 import io.paddock.server.config.Role;
 import io.paddock.server.ensemble.peer.PeerChannel;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

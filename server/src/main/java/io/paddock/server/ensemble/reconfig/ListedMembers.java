@@ -7,8 +7,10 @@ import io.paddock.server.config.EnsembleText;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.peer.PeerChannel.Greeting;
-import io.paddock.server.ensemble.peer.Presence;
-import io.paddock.server.ensemble.peer.Standing;
+import io.paddock.server.ensemble.protocol.ChangeAnswer;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.Presence;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,7 +127,7 @@ public final class ListedMembers {
         for (Map.Entry<Integer, Greeting> answer :
                 Greetings.of(asked.values(), peers).entrySet()) {
             Greeting greeting = answer.getValue();
-            if (members.size() == 1 && greeting.standing() != Standing.UNDECIDED && !hasOwnHistory(greeting)) {
+            if (members.size() == 1 && greeting.standing() != MembershipStatus.UNDECIDED && !hasOwnHistory(greeting)) {
                 return Optional.of("server " + answer.getKey()
                         + " has the data of another ensemble; stop it, remove its data, and start it again");
             }

@@ -8,6 +8,8 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleText;
 import io.paddock.server.ensemble.peer.PeerChannel;
+import io.paddock.server.ensemble.protocol.ChangeAnswer;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.request.pipeline.EnsembleChanger;
 import io.paddock.server.request.wire.Call;
 import io.paddock.tree.Bytes;

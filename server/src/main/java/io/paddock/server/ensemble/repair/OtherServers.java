@@ -2,8 +2,8 @@ package io.paddock.server.ensemble.repair;
 
 import io.paddock.raft.Quorum;
 import io.paddock.server.ensemble.peer.PeerChannel;
-import io.paddock.server.ensemble.peer.PeerReport;
-import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerReport;
+import io.paddock.server.ensemble.protocol.PeerStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

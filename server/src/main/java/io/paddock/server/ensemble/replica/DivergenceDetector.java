@@ -2,7 +2,7 @@ package io.paddock.server.ensemble.replica;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.raft.RaftMember;
-import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.state.DigestHistory.Sample;

@@ -3,8 +3,8 @@ package io.paddock.server.admin.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.server.ensemble.peer.PeerReport;
-import io.paddock.server.ensemble.peer.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerReport;
+import io.paddock.server.ensemble.protocol.PeerStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

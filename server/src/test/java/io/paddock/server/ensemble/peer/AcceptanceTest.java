@@ -3,6 +3,8 @@ package io.paddock.server.ensemble.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.raft.Quorum;
+import io.paddock.server.ensemble.protocol.OtherVersionException;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.PeerMessage;
+import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.PeerStatusCodec;
+import io.paddock.server.ensemble.protocol.SessionReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,8 +53,8 @@ class LeaderLinkTest {
         public void onNotLeader(int server) {}
 
         @Override
-        public Standing standing(int server) {
-            return Standing.MEMBER;
+        public MembershipStatus standing(int server) {
+            return MembershipStatus.MEMBER;
         }
 
         @Override
@@ -93,7 +98,7 @@ class LeaderLinkTest {
     }
 
     private static PeerMessage.Welcome welcome() {
-        return new PeerMessage.Welcome(LEADER, 1, 0, Standing.MEMBER, "");
+        return new PeerMessage.Welcome(LEADER, 1, 0, MembershipStatus.MEMBER, "");
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.raft.Wait;
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.process.LogRecorder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +55,7 @@ class LeaderWaitTest {
         EmbeddedChannel clock = new EmbeddedChannel();
         clock.freezeTime();
         AtomicInteger waits = new AtomicInteger();
-        PeerMessage.Welcome welcome = new PeerMessage.Welcome(2, 1, 0, Standing.MEMBER, "");
+        PeerMessage.Welcome welcome = new PeerMessage.Welcome(2, 1, 0, MembershipStatus.MEMBER, "");
         LeaderWait wait = new LeaderWait(
                 clock.eventLoop(),
                 () -> Map.of(2, all.get(2)),
@@ -84,7 +86,7 @@ class LeaderWaitTest {
                 TestPeer three = TestPeer.start(3, all, directory)) {
             two.channel().follow(OptionalInt.of(2));
             three.channel().follow(OptionalInt.of(2));
-            two.standing(Standing.STRANGER);
+            two.standing(MembershipStatus.STRANGER);
 
             Wait.until("the message", () -> one.waits() > 0);
 

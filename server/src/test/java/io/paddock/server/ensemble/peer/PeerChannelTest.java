@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.raft.Wait;
+import io.paddock.server.ensemble.protocol.SessionReport;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.TooLongFrameException;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.tree.Bytes;
 import org.junit.jupiter.api.Test;
 

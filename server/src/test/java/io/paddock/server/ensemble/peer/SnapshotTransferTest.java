@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.SnapshotFixture;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

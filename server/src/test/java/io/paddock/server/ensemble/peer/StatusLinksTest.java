@@ -3,6 +3,8 @@ package io.paddock.server.ensemble.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ final class StatusLinksTest {
     void connect() {
         clock.freezeTime();
         links.request(TARGET, new CompletableFuture<>());
-        connections.get(0).welcomed(first, new PeerMessage.Welcome(1, 1, 0, Standing.MEMBER, ""));
+        connections.get(0).welcomed(first, new PeerMessage.Welcome(1, 1, 0, MembershipStatus.MEMBER, ""));
         answerOnTheFirstConnection();
     }
 

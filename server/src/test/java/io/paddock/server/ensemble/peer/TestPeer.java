@@ -11,6 +11,10 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.AdmissionSettings;
 import io.paddock.server.ensemble.admission.LocalFacts;
 import io.paddock.server.ensemble.admission.RecordFile;
+import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.PeerReport;
+import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.process.EventLoops;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +42,7 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     private final Admission admission;
     private final AdmissionSettings admissionSettings;
     private volatile boolean leads = true;
-    private volatile Standing standing = Standing.UNDECIDED;
+    private volatile MembershipStatus standing = MembershipStatus.UNDECIDED;
 
     private TestPeer(PeerSettings settings, Path directory, SnapshotFiles snapshots) throws IOException {
         this.snapshots = snapshots;
@@ -165,7 +169,7 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
         return admission;
     }
 
-    void standing(Standing known) {
+    void standing(MembershipStatus known) {
         standing = known;
     }
 
@@ -196,7 +200,7 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     }
 
     @Override
-    public Standing standing(int server) {
+    public MembershipStatus standing(int server) {
         welcomes.incrementAndGet();
         return standing;
     }

@@ -1,7 +1,7 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 /** The status of a server in the ensemble of the server that replies. */
-public enum Standing {
+public enum MembershipStatus {
     /** The replying server does not belong to an ensemble yet. */
     UNDECIDED,
     /** The server is a member. */

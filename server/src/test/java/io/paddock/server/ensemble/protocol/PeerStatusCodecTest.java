@@ -1,9 +1,9 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.ensemble.peer.PeerReport.Phase;
+import io.paddock.server.ensemble.protocol.PeerReport.Phase;
 import io.paddock.server.request.state.DigestHistory.Sample;
 import java.util.List;
 import java.util.Map;

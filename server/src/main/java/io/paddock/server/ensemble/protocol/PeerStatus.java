@@ -1,4 +1,4 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.PeerAnswer;
@@ -87,7 +87,7 @@ public record PeerStatus(
     }
 
     /** Returns the status for a server that this one finds at {@code host}. */
-    PeerStatus forAskerAt(Optional<String> host, PeerAnswer toAsker) {
+    public PeerStatus forAskerAt(Optional<String> host, PeerAnswer toAsker) {
         return new PeerStatus(release, report, digests, figures, marks, clockMs, presence, host, Optional.of(toAsker));
     }
 }

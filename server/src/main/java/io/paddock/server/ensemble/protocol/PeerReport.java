@@ -1,4 +1,4 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 import io.paddock.raft.RaftRole;
 import io.paddock.server.ensemble.admission.Admission;
@@ -55,8 +55,8 @@ public record PeerReport(
     }
 
     /** Returns the report of a server of an earlier release that is starting, from its answer to the hello. */
-    static PeerReport starting(Standing standing) {
-        return new PeerReport(Phase.STARTING, false, false, standing == Standing.NOT_YET, 0, Set.of(), 0);
+    static PeerReport starting(MembershipStatus standing) {
+        return new PeerReport(Phase.STARTING, false, false, standing == MembershipStatus.NOT_YET, 0, Set.of(), 0);
     }
 
     /** Returns whether the server runs Raft with everything that it has promised. */

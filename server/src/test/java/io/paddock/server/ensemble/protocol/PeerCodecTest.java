@@ -1,4 +1,4 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +25,7 @@ class PeerCodecTest {
 
     private static final List<PeerMessage> ONE_OF_EACH = List.of(
             new PeerMessage.Hello("paddock", 3, 1_700_000_000_001L, 1_700_000_000_000L, PeerMessage.Purpose.JOIN),
-            new PeerMessage.Welcome(1, 1_700_000_000_002L, 1_700_000_000_000L, Standing.MEMBER, "1 2"),
+            new PeerMessage.Welcome(1, 1_700_000_000_002L, 1_700_000_000_000L, MembershipStatus.MEMBER, "1 2"),
             new PeerMessage.Refusal("no"),
             new PeerMessage.ForwardedBatch(Bytes.of(new byte[] {1, 2, 3})),
             new PeerMessage.NotLeader(),

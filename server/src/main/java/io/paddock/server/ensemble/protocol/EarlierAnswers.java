@@ -1,4 +1,4 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
@@ -26,8 +26,10 @@ import java.util.stream.Stream;
  * @param listed its {@code server.N} lines
  * @param leaderEnd returns where the log of the leader of a term ended, once Raft has heard from it
  */
-record EarlierAnswers(int self, ServerReport own, List<RaftMember> listed, LongFunction<OptionalLong> leaderEnd) {
-    PeerAnswer of(PeerMessage.Welcome welcome, PeerStatus status) {
+public record EarlierAnswers(
+        int self, ServerReport own, List<RaftMember> listed, LongFunction<OptionalLong> leaderEnd) {
+    /** Returns the answer that a current release would give. */
+    public PeerAnswer of(PeerMessage.Welcome welcome, PeerStatus status) {
         PeerReport report = status.report().orElseGet(() -> PeerReport.starting(welcome.standing()));
         boolean runs = report.phase() != PeerReport.Phase.STARTING;
         ServerReport.Copy log = runs ? ServerReport.Copy.LOG : ServerReport.Copy.UNREAD_LOG;
@@ -58,8 +60,8 @@ record EarlierAnswers(int self, ServerReport own, List<RaftMember> listed, LongF
     }
 
     /** Releases before 0.3.0 report no voters. Those that this server knows are the best guess then. */
-    private LogMembership membership(Standing standing, PeerStatus status, PeerReport report) {
-        if (standing == Standing.UNDECIDED) {
+    private LogMembership membership(MembershipStatus standing, PeerStatus status, PeerReport report) {
+        if (standing == MembershipStatus.UNDECIDED) {
             return LogMembership.NONE;
         }
         List<RaftMember> guess =
@@ -69,7 +71,7 @@ record EarlierAnswers(int self, ServerReport own, List<RaftMember> listed, LongF
         Stream.concat(listed.stream(), guess.stream())
                 .filter(server -> voters.contains(server.id()) || server.observer() || server.id() == self)
                 .forEach(server -> servers.put(server.id(), server));
-        if (standing == Standing.STRANGER) {
+        if (standing == MembershipStatus.STRANGER) {
             voters.remove(self);
             servers.remove(self);
         }

@@ -1,4 +1,4 @@
-package io.paddock.server.ensemble.reconfig;
+package io.paddock.server.ensemble.protocol;
 
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleText;
@@ -13,22 +13,23 @@ import java.util.List;
  * @param version the version of the configuration to change
  * @param wanted the new members
  */
-record ChangeRequest(boolean mayChange, long version, List<EnsembleMember> wanted) {
+public record ChangeRequest(boolean mayChange, long version, List<EnsembleMember> wanted) {
 
     private static final String MAY = "may\n";
     private static final String MAY_NOT = "may not\n";
 
-    ChangeRequest {
+    public ChangeRequest {
         wanted = List.copyOf(wanted);
     }
 
-    byte[] encode() {
+    /** Returns the body of the message. */
+    public byte[] encode() {
         String text = (mayChange ? MAY : MAY_NOT) + new EnsembleText(wanted, version).text();
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** @throws IllegalArgumentException if the bytes are invalid */
-    static ChangeRequest decode(byte[] bytes) {
+    public static ChangeRequest decode(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         boolean mayChange = text.startsWith(MAY);
         if (!mayChange && !text.startsWith(MAY_NOT)) {

@@ -1,7 +1,7 @@
-package io.paddock.server.ensemble.reconfig;
+package io.paddock.server.ensemble.protocol;
 
 /** The leader's reply to a {@link ChangeRequest}, with its encoding. */
-enum ChangeAnswer {
+public enum ChangeAnswer {
     /** The members have been changed. */
     DONE(0),
     /** This server cannot do it now. Ask the current leader again. */
@@ -23,12 +23,13 @@ enum ChangeAnswer {
         this.code = code;
     }
 
-    byte[] encode() {
+    /** Returns the body of the message. */
+    public byte[] encode() {
         return new byte[] {(byte) code};
     }
 
     /** @throws IllegalArgumentException if the reply is unknown */
-    static ChangeAnswer decode(byte[] bytes) {
+    public static ChangeAnswer decode(byte[] bytes) {
         for (ChangeAnswer answer : values()) {
             if (bytes.length == 1 && bytes[0] == answer.code) {
                 return answer;

@@ -1,7 +1,7 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 import io.paddock.server.ensemble.admission.PeerAnswer;
-import io.paddock.server.ensemble.peer.PeerReport.Phase;
+import io.paddock.server.ensemble.protocol.PeerReport.Phase;
 import io.paddock.server.request.state.DigestHistory.Sample;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

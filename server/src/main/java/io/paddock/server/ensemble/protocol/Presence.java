@@ -1,4 +1,4 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 /**
  * Whether the other servers can rely on a server, as part of its {@link PeerStatus}.

@@ -1,4 +1,4 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
@@ -12,10 +12,10 @@ import java.util.List;
  * and the version of all messages on the connection. Every length is checked against the available bytes before it is
  * used.
  */
-final class PeerCodec {
+public final class PeerCodec {
 
     /** Increases with every change of a message. */
-    static final int VERSION = 1;
+    public static final int VERSION = 1;
 
     private static final int MAGIC = 0x5044_4b50;
     private static final int STRING_BYTES_MAX = 4_096;
@@ -24,7 +24,8 @@ final class PeerCodec {
 
     private PeerCodec() {}
 
-    static void encode(PeerMessage message, ByteBuf out) {
+    /** Appends a message, without the length of its frame. */
+    public static void encode(PeerMessage message, ByteBuf out) {
         out.writeByte(message.kind().code());
         switch (message.kind()) {
             case HELLO -> encodeHello((PeerMessage.Hello) message, out);
@@ -104,7 +105,7 @@ final class PeerCodec {
      *
      * @throws CorruptedFrameException if the message is invalid
      */
-    static PeerMessage decode(ByteBuf in) {
+    public static PeerMessage decode(ByteBuf in) {
         need(in, 1);
         int code = in.readUnsignedByte();
         PeerMessage message = decodeFields(kind(code), in);
@@ -226,7 +227,7 @@ final class PeerCodec {
         };
     }
 
-    private static int code(Standing standing) {
+    private static int code(MembershipStatus standing) {
         return switch (standing) {
             case UNDECIDED -> 0;
             case MEMBER -> 1;
@@ -235,12 +236,12 @@ final class PeerCodec {
         };
     }
 
-    private static Standing standing(int code) {
+    private static MembershipStatus standing(int code) {
         return switch (code) {
-            case 0 -> Standing.UNDECIDED;
-            case 1 -> Standing.MEMBER;
-            case 2 -> Standing.STRANGER;
-            case 3 -> Standing.NOT_YET;
+            case 0 -> MembershipStatus.UNDECIDED;
+            case 1 -> MembershipStatus.MEMBER;
+            case 2 -> MembershipStatus.STRANGER;
+            case 3 -> MembershipStatus.NOT_YET;
             default -> throw new CorruptedFrameException("unknown server standing " + code);
         };
     }

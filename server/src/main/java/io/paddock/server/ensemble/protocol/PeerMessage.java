@@ -1,10 +1,10 @@
-package io.paddock.server.ensemble.peer;
+package io.paddock.server.ensemble.protocol;
 
 import io.paddock.tree.Bytes;
 import java.util.List;
 
 /** The messages between two servers. {@link PeerCodec} encodes them. */
-sealed interface PeerMessage {
+public sealed interface PeerMessage {
 
     /** Returns the kind, which corresponds to the record's class. */
     Kind kind();
@@ -78,9 +78,9 @@ sealed interface PeerMessage {
      * @param incarnation the incarnation of its start
      * @param lastSeen the last incarnation of the other server that took part, or 0
      * @param standing the status of the other server in the ensemble of the replying one
-     * @param roster see {@link PeerSettings#roster}
+     * @param roster the servers in its configuration
      */
-    record Welcome(int server, long incarnation, long lastSeen, Standing standing, String roster)
+    record Welcome(int server, long incarnation, long lastSeen, MembershipStatus standing, String roster)
             implements PeerMessage {
         @Override
         public Kind kind() {
