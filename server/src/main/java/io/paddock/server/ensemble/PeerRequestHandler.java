@@ -7,6 +7,8 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.server.ensemble.leader.SessionDuties;
 import io.paddock.server.ensemble.peer.PeerHandler;
+import io.paddock.server.ensemble.protocol.ChangeAnswer;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -128,8 +130,8 @@ public final class PeerRequestHandler implements PeerHandler {
     }
 
     @Override
-    public byte[] onChangeRequest(int server, byte[] request) {
-        return parts.map(open -> open.members().change(request)).orElseGet(MembersLeader::notYet);
+    public ChangeAnswer onChangeRequest(int server, ChangeRequest request) {
+        return parts.map(open -> open.members().change(request)).orElse(ChangeAnswer.AGAIN);
     }
 
     @Override

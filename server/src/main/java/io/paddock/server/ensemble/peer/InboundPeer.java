@@ -9,6 +9,8 @@ import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.admission.RollbackCounters;
+import io.paddock.server.ensemble.protocol.ChangeAnswer;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.OtherVersionException;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -214,11 +216,11 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     /**
      * May take long. The reply is sent when it is done. If the other server has disconnected, it asks the new leader.
      */
-    private void change(ChannelHandlerContext context, PeerMessage.ChangeRequest request) {
+    private void change(ChannelHandlerContext context, PeerMessage.ChangeRequest message) {
+        ChangeRequest request = ChangeRequest.decode(message.bytes().array());
         host.blocking().execute(() -> {
-            byte[] answer =
-                    host.handler().onChangeRequest(server, request.bytes().array());
-            Connections.send(context.channel(), new PeerMessage.ChangeReply(Bytes.of(answer)));
+            ChangeAnswer answer = host.handler().onChangeRequest(server, request);
+            Connections.send(context.channel(), new PeerMessage.ChangeReply(Bytes.of(answer.encode())));
         });
     }
 

@@ -10,6 +10,8 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.admission.PeerNetwork;
+import io.paddock.server.ensemble.protocol.ChangeAnswer;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.EarlierAnswers;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerMessage;
@@ -274,10 +276,10 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     }
 
     /** Requests a change of the members from the leader, see {@link PeerHandler#onChangeRequest}. */
-    public CompletionStage<byte[]> requestChange(int leader, byte[] request) {
-        PeerCall call = PeerCall.changeRequest(Bytes.of(request));
+    public CompletionStage<ChangeAnswer> requestChange(int leader, ChangeRequest request) {
+        PeerCall call = PeerCall.changeRequest(Bytes.of(request.encode()));
         dial(leader, PeerMessage.Purpose.PROBE, call);
-        return call.answer().thenApply(Bytes::array);
+        return call.answer().thenApply(answer -> ChangeAnswer.decode(answer.array()));
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.paddock.server.ensemble.peer;
 
+import io.paddock.server.ensemble.protocol.ChangeAnswer;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.SessionReport;
@@ -34,7 +36,7 @@ public interface PeerHandler {
      * Changes the members on request of {@code server}. Runs in its own thread and returns the reply when it is done,
      * which may take long.
      */
-    byte[] onChangeRequest(int server, byte[] request);
+    ChangeAnswer onChangeRequest(int server, ChangeRequest request);
 
     /** This server has had no leader for some seconds. The log names the servers that do not answer. */
     void onWaiting();

@@ -80,16 +80,7 @@ public final class MembersLeader {
     }
 
     /** Processes a request of another server or of this one. Returns after the change was made or has failed. */
-    public byte[] change(byte[] request) {
-        return change(ChangeRequest.decode(request)).encode();
-    }
-
-    /** Returns the reply of a server that has not started yet. */
-    public static byte[] notYet() {
-        return ChangeAnswer.AGAIN.encode();
-    }
-
-    ChangeAnswer change(ChangeRequest request) {
+    public ChangeAnswer change(ChangeRequest request) {
         if (!raft.isLeaderReady()) {
             return ChangeAnswer.AGAIN;
         }

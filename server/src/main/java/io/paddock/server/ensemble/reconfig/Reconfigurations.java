@@ -145,10 +145,9 @@ public final class Reconfigurations implements EnsembleChanger {
         }
         try {
             // A new server may take long to catch up. The connection ends if the leader stops answering pings.
-            byte[] answer = peers.requestChange(leader.getAsInt(), request.encode())
+            return peers.requestChange(leader.getAsInt(), request)
                     .toCompletableFuture()
                     .get();
-            return ChangeAnswer.decode(answer);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return ChangeAnswer.AGAIN;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.paddock.server.ensemble.protocol.ChangeAnswer;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -58,8 +60,8 @@ class LeaderLinkTest {
         }
 
         @Override
-        public byte[] onChangeRequest(int server, byte[] request) {
-            return new byte[0];
+        public ChangeAnswer onChangeRequest(int server, ChangeRequest request) {
+            return ChangeAnswer.AGAIN;
         }
 
         @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.raft.Wait;
+import io.paddock.server.ensemble.protocol.ChangeAnswer;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import java.io.IOException;
 import java.net.Socket;
@@ -159,13 +161,13 @@ class PeerChannelTest {
     void aRequestToChangeMembersIsAnswered() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
                 TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
-            byte[] answer = follower.channel()
-                    .requestChange(1, bytes("please"))
+            ChangeAnswer answer = follower.channel()
+                    .requestChange(1, new ChangeRequest(true, 7, List.of()))
                     .toCompletableFuture()
                     .join();
 
-            assertThat(answer).isEqualTo(bytes("changed"));
-            assertThat(leader.events()).containsExactly("change 2 please");
+            assertThat(answer).isEqualTo(ChangeAnswer.DONE);
+            assertThat(leader.events()).containsExactly("change 2 7");
         }
     }
 

@@ -11,6 +11,8 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.AdmissionSettings;
 import io.paddock.server.ensemble.admission.LocalFacts;
 import io.paddock.server.ensemble.admission.RecordFile;
+import io.paddock.server.ensemble.protocol.ChangeAnswer;
+import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -206,9 +208,9 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     }
 
     @Override
-    public byte[] onChangeRequest(int server, byte[] request) {
-        events.add("change " + server + " " + new String(request, UTF_8));
-        return "changed".getBytes(UTF_8);
+    public ChangeAnswer onChangeRequest(int server, ChangeRequest request) {
+        events.add("change " + server + " " + request.version());
+        return ChangeAnswer.DONE;
     }
 
     @Override
