@@ -61,7 +61,7 @@ public sealed interface Command {
         TTL,
         /**
          * Like {@link #CREATE}, but succeeds without a change if the znode exists. Only for persistent and ephemeral
-         * znodes without a sequence number. Requires {@link EnsembleFormat#CONDITIONAL_WRITES}.
+         * znodes without a sequence number. Requires {@link FormatFeature#CONDITIONAL_WRITES}.
          */
         IF_ABSENT
     }
@@ -107,7 +107,7 @@ public sealed interface Command {
 
     /**
      * Like {@link Delete}, but succeeds without a change if the znode is missing, has another version or has children.
-     * Requires {@link EnsembleFormat#CONDITIONAL_WRITES}.
+     * Requires {@link FormatFeature#CONDITIONAL_WRITES}.
      */
     record DeleteIfPossible(String path, int version) implements Command {
         @Override
@@ -119,7 +119,7 @@ public sealed interface Command {
     /**
      * Like {@link DeleteTree}, but succeeds without a change if the znode is missing, and also needs the permission to
      * delete on znodes without children.
-     * Requires {@link EnsembleFormat#CONDITIONAL_WRITES}.
+     * Requires {@link FormatFeature#CONDITIONAL_WRITES}.
      */
     record DeleteTreeIfPresent(String path, int limit) implements Command {
         @Override
@@ -158,7 +158,7 @@ public sealed interface Command {
 
     /**
      * Fails with NodeExists if the znode exists and has this version. Version -1 matches any version.
-     * Requires {@link EnsembleFormat#CONDITIONAL_WRITES}.
+     * Requires {@link FormatFeature#CONDITIONAL_WRITES}.
      */
     record CheckAbsent(String path, int version) implements Command {
         @Override
@@ -169,7 +169,7 @@ public sealed interface Command {
 
     /**
      * Like {@link Check}, and fails with BadVersion unless the stat matches. Also valid outside a {@link Multi}.
-     * Requires {@link EnsembleFormat#CONDITIONAL_WRITES}.
+     * Requires {@link FormatFeature#CONDITIONAL_WRITES}.
      */
     record CheckStat(String path, int version, ExpectedStat stat) implements Command {
         @Override

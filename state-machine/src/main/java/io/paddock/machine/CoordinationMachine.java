@@ -1,12 +1,13 @@
 package io.paddock.machine;
 
 import io.paddock.command.Batch;
+import io.paddock.command.ClusterMetadata;
 import io.paddock.command.Command;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.Entry;
-import io.paddock.command.HistoryBatch;
 import io.paddock.command.Request;
-import io.paddock.command.RestoreBatch;
 import io.paddock.machine.Decision.DecidedBatch;
 import io.paddock.machine.Decision.Step;
 import io.paddock.machine.Decision.Verdict;
@@ -21,7 +22,9 @@ import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeOwner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -72,12 +75,7 @@ public final class CoordinationMachine {
     /** The last position that was published. */
     private volatile Position position;
 
-    private volatile int format = EnsembleFormat.FIRST;
-    private volatile int formatAskedFor = EnsembleFormat.FIRST;
-    private volatile RestoreBatch.Outcome lastRestore = new RestoreBatch.Outcome(-1, false);
-    private volatile long lastRestoreOfFormat3 = -1;
-    private volatile long history;
-
+    private volatile ClusterMetadata metadata = ControlCodec.metadata(origins);
     private final AtomicLong lastZxid = new AtomicLong();
 
     private CoordinationMachine(StateStore store) {
@@ -113,10 +111,7 @@ public final class CoordinationMachine {
         store.restoreEphemerals(sessions::addEphemeral);
         store.restoreUnusable(path -> unused.note(path, store.znode(path)));
         store.restoreOrigins(origins::advance);
-        format = formatOf(EnsembleFormat.ORIGIN);
-        formatAskedFor = formatOf(EnsembleFormat.REQUEST_ORIGIN);
-        findLastRestore();
-        history = findHistory();
+        metadata = ControlCodec.metadata(origins);
         if (opened.index() < 0) {
             createFreshTree();
         } else {
@@ -148,7 +143,7 @@ public final class CoordinationMachine {
         }
         isDeciding = true;
         timeMs = Math.max(timeMs, entry.timeMs());
-        meter.beginEntry(format);
+        meter.beginEntry(format());
         List<DecidedBatch> batches = new ArrayList<>(entry.batches().size());
         for (Batch batch : entry.batches()) {
             batches.add(decide(batch, term));
@@ -377,14 +372,8 @@ public final class CoordinationMachine {
             } else if (decidedBatch.verdict() == Verdict.APPLIED) {
                 Batch batch = decidedBatch.batch();
                 store.publishOrigin(batch.server(), batch.incarnation(), batch.sequence());
-                if (batch.server() == EnsembleFormat.ORIGIN) {
-                    format = formatOf(EnsembleFormat.ORIGIN);
-                } else if (batch.server() == EnsembleFormat.REQUEST_ORIGIN) {
-                    formatAskedFor = formatOf(EnsembleFormat.REQUEST_ORIGIN);
-                } else if (RestoreBatch.isOrigin(batch.server())) {
-                    findLastRestore();
-                } else if (batch.server() == HistoryBatch.ORIGIN) {
-                    history = findHistory();
+                if (ControlCodec.isControl(batch)) {
+                    metadata = ControlCodec.metadata(origins);
                 }
             }
         }
@@ -406,53 +395,26 @@ public final class CoordinationMachine {
         return lastZxid.getAcquire();
     }
 
-    private int formatOf(int origin) {
-        return EnsembleFormat.after(origins.lastOf(origin, EnsembleFormat.INCARNATION));
+    /** Returns the effect of the control records, as of the last finished entry. Thread-safe, without a lock. */
+    public ClusterMetadata metadata() {
+        return metadata;
     }
 
-    /**
-     * Returns the {@link EnsembleFormat} that the ensemble uses, as of the last finished entry. Thread-safe, without a
-     * lock.
-     */
+    /** Returns the same for a state that is not open, given a function that lists its origins. */
+    public static ClusterMetadata metadataOf(Consumer<StateStore.OriginRestorer> storedOrigins) {
+        OriginTable table = new OriginTable();
+        storedOrigins.accept(table::advance);
+        return ControlCodec.metadata(table);
+    }
+
+    /** Returns the {@link EnsembleFormat} in the {@link #metadata()}. */
     public int format() {
-        return format;
+        return metadata.format();
     }
 
-    /**
-     * Returns the {@link EnsembleFormat} that the operator requested, as of the last finished entry. Thread-safe,
-     * without a lock.
-     */
-    public int formatAskedFor() {
-        return formatAskedFor;
-    }
-
-    private void findLastRestore() {
-        lastRestore = restoreOf(RestoreBatch.OUTCOME_ORIGIN).or(restoreOf(RestoreBatch.ORIGIN));
-        lastRestoreOfFormat3 = origins.incarnationOf(RestoreBatch.ORIGIN);
-    }
-
-    private RestoreBatch.Outcome restoreOf(int origin) {
-        long upload = origins.incarnationOf(origin);
-        return new RestoreBatch.Outcome(upload, origins.lastOf(origin, upload) == RestoreBatch.RESTORED);
-    }
-
-    /** Returns the number that {@link RestoreBatch#of} must exceed to have an effect. Thread-safe, without a lock. */
-    public long lastRestoreOfFormat3() {
-        return lastRestoreOfFormat3;
-    }
-
-    /** Returns the outcome of the last {@link RestoreBatch}. Thread-safe, without a lock. */
-    public RestoreBatch.Outcome lastRestore() {
-        return lastRestore;
-    }
-
-    private long findHistory() {
-        return Math.max(HistoryBatch.NONE, origins.incarnationOf(HistoryBatch.ORIGIN));
-    }
-
-    /** Returns the identity of this history, or {@link HistoryBatch#NONE}. A restore keeps it. Thread-safe, without a lock. */
-    public long history() {
-        return history;
+    /** Returns the restore that must precede this batch of the next entry. Only for the apply thread, between entries. */
+    public Optional<ControlRecord.Restore> restoreBefore(Batch batch) {
+        return ControlCodec.isControl(batch) && isNext(batch) ? ControlCodec.restoreIn(batch) : Optional.empty();
     }
 
     /** Returns whether the next entry would apply this batch. Only for the apply thread, between entries. */

@@ -4,6 +4,7 @@ import io.paddock.acl.Acl;
 import io.paddock.acl.AclFixup;
 import io.paddock.acl.Identity;
 import io.paddock.command.Command;
+import io.paddock.command.FormatFeature;
 import io.paddock.command.Request;
 import io.paddock.outcome.ErrorCode;
 import java.util.ArrayList;
@@ -16,13 +17,10 @@ import java.util.LongSummaryStatistics;
  * events, the recorded changes and the records that wait for the disk. Work that takes only time counts too, so that the
  * same limits bound both.
  *
- * <p>From {@link #FORMAT} on, the outcomes of requests depend on these numbers and on where {@link CostMeter} adds them.
+ * <p>From {@link FormatFeature#COST_LIMITS} on, the outcomes of requests depend on these numbers and on where {@link CostMeter} adds them.
  * Changing either requires a new format. They depend on no cache, heap or setting.
  */
 public final class Cost {
-
-    /** The first format in which the state machine enforces {@link #ENTRY_MAX} and {@link #REQUEST_MAX}. */
-    public static final int FORMAT = 4;
 
     /** Once an entry has cost this much, its remaining requests are postponed to later entries. */
     public static final long ENTRY_MAX = 8 << 20;

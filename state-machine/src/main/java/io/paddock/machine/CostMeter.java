@@ -1,7 +1,9 @@
 package io.paddock.machine;
 
+import io.paddock.command.FormatFeature;
+
 /**
- * Adds up the {@link Cost} of an entry and of its current request. In formats before {@link Cost#FORMAT} it reports no
+ * Adds up the {@link Cost} of an entry and of its current request. In formats before {@link FormatFeature#COST_LIMITS} it reports no
  * limit as reached. Only for the apply thread.
  */
 final class CostMeter {
@@ -11,7 +13,7 @@ final class CostMeter {
     private long reached;
 
     void beginEntry(int format) {
-        isEnforced = format >= Cost.FORMAT;
+        isEnforced = FormatFeature.COST_LIMITS.isIn(format);
         entry = 0;
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.machine;
 
+import io.paddock.command.ControlCodec;
 import io.paddock.store.StateStore;
 import io.paddock.tree.StateDigest;
 import java.util.HashMap;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
  *
  * <p>While an entry is in progress, this table is ahead of the published state, which no other thread can see.
  */
-final class OriginTable {
+final class OriginTable implements ControlCodec.Origins {
 
     private record Origin(long incarnation, long sequence) {}
 
@@ -20,11 +21,9 @@ final class OriginTable {
 
     /**
      * The progress of a postponed batch is kept as an origin of its own, so that stores, snapshots and digests contain
-     * it. Its id is this number plus that of the server. Its sequence number consists of that of the batch and, in the
-     * lowest {@link #PROGRESS_BITS}, the number of finished requests.
+     * it. Its sequence number consists of that of the batch and, in the
+     * lowest bits, the number of finished requests.
      */
-    private static final int PROGRESS_ORIGINS = 1 << 30;
-
     private static final int PROGRESS_BITS = 20;
 
     private final Map<Integer, Origin> origins = new HashMap<>();
@@ -42,35 +41,31 @@ final class OriginTable {
         return sequence == lastSequence + 1 ? Decision.Verdict.APPLIED : Decision.Verdict.GAP;
     }
 
-    /** Returns the last batch of this incarnation of a server, or 0. */
-    long lastOf(int server, long incarnation) {
+    @Override
+    public long lastOf(int server, long incarnation) {
         Origin last = origins.getOrDefault(server, UNKNOWN);
         return last.incarnation == incarnation ? last.sequence : 0;
     }
 
     /** Returns how many requests of a batch earlier entries have finished. */
     int progressOf(int server, long incarnation, long sequence) {
-        long last = lastOf(progressOrigin(server), incarnation);
+        long last = lastOf(ControlCodec.progressOrigin(server), incarnation);
         return last >>> PROGRESS_BITS == sequence ? (int) (last - (sequence << PROGRESS_BITS)) : 0;
     }
 
     /** Sets how many requests of a batch are finished. Returns the change of the digest. */
     long progress(int server, long incarnation, long sequence, int finished) {
-        return advance(progressOrigin(server), incarnation, sequence << PROGRESS_BITS | finished);
+        return advance(ControlCodec.progressOrigin(server), incarnation, sequence << PROGRESS_BITS | finished);
     }
 
     /** Passes the origin with the progress of a server to {@code taker}. */
     void forProgress(int server, StateStore.OriginRestorer taker) {
-        Origin last = origins.get(progressOrigin(server));
-        taker.restore(progressOrigin(server), last.incarnation, last.sequence);
+        Origin last = origins.get(ControlCodec.progressOrigin(server));
+        taker.restore(ControlCodec.progressOrigin(server), last.incarnation, last.sequence);
     }
 
-    private static int progressOrigin(int server) {
-        return PROGRESS_ORIGINS + server;
-    }
-
-    /** Returns the last incarnation of a server, or -1. */
-    long incarnationOf(int server) {
+    @Override
+    public long incarnationOf(int server) {
         return origins.getOrDefault(server, UNKNOWN).incarnation;
     }
 

@@ -10,10 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -97,13 +95,11 @@ public final class WriteBehindStore implements StateStore {
         return RocksStateStore.readPosition(checkpoint);
     }
 
-    /** Returns the incarnation of an origin in a store that is not open, or 0. Fails like {@link #readPosition}. */
-    public static long readIncarnation(Path directory, int origin) {
-        Map<Integer, Long> incarnations = new TreeMap<>();
+    /** Lists the origins in a store that is not open. Fails like {@link #readPosition}. */
+    public static void readOrigins(Path directory, OriginRestorer taker) {
         try (RocksStateStore store = RocksStateStore.openToRead(directory)) {
-            store.scanOrigins((server, incarnation, sequence) -> incarnations.put(server, incarnation));
+            store.scanOrigins(taker);
         }
-        return incarnations.getOrDefault(origin, 0L);
     }
 
     @Override

@@ -222,11 +222,12 @@ class CommandCodecTest {
 
     @Test
     void theBatchThatRequiresAFormatDecodesAsTheSwitchToThatFormat() {
-        byte[] batch = EnsembleFormat.batchRequiring(3);
+        byte[] batch = ControlCodec.encode(new ControlRecord.RequireFormat(3));
 
         assertThat(HexFormat.of().formatHex(batch)).isEqualTo("03ffffffff0701020000");
-        assertThat(HexFormat.of().formatHex(EnsembleFormat.batchRequiring(4))).isEqualTo("04ffffffff0701030000");
-        assertThat(CommandCodec.decodeBatch(batch)).isEqualTo(CommandCodec.decodeBatch(EnsembleFormat.batchTo(3)));
+        assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.RequireFormat(4))))
+                .isEqualTo("04ffffffff0701030000");
+        assertThat(CommandCodec.decodeBatch(batch)).isEqualTo(ControlCodec.toBatch(new ControlRecord.SetFormat(3)));
     }
 
     @Test

@@ -5,10 +5,11 @@ import static io.paddock.machine.MachineFixture.creating;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.command.Command;
-import io.paddock.command.CommandCodec;
-import io.paddock.command.EnsembleFormat;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
 import io.paddock.command.ExpectedStat;
+import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.tree.Bytes;
@@ -23,8 +24,8 @@ final class ConditionalWritesTest {
     private final MachineFixture fixture = MachineFixture.withSession();
 
     ConditionalWritesTest() {
-        for (int next = 2; next <= EnsembleFormat.CONDITIONAL_WRITES; next++) {
-            fixture.apply(new Entry(1_000, List.of(CommandCodec.decodeBatch(EnsembleFormat.batchTo(next)))));
+        for (int next = 2; next <= FormatFeature.CONDITIONAL_WRITES.since(); next++) {
+            fixture.apply(new Entry(1_000, List.of(ControlCodec.toBatch(new ControlRecord.SetFormat(next)))));
         }
     }
 

@@ -18,9 +18,10 @@ import io.paddock.acl.Identity;
 import io.paddock.command.Batch;
 import io.paddock.command.Command;
 import io.paddock.command.Command.CreateForm;
-import io.paddock.command.CommandCodec;
-import io.paddock.command.EnsembleFormat;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
+import io.paddock.command.FormatFeature;
 import io.paddock.command.Request;
 import io.paddock.machine.Decision.DecidedBatch;
 import io.paddock.machine.Decision.Verdict;
@@ -65,7 +66,7 @@ final class CostTest {
 
     private void moveTo(int format) {
         for (int next = 2; next <= format; next++) {
-            fixture.apply(new Entry(1_000, List.of(CommandCodec.decodeBatch(EnsembleFormat.batchTo(next)))));
+            fixture.apply(new Entry(1_000, List.of(ControlCodec.toBatch(new ControlRecord.SetFormat(next)))));
         }
     }
 
@@ -87,7 +88,7 @@ final class CostTest {
     @Test
     void aCostlyBatchIsAppliedOnceAndInOrderOverSeveralEntriesAndRestarts() {
         createWithLongAcls("/a", 20, 0);
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
         Entry entry = entryOf(1, settingAll("/a", 20));
         List<Verdict> verdicts = new ArrayList<>();
         List<Command> applied = new ArrayList<>();
@@ -107,7 +108,7 @@ final class CostTest {
     @Test
     void aBatchAfterAPostponedOneIsSkipped() {
         createWithLongAcls("/a", 10, 0);
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
 
         apply(entryOf(1, settingAll("/a", 10)));
 
@@ -118,7 +119,7 @@ final class CostTest {
     void aFullEntryPostponesTheDeletionOfFurtherSubtrees() {
         createWithLongAcls("/a", 10, 0);
         createWithLongAcls("/b", 1, 0);
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
 
         DecidedBatch decided = apply(entryOf(1, new Command.DeleteTree("/a", 100), new Command.DeleteTree("/b", 100)));
 
@@ -131,7 +132,7 @@ final class CostTest {
     void earlierFormatsPostponeAndRefuseNothing() {
         createWithLongAcls("/a", 20, 0);
         createWithLongAcls("/e", 20, 1);
-        moveTo(Cost.FORMAT - 1);
+        moveTo(FormatFeature.COST_LIMITS.since() - 1);
 
         DecidedBatch decided = apply(
                 entryOf(1, multi(settingAll("/a", 20)), new Command.DeleteTree("/a", 100), new Command.CloseSession()));
@@ -144,7 +145,7 @@ final class CostTest {
     @Test
     void aMultiThatReachesTooMuchIsRefusedWithoutAChange() {
         createWithLongAcls("/a", 20, 0);
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
 
         assertThat(fixture.submit(multi(settingAll("/a", 20))).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
         assertThat(fixture.text("/a/0")).isEmpty();
@@ -160,7 +161,7 @@ final class CostTest {
         }
         fixture.apply(creating(QuotaPaths.limitsOf("/quota")), creating(QuotaPaths.usageOf("/quota")));
         fixture.submit(setting(QuotaPaths.usageOf("/quota"), LONG + "=1"));
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
         long znodes = fixture.machine.position().znodes();
 
         for (String root : List.of("/acls", "/names", "/quota")) {
@@ -176,7 +177,7 @@ final class CostTest {
     @Test
     void aMultiCannotRecountAQuotaWithoutEnd() {
         fixture.apply(creating("/a"), creating("/zookeeper/quota/a"));
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
         String usage = QuotaPaths.usageOf("/a");
         Command[] parts = IntStream.range(0, 10_000)
                 .mapToObj(i -> i % 2 == 0 ? creating(usage) : deleting(usage))
@@ -188,7 +189,7 @@ final class CostTest {
     @Test
     void aSessionWithTooCostlyEphemeralsEndsInStepsAndCannotBeUsedInBetween() {
         createWithLongAcls("/e", 40, 1);
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
         Entry close = entryOf(1, new Command.CloseSession());
 
         DecidedBatch first = apply(close);
@@ -211,7 +212,7 @@ final class CostTest {
     @Test
     void theLeaderExpiresASessionWhoseEndWasInterrupted() {
         createWithLongAcls("/e", 20, 1);
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
         apply(entryOf(1, new Command.CloseSession()));
 
         Owner last = fixture.machine.sessions().find(SESSION).owner();
@@ -229,7 +230,7 @@ final class CostTest {
         for (int i = 0; i < 300; i++) {
             fixture.submit(creating("/" + random.nextInt() + LONG.substring(random.nextInt(LONG.length())), 1));
         }
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
         MachineFixture restarted = fixture.restarted();
         Entry close = entryOf(1, new Command.CloseSession());
 
@@ -247,7 +248,7 @@ final class CostTest {
     /** Servers that add up other costs would postpone other requests. If this fails, the change needs a new format. */
     @Test
     void theCostsOfFormatFourStayTheSame() {
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
         AclEntry user = new AclEntry(1, "digest", "user:hash");
         List<Command> commands = List.of(
                 creatingWithAcl("/a", ANYONE, user),
@@ -270,7 +271,7 @@ final class CostTest {
     @Test
     void theProgressOfABatchIsStoredAsAnOrigin() {
         createWithLongAcls("/a", 10, 0);
-        moveTo(Cost.FORMAT);
+        moveTo(FormatFeature.COST_LIMITS.since());
 
         apply(entryOf(1, settingAll("/a", 10)));
 

@@ -2,6 +2,8 @@ package io.paddock.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.EntryCodec;
 import io.paddock.store.InMemoryStateStore;
@@ -24,19 +26,25 @@ class EnsembleFormatTest {
     void anEnsembleBeginsWithTheFirstFormatAndMovesOneByOne() {
         assertThat(machine.format()).isEqualTo(EnsembleFormat.FIRST);
 
-        apply(0, EnsembleFormat.batchTo(3));
+        apply(0, ControlCodec.encode(new ControlRecord.SetFormat(3)));
         assertThat(machine.format()).isEqualTo(1);
 
-        apply(1, EnsembleFormat.batchTo(2), EnsembleFormat.batchTo(2));
+        apply(
+                1,
+                ControlCodec.encode(new ControlRecord.SetFormat(2)),
+                ControlCodec.encode(new ControlRecord.SetFormat(2)));
         assertThat(machine.format()).isEqualTo(2);
 
-        apply(2, EnsembleFormat.batchTo(3), EnsembleFormat.batchTo(2));
+        apply(
+                2,
+                ControlCodec.encode(new ControlRecord.SetFormat(3)),
+                ControlCodec.encode(new ControlRecord.SetFormat(2)));
         assertThat(machine.format()).isEqualTo(3);
     }
 
     @Test
     void theFormatSurvivesARestart() {
-        apply(0, EnsembleFormat.batchTo(2));
+        apply(0, ControlCodec.encode(new ControlRecord.SetFormat(2)));
 
         store.write();
 
@@ -47,7 +55,7 @@ class EnsembleFormatTest {
     void aChangeOfFormatUsesNoZxidAndCausesNoReply() {
         long before = machine.lastZxid();
 
-        apply(0, EnsembleFormat.batchTo(2));
+        apply(0, ControlCodec.encode(new ControlRecord.SetFormat(2)));
 
         assertThat(machine.lastZxid()).isEqualTo(before);
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.command.FormatFeature;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
@@ -34,9 +35,6 @@ public final class EnsembleDuties {
 
     /** How often {@link #followFiles} must run. */
     public static final int FILES_MS = 1_000;
-
-    /** Earlier releases cannot read marks. With this format, none of them can return. */
-    private static final int MARKS_FORMAT = 4;
 
     private final boolean isStandalone;
     private final Admission admission;
@@ -131,7 +129,8 @@ public final class EnsembleDuties {
 
     /** Lets the other servers recognise older copies of this server's data. On every server. */
     public void raiseMarks() {
-        if (isStandalone || published.machine().format() < MARKS_FORMAT) {
+        if (isStandalone
+                || !FormatFeature.ROLLBACK_COUNTERS.isIn(published.machine().format())) {
             return;
         }
         if (published.zxid() != markedZxid) {

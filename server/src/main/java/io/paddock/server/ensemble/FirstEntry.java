@@ -1,8 +1,9 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.EntryCodec;
-import io.paddock.command.HistoryBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.admission.ClusterId;
@@ -36,16 +37,16 @@ record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
         List<byte[]> batches = new ArrayList<>();
         if (state.position().zxid() == 0 && state.format() < EnsembleFormat.CURRENT && othersKnowFormat(self)) {
             for (int format = EnsembleFormat.FIRST + 1; format <= EnsembleFormat.CURRENT; format++) {
-                batches.add(EnsembleFormat.batchAskingFor(format));
-                batches.add(EnsembleFormat.batchTo(format));
+                batches.add(ControlCodec.encode(new ControlRecord.RequestFormat(format)));
+                batches.add(ControlCodec.encode(new ControlRecord.SetFormat(format)));
             }
         }
         long clusterId = peers.clusterId();
         if (!ClusterId.isNamed(clusterId)) {
-            batches.add(HistoryBatch.of(
-                    ClusterId.after(clusterId, ThreadLocalRandom.current().nextLong())));
-        } else if (clusterId > state.history()) {
-            batches.add(HistoryBatch.of(clusterId));
+            batches.add(ControlCodec.encode(new ControlRecord.SetClusterId(
+                    ClusterId.after(clusterId, ThreadLocalRandom.current().nextLong()))));
+        } else if (clusterId > state.metadata().clusterId()) {
+            batches.add(ControlCodec.encode(new ControlRecord.SetClusterId(clusterId)));
         }
         if (!batches.isEmpty()) {
             raft.submit(

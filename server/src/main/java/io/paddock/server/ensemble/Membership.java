@@ -200,7 +200,7 @@ public record Membership(
     public static long clusterIdOf(CoordinationMachine state) {
         // In this order: an ID that precedes the first transaction must not be missed.
         boolean isUsed = state.position().zxid() > 0;
-        return Math.max(state.history(), isUsed ? ClusterId.UNNAMED : ClusterId.NONE);
+        return Math.max(state.metadata().clusterId(), isUsed ? ClusterId.UNNAMED : ClusterId.NONE);
     }
 
     /** Ends the admission, and closes the connections. After Raft has stopped. */

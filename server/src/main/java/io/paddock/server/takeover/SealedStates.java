@@ -1,11 +1,14 @@
 package io.paddock.server.takeover;
 
+import io.paddock.command.Batch;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
-import io.paddock.command.HistoryBatch;
 import io.paddock.machine.StateBuilder;
 import io.paddock.raft.Checkpoint;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.peer.EarlyPeerChannel;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
@@ -49,9 +52,12 @@ final class SealedStates {
     /** Adds what the first entry of a new ensemble would. The same tree gets the same identity on every server. */
     private static long complete(ZooKeeperCopy copy, long zxid) {
         StateBuilder state = copy.complete();
-        state.addOrigin(HistoryBatch.ORIGIN, HistoryBatch.forNewState(state.digest() ^ Long.reverse(zxid)), 1);
-        for (int origin : List.of(EnsembleFormat.REQUEST_ORIGIN, EnsembleFormat.ORIGIN)) {
-            state.addOrigin(origin, EnsembleFormat.INCARNATION, EnsembleFormat.CURRENT - EnsembleFormat.FIRST);
+        for (ControlRecord record : List.of(
+                new ControlRecord.SetClusterId(ClusterId.after(ClusterId.NONE, state.digest() ^ Long.reverse(zxid))),
+                new ControlRecord.RequestFormat(EnsembleFormat.CURRENT),
+                new ControlRecord.SetFormat(EnsembleFormat.CURRENT))) {
+            Batch batch = ControlCodec.toBatch(record);
+            state.addOrigin(batch.server(), batch.incarnation(), batch.sequence());
         }
         return state.digest();
     }

@@ -1,6 +1,7 @@
 package io.paddock.server.admin.operations;
 
 import io.paddock.command.EnsembleFormat;
+import io.paddock.command.FormatFeature;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.read.ServerFeatures;
@@ -25,7 +26,7 @@ public final class Features {
         SortedMap<String, String> features = new TreeMap<>();
         features.put("changes", String.valueOf(hasChanges));
         features.put("children.page.bytes", String.valueOf(ChildPages.BYTES_MAX));
-        if (state.machine().format() >= OperatorPaths.TREE_FORMAT) {
+        if (FormatFeature.SUBTREE_DELETION.isIn(state.machine().format())) {
             features.put(ServerFeatures.TREE_ZNODES, String.valueOf(OperatorPaths.TREE_LIMIT));
         }
         features.put("format", String.valueOf(state.machine().format()));

@@ -1,6 +1,8 @@
 package io.paddock.server.admin.operations;
 
-import io.paddock.command.RestoreBatch;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
+import io.paddock.command.FormatFeature;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.server.storage.backup.TrialVerdict;
 import io.paddock.server.storage.backup.TrialVerdict.Stage;
@@ -76,19 +78,21 @@ final class RestoreAttempt {
     }
 
     private Conclusion conclude(CoordinationMachine machine, String obstacle) {
-        if (machine.format() >= RestoreBatch.VERIFIED_FORMAT) {
-            return new Conclusion(RestoreBatch.ofVerified(version), "");
+        if (FormatFeature.VERIFIED_RESTORE.isIn(machine.format())) {
+            return new Conclusion(ControlCodec.encode(new ControlRecord.RestoreVerified(version)), "");
         }
-        boolean isBlocked = machine.lastRestoreOfFormat3() >= upload;
+        boolean isBlocked = machine.metadata().lastRestoreOfFormat3() >= upload;
         if (obstacle.isEmpty() && !isBlocked) {
-            return new Conclusion(RestoreBatch.of(upload), "");
+            return new Conclusion(ControlCodec.encode(new ControlRecord.RestoreUpload(upload)), "");
         }
         return refusal("the ensemble still writes format " + machine.format() + ", which cannot restore "
-                + (isBlocked ? "after a request for upload " + machine.lastRestoreOfFormat3() : obstacle)
+                + (isBlocked
+                        ? "after a request for upload " + machine.metadata().lastRestoreOfFormat3()
+                        : obstacle)
                 + ": upgrade all servers, then run 'upgrade finalize'");
     }
 
     private Conclusion refusal(String reason) {
-        return new Conclusion(RestoreBatch.refusing(upload), reason);
+        return new Conclusion(ControlCodec.encode(new ControlRecord.RejectUpload(upload)), reason);
     }
 }

@@ -92,7 +92,7 @@ public final class RestoreCoordinator {
     /** A client that is an operator by the ACLs loses that right with the first ACL that refuses it. */
     private boolean isWanted(long upload, Sender sender) {
         return UploadedFile.number(tree) == upload
-                && machine.get().lastRestore().upload() != upload
+                && machine.get().metadata().lastRestore().upload() != upload
                 && sender.grant().map(Grant::isCurrent).orElse(true);
     }
 

@@ -1,6 +1,7 @@
 package io.paddock.server.admin.operations;
 
-import io.paddock.command.RestoreBatch;
+import io.paddock.command.ClusterMetadata;
+import io.paddock.command.FormatFeature;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
@@ -38,15 +39,15 @@ public final class RestoreRequest {
         if (number < 0) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        if (machine.get().format() < RestoreBatch.FORMAT) {
+        if (!FormatFeature.RESTORE.isIn(machine.get().format())) {
             return ErrorCode.UNIMPLEMENTED;
         }
-        if (number == machine.get().lastRestore().upload()) {
+        if (number == machine.get().metadata().lastRestore().upload()) {
             return ErrorCode.OK;
         }
         if (!uploads.has(number)) {
             // The restore may have replaced the tree just now.
-            return number == machine.get().lastRestore().upload() ? ErrorCode.OK : ErrorCode.NO_NODE;
+            return number == machine.get().metadata().lastRestore().upload() ? ErrorCode.OK : ErrorCode.NO_NODE;
         }
         if (!uploads.isOpenTo(sender)) {
             return ErrorCode.NO_AUTH;
@@ -61,7 +62,7 @@ public final class RestoreRequest {
     }
 
     private String lastOutcome() {
-        RestoreBatch.Outcome last = machine.get().lastRestore();
+        ClusterMetadata.RestoreOutcome last = machine.get().metadata().lastRestore();
         return "last.upload=" + last.upload() + "\nlast.restored=" + last.isRestored() + "\n";
     }
 
@@ -80,7 +81,7 @@ public final class RestoreRequest {
     }
 
     private String lastRefusal() {
-        RestoreBatch.Outcome last = machine.get().lastRestore();
+        ClusterMetadata.RestoreOutcome last = machine.get().metadata().lastRestore();
         return last.isRestored() ? "" : coordinator.refusalOf(last.upload()).orElseGet(refusal);
     }
 }

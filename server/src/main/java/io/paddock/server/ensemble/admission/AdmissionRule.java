@@ -1,6 +1,5 @@
 package io.paddock.server.ensemble.admission;
 
-import io.paddock.command.HistoryBatch;
 import io.paddock.raft.LogContent;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
@@ -171,7 +170,7 @@ public final class AdmissionRule {
             record = record.with(Condition.OUTDATED, "server " + accuser.get() + " has seen it in the ensemble before");
         } else if (record.condition() == Condition.SOUND && accuser.isPresent() && !own.hasServed()) {
             // Wiped servers may have bootstrapped again. Their first entries then only look like those of the ensemble.
-            boolean isApart = own.clusterId() == ClusterId.NONE && HistoryBatch.isFromTheStart(survey.clusterId());
+            boolean isApart = own.clusterId() == ClusterId.NONE && ClusterId.isFromTheStart(survey.clusterId());
             String reason = "server " + accuser.get() + " has seen a later start of it";
             record = isApart
                     ? recovery().abandonedFor(survey.clusterId(), reason)

@@ -1,6 +1,5 @@
 package io.paddock.server.ensemble.admission;
 
-import io.paddock.command.HistoryBatch;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import java.util.Map;
@@ -67,7 +66,7 @@ final class Survey {
     private static boolean isFoundedApart(int server, ServerReport unnamed, ServerReport named) {
         return unnamed.hasLog()
                 && unnamed.phase() != Phase.WAITING
-                && HistoryBatch.isFromTheStart(named.clusterId())
+                && ClusterId.isFromTheStart(named.clusterId())
                 && !named.membership().isEmpty()
                 && !named.membership().includes(server);
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.reconfig;
 
+import io.paddock.command.FormatFeature;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleMember;
@@ -27,8 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class AbsentObservers {
     private static final Logger LOG = LoggerFactory.getLogger(AbsentObservers.class);
 
-    /** A leader of an earlier release would delete their lines. */
-    private static final int FORMAT_MIN = 5;
     /** An observer that was just removed from Raft also has a line, until the server that asked has written the znode. */
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -58,7 +57,7 @@ public final class AbsentObservers {
 
     /** Returns whether this ensemble accepts observers that do not run. */
     boolean areAllowed() {
-        return !listed.areBinding() && format.getAsInt() >= FORMAT_MIN;
+        return !listed.areBinding() && FormatFeature.ABSENT_OBSERVERS.isIn(format.getAsInt());
     }
 
     /** Returns their lines. A znode that differs from Raft's members in other ways has none that can be trusted. */

@@ -1,6 +1,6 @@
 package io.paddock.server.ensemble.recover;
 
-import io.paddock.command.HistoryBatch;
+import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogContent;
@@ -53,7 +53,8 @@ final class StoppedServer {
         try {
             Position position = WriteBehindStore.readPosition(store);
             clusterId = Math.max(
-                    WriteBehindStore.readIncarnation(store, HistoryBatch.ORIGIN),
+                    CoordinationMachine.metadataOf(taker -> WriteBehindStore.readOrigins(store, taker))
+                            .clusterId(),
                     position.zxid() > 0 ? ClusterId.UNNAMED : ClusterId.NONE);
             if (position.index() >= 0) {
                 applied = new LogPosition(position.term(), position.index());

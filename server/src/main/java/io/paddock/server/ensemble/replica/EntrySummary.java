@@ -3,9 +3,9 @@ package io.paddock.server.ensemble.replica;
 import io.paddock.command.Batch;
 import io.paddock.command.Command;
 import io.paddock.command.CommandCodec;
+import io.paddock.command.ControlCodec;
 import io.paddock.command.Entry;
 import io.paddock.command.Request;
-import io.paddock.command.RestoreBatch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ final class EntrySummary {
         Map<String, LongSummaryStatistics> groups = new LinkedHashMap<>();
         List<String> parts = new ArrayList<>();
         for (Batch batch : entry.batches()) {
-            if (RestoreBatch.restores(batch.server())) {
+            if (ControlCodec.restoreIn(batch).isPresent()) {
                 parts.add("the restore of a backup");
             }
             for (Request request : batch.requests()) {

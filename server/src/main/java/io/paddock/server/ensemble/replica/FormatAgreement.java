@@ -1,5 +1,7 @@
 package io.paddock.server.ensemble.replica;
 
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.outcome.ErrorCode;
@@ -80,10 +82,10 @@ public final class FormatAgreement {
     }
 
     private boolean askFor(int format) {
-        int asked = machine.get().formatAskedFor();
+        int asked = machine.get().metadata().requestedFormat();
         // All at once, because only the first leader of a new ensemble asks without an operator.
         for (int next = asked + 1; next <= format; next++) {
-            if (!proposer.test(EnsembleFormat.batchAskingFor(next))) {
+            if (!proposer.test(ControlCodec.encode(new ControlRecord.RequestFormat(next)))) {
                 LOG.debug("cannot reach the leader to request format {}", next);
             }
         }
@@ -117,7 +119,7 @@ public final class FormatAgreement {
         if (needsNoOperator) {
             finalizeUpgrade();
         }
-        boolean isMoving = state.format() < state.formatAskedFor();
+        boolean isMoving = state.format() < state.metadata().requestedFormat();
         long now = System.nanoTime();
         if (now - askedNanos >= (isMoving ? PAUSE_WHILE_MOVING_NANOS : PAUSE_NANOS)) {
             askedNanos = now;
@@ -149,7 +151,7 @@ public final class FormatAgreement {
 
     /** Makes a server exit that is too old for this ensemble. It would misread later entries. */
     private void stop(int server, Release release, int format) {
-        if (proposer.test(EnsembleFormat.batchRequiring(format))) {
+        if (proposer.test(ControlCodec.encode(new ControlRecord.RequireFormat(format)))) {
             releases.remove(server);
             LOG.warn(
                     "server {} must exit, because its release {} supports only format {} and this ensemble"
@@ -165,11 +167,11 @@ public final class FormatAgreement {
     private void compare(SortedMap<Integer, Release> members, CoordinationMachine state, boolean needsNoOperator) {
         int format = state.format();
         int common = members.values().stream().mapToInt(Release::format).min().orElse(format);
-        if (format < state.formatAskedFor() && common > format) {
-            if (proposer.test(EnsembleFormat.batchTo(format + 1))) {
+        if (format < state.metadata().requestedFormat() && common > format) {
+            if (proposer.test(ControlCodec.encode(new ControlRecord.SetFormat(format + 1)))) {
                 LOG.info("all servers support format {}: the ensemble switches to it", format + 1);
             }
-        } else if (format < state.formatAskedFor()) {
+        } else if (format < state.metadata().requestedFormat()) {
             advise("the upgrade will be finalised once servers " + below(members, format + 1)
                     + " run a release that supports format " + (format + 1));
         } else if (common > format && !needsNoOperator) {

@@ -1,9 +1,9 @@
 package io.paddock.server.ensemble.replica;
 
 import io.paddock.command.Batch;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
 import io.paddock.command.EntryCodec;
-import io.paddock.command.RestoreBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
 import io.paddock.raft.Checkpoint;
@@ -72,8 +72,9 @@ public final class OfflineReplica implements ReplicatedState, AutoCloseable {
         Entry entry = EntryCodec.decodeEntry(ByteBuffer.wrap(bytes));
         boolean isSkipped = fatalEntries.begin(entry, bytes, index);
         for (Batch batch : entry.batches()) {
-            if (!isSkipped && RestoreBatch.restores(batch.server()) && machine.isNext(batch)) {
-                restore(batch);
+            Optional<ControlRecord.Restore> restore = machine.restoreBefore(batch);
+            if (!isSkipped && restore.isPresent()) {
+                restore(restore.get());
             }
         }
         Decision decision = machine.decide(isSkipped ? FatalEntries.withoutEffects(entry) : entry, term, index);
@@ -83,10 +84,10 @@ public final class OfflineReplica implements ReplicatedState, AutoCloseable {
         fatalEntries.end();
     }
 
-    private void restore(Batch batch) {
+    private void restore(ControlRecord.Restore restore) {
         try {
             if (new StateRestorer(work.unfinishedStore(), opener, (version, target) -> Optional.empty())
-                    .build(machine, store, batch, work.store(number + 1))) {
+                    .build(machine, store, restore, work.store(number + 1))) {
                 openNext();
             }
         } catch (IOException failed) {

@@ -1,9 +1,10 @@
 package io.paddock.server.ensemble.replica;
 
 import io.paddock.command.Batch;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
 import io.paddock.command.EntryCodec;
-import io.paddock.command.RestoreBatch;
+import io.paddock.command.FormatFeature;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
 import io.paddock.raft.Checkpoint;
@@ -33,7 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class Replica implements ReplicatedState {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-    private static final int EARLY_COMMIT_FORMAT = 5;
 
     private final DataDirectory data;
     private final StoreOpener opener;
@@ -123,10 +123,9 @@ public final class Replica implements ReplicatedState {
         Entry entry = EntryCodec.decodeEntry(ByteBuffer.wrap(bytes));
         boolean isSkipped = fatalEntries.begin(entry, bytes, index);
         for (Batch batch : entry.batches()) {
-            if (!isSkipped
-                    && RestoreBatch.restores(batch.server())
-                    && published.machine().isNext(batch)) {
-                restore(batch);
+            Optional<ControlRecord.Restore> restore = published.machine().restoreBefore(batch);
+            if (!isSkipped && restore.isPresent()) {
+                restore(restore.get());
             }
         }
         Decision decision = applier.apply(isSkipped ? FatalEntries.withoutEffects(entry) : entry, term, index);
@@ -141,11 +140,11 @@ public final class Replica implements ReplicatedState {
      * Restores an uploaded snapshot. The new state has the position of the entry before this one. If the process dies
      * after the switch, the entry is applied to the new state, which ignores the batch.
      */
-    private void restore(Batch batch) {
+    private void restore(ControlRecord.Restore restore) {
         CoordinationMachine before = published.machine();
         try {
             int current = data.newestStore();
-            if (restorer.build(before, published.store(), batch, data.store(current + 1))) {
+            if (restorer.build(before, published.store(), restore, data.store(current + 1))) {
                 switchTo(current + 1, "a backup was restored");
                 applier.sessionsEnded(before.sessions());
             }
@@ -166,7 +165,7 @@ public final class Replica implements ReplicatedState {
 
     @Override
     public boolean commitsEarly() {
-        return published.machine().format() >= EARLY_COMMIT_FORMAT;
+        return FormatFeature.FOLLOWER_COMMIT.isIn(published.machine().format());
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.paddock.server.ensemble.replica;
 
 import io.paddock.command.Batch;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
 import io.paddock.command.EntryCodec;
-import io.paddock.command.RestoreBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
 import io.paddock.path.ZnodePath;
@@ -112,8 +112,9 @@ public final class ScratchReplica implements AutoCloseable {
         long timeMs = Math.max(entry.timeMs(), position().timeMs());
         boolean isSkipped = !skipped.isEmpty() && skipped.contains(FatalEntries.nameOf(bytes, index));
         for (Batch batch : entry.batches()) {
-            if (!isSkipped && RestoreBatch.restores(batch.server()) && machine.isNext(batch)) {
-                restore(batch, timeMs, observer);
+            Optional<ControlRecord.Restore> restore = machine.restoreBefore(batch);
+            if (!isSkipped && restore.isPresent()) {
+                restore(restore.get(), timeMs, observer);
             }
         }
         Decision decision = machine.decide(isSkipped ? FatalEntries.withoutEffects(entry) : entry, term, index);
@@ -134,11 +135,11 @@ public final class ScratchReplica implements AutoCloseable {
                 + machine.sessions().ephemeralBytes());
     }
 
-    private void restore(Batch batch, long timeMs, Observer observer) throws IOException {
+    private void restore(ControlRecord.Restore restore, long timeMs, Observer observer) throws IOException {
         Path next = work.store(number + 1);
         if (new StateRestorer(
                         work.unfinishedStore(), this::open, (version, target) -> Optional.empty(), NOPLogger.NOP_LOGGER)
-                .build(machine, store, batch, next)) {
+                .build(machine, store, restore, next)) {
             observer.beforeRestore(WriteBehindStore.readPosition(next).zxid(), timeMs);
             store.close();
             DataDirectory.delete(work.store(number++));

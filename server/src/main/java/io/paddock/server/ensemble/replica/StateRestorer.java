@@ -2,7 +2,8 @@ package io.paddock.server.ensemble.replica;
 
 import io.paddock.backupfile.InvalidBackupException;
 import io.paddock.command.Batch;
-import io.paddock.command.RestoreBatch;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.StateBuilder;
 import io.paddock.server.storage.DataDirectory;
@@ -18,6 +19,7 @@ import io.paddock.store.WriteBehindStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -60,16 +62,17 @@ public final class StateRestorer {
     }
 
     /**
-     * Builds the store that a {@link RestoreBatch} asks for.
+     * Builds the store that a record asks for.
      *
      * @param machine the current state, in {@code current}
      * @param target the folder of the new store, which is complete or missing even if the machine crashes
-     * @return false if the batch restores nothing; then there is no new store
+     * @return false if the record restores nothing; then there is no new store
      */
-    boolean build(CoordinationMachine machine, StateStore current, Batch batch, Path target) throws IOException {
+    boolean build(CoordinationMachine machine, StateStore current, ControlRecord.Restore restore, Path target)
+            throws IOException {
         CurrentTree tree = CurrentTree.in(current);
         long upload = UploadedFile.number(tree);
-        if (!isRestorable(machine, tree, batch)) {
+        if (!isRestorable(machine, tree, restore)) {
             refusal = "the upload was changed or deleted";
             return false;
         }
@@ -79,10 +82,10 @@ public final class StateRestorer {
         PrivateFiles.claimFolder(work);
         Position position = machine.position();
         Path built = work.resolve("store");
-        Consumer<StateEditor> origins = state -> addOrigins(machine, batch, upload, state);
+        Consumer<StateEditor> origins = state -> addOrigins(machine, ControlCodec.afterRestore(restore, upload), state);
         try {
-            if (isVerified(batch)) {
-                prepare(tree, batch.incarnation()).complete(tree, position, origins, built);
+            if (restore instanceof ControlRecord.RestoreVerified verified) {
+                prepare(tree, verified.version()).complete(tree, position, origins, built);
             } else {
                 buildInFormat3(tree, position, origins, built);
             }
@@ -114,31 +117,23 @@ public final class StateRestorer {
         }
     }
 
-    private static boolean isVerified(Batch batch) {
-        return batch.server() == RestoreBatch.VERIFIED_ORIGIN;
-    }
-
-    private static boolean isRestorable(CoordinationMachine machine, CurrentTree tree, Batch batch) {
+    private static boolean isRestorable(CoordinationMachine machine, CurrentTree tree, ControlRecord.Restore restore) {
         long upload = UploadedFile.number(tree);
-        if (!isVerified(batch)) {
-            return upload == batch.incarnation();
+        if (!(restore instanceof ControlRecord.RestoreVerified verified)) {
+            return restore.equals(new ControlRecord.RestoreUpload(upload));
         }
-        boolean isRefused = machine.lastBatchOf(RestoreBatch.OUTCOME_ORIGIN, upload) > 0;
-        return !isRefused && UploadedFile.version(tree) == batch.incarnation();
+        Batch rejection = ControlCodec.toBatch(new ControlRecord.RejectUpload(upload));
+        boolean isRejected = machine.lastBatchOf(rejection.server(), rejection.incarnation()) > 0;
+        return !isRejected && UploadedFile.version(tree) == verified.version();
     }
 
-    private static void addOrigins(CoordinationMachine machine, Batch batch, long upload, StateEditor state) {
-        boolean isVerified = isVerified(batch);
+    private static void addOrigins(CoordinationMachine machine, List<Batch> replacements, StateEditor state) {
         machine.forEachOrigin((server, incarnation, sequence) -> {
-            if (isVerified ? !RestoreBatch.isOrigin(server) : server != RestoreBatch.ORIGIN) {
+            if (replacements.stream().noneMatch(batch -> batch.server() == server)) {
                 state.addOrigin(server, incarnation, sequence);
             }
         });
-        state.addOrigin(RestoreBatch.ORIGIN, upload, RestoreBatch.RESTORED);
-        if (isVerified) {
-            state.addOrigin(RestoreBatch.OUTCOME_ORIGIN, upload, RestoreBatch.RESTORED);
-            state.addOrigin(batch.server(), batch.incarnation(), batch.sequence());
-        }
+        replacements.forEach(batch -> state.addOrigin(batch.server(), batch.incarnation(), batch.sequence()));
     }
 
     /** Returns why this server has refused the last entry with a restore, or an empty text. Any thread. */

@@ -37,7 +37,7 @@ public final class RequestPath {
 
     /** Returns the identity of the history, or 0 if the ensemble has none yet. */
     public long history() {
-        return parts.state().machine().history();
+        return parts.state().machine().metadata().clusterId();
     }
 
     /** Returns the format of the ensemble, as of the last entry applied here. */

@@ -3,6 +3,7 @@ package io.paddock.server.request.state;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
+import io.paddock.command.FormatFeature;
 import io.paddock.command.Request;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Cost;
@@ -172,7 +173,8 @@ public final class PublishedState {
         if (command instanceof Command.ExpireSession expiry) {
             return costOfEnding(expiry.sessionId());
         }
-        if (command instanceof Command.DeleteTree && machine().format() >= Cost.FORMAT) {
+        if (command instanceof Command.DeleteTree
+                && FormatFeature.COST_LIMITS.isIn(machine().format())) {
             // Most subtrees are far below the estimate, and the state machine postpones the others.
             return 0;
         }

@@ -1,6 +1,6 @@
 package io.paddock.server.request.wire;
 
-import io.paddock.command.EnsembleFormat;
+import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.tree.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +55,7 @@ public record KeeperExtensions(boolean isEnabled, boolean hasTtl, IntSupplier fo
 
     /** Returns whether all servers of the ensemble can apply the writes with the opcodes 501 to 505. */
     boolean hasWrites() {
-        return format.getAsInt() >= EnsembleFormat.CONDITIONAL_WRITES;
+        return FormatFeature.CONDITIONAL_WRITES.isIn(format.getAsInt());
     }
 
     /** Returns the call for a read of ClickHouse if its path is one for discovery, or else {@code read}. */

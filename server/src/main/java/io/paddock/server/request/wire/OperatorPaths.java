@@ -1,6 +1,7 @@
 package io.paddock.server.request.wire;
 
 import io.paddock.command.Command;
+import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.quota.QuotaPaths;
@@ -18,8 +19,6 @@ public final class OperatorPaths {
     public static final String ROOT = "/zookeeper/paddock";
     /** Deleting this path, followed by that of a znode, deletes the znode with its descendants. */
     public static final String TREE = ROOT + "/tree";
-    /** The first format in which a subtree can be deleted in one transaction. */
-    public static final int TREE_FORMAT = 2;
     /** The maximum number of znodes in that transaction. A transaction with this many deletions delays other clients by less than a tenth of a second. */
     public static final int TREE_LIMIT = 10_000;
     /**
@@ -174,7 +173,7 @@ public final class OperatorPaths {
             return Optional.empty();
         }
         int limit = command.version() < 0 ? TREE_LIMIT : Math.min(TREE_LIMIT, command.version());
-        Command tree = format < TREE_FORMAT
+        Command tree = !FormatFeature.SUBTREE_DELETION.isIn(format)
                 ? new Command.Refused(ErrorCode.UNIMPLEMENTED)
                 : new Command.DeleteTree(command.path().substring(TREE.length()), limit);
         if (isUpload(tree) || isRemoval(tree)) {

@@ -3,9 +3,9 @@ package io.paddock.server.admin.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.command.CommandCodec;
-import io.paddock.command.EnsembleFormat;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
-import io.paddock.command.RestoreBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.server.admin.operations.RestoreAttempt.Conclusion;
 import io.paddock.server.storage.backup.TrialVerdict;
@@ -42,8 +42,8 @@ final class RestoreAttemptTest {
             throw new AssertionError(cause);
         });
         machine = CoordinationMachine.open(store);
-        apply(EnsembleFormat.batchTo(2));
-        apply(EnsembleFormat.batchTo(3));
+        apply(ControlCodec.encode(new ControlRecord.SetFormat(2)));
+        apply(ControlCodec.encode(new ControlRecord.SetFormat(3)));
     }
 
     @AfterEach
@@ -65,25 +65,29 @@ final class RestoreAttemptTest {
     }
 
     private static void assertRefused(Optional<Conclusion> conclusion, String reason) {
-        assertThat(conclusion.orElseThrow().batch()).isEqualTo(RestoreBatch.refusing(UPLOAD));
+        assertThat(conclusion.orElseThrow().batch())
+                .isEqualTo(ControlCodec.encode(new ControlRecord.RejectUpload(UPLOAD)));
         assertThat(conclusion.orElseThrow().refusal()).contains(reason);
     }
 
     @Test
     void theSwitchWaitsForEveryServerThatAnswers() {
-        apply(EnsembleFormat.batchTo(4));
+        apply(ControlCodec.encode(new ControlRecord.SetFormat(4)));
 
         assertThat(round(1, PASSED, BEHIND)).isEmpty();
         assertThat(round(100, PASSED, RUNNING)).isEmpty();
         assertThat(round(102, PASSED, SILENT)).isEmpty();
-        assertThat(round(104, PASSED, PASSED).orElseThrow().batch()).isEqualTo(RestoreBatch.ofVerified(VERSION));
+        assertThat(round(104, PASSED, PASSED).orElseThrow().batch())
+                .isEqualTo(ControlCodec.encode(new ControlRecord.RestoreVerified(VERSION)));
     }
 
     @Test
     void aServerThatIsDownOrStaysBehindDoesNotPreventTheRestore() {
         assertThat(round(0, RUNNING, SILENT)).isEmpty();
-        assertThat(round(1, PASSED, SILENT).orElseThrow().batch()).isEqualTo(RestoreBatch.of(UPLOAD));
-        assertThat(round(31, PASSED, BEHIND).orElseThrow().batch()).isEqualTo(RestoreBatch.of(UPLOAD));
+        assertThat(round(1, PASSED, SILENT).orElseThrow().batch())
+                .isEqualTo(ControlCodec.encode(new ControlRecord.RestoreUpload(UPLOAD)));
+        assertThat(round(31, PASSED, BEHIND).orElseThrow().batch())
+                .isEqualTo(ControlCodec.encode(new ControlRecord.RestoreUpload(UPLOAD)));
     }
 
     @Test
@@ -97,7 +101,7 @@ final class RestoreAttemptTest {
     void format3RefusesATreeThatItsServersCouldRestoreDifferently() {
         assertRefused(round(0, verdict(Stage.PASSED, "so many znodes"), SILENT), "cannot restore so many znodes");
 
-        apply(RestoreBatch.of(999));
+        apply(ControlCodec.encode(new ControlRecord.RestoreUpload(999)));
 
         assertRefused(round(1, PASSED, SILENT), "run 'upgrade finalize'");
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.command.Batch;
 import io.paddock.command.Command;
 import io.paddock.command.CommandCodec;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.EntryCodec;
 import io.paddock.command.Request;
@@ -145,7 +147,7 @@ class FormatAgreementTest {
 
         runFor(agreement(true));
 
-        assertThat(machine.formatAskedFor()).isEqualTo(EnsembleFormat.CURRENT);
+        assertThat(machine.metadata().requestedFormat()).isEqualTo(EnsembleFormat.CURRENT);
         assertThat(machine.format()).isEqualTo(EnsembleFormat.FIRST);
     }
 
@@ -181,13 +183,13 @@ class FormatAgreementTest {
 
     @Test
     void aMemberThatIsTooOldIsStoppedAlsoWhileAnotherIsDown() {
-        apply(EnsembleFormat.batchTo(2));
+        apply(ControlCodec.encode(new ControlRecord.SetFormat(2)));
         proposed.clear();
         statuses.put(2, FIRST_RELEASE);
 
         runFor(agreement(false));
 
-        assertThat(proposed).containsExactly(EnsembleFormat.batchRequiring(2));
+        assertThat(proposed).containsExactly(ControlCodec.encode(new ControlRecord.RequireFormat(2)));
         assertThat(machine.format()).isEqualTo(2);
     }
 

@@ -2,8 +2,10 @@ package io.paddock.server.ensemble.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.command.ClusterMetadata;
 import io.paddock.command.Command;
-import io.paddock.command.RestoreBatch;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.server.ensemble.replica.RestoringServer.Seen;
 import io.paddock.server.storage.backup.TrialVerdict;
 import io.paddock.store.StoreCheck;
@@ -53,11 +55,11 @@ final class RandomBackupsTest {
                                     .stage())
                             .isEqualTo(TrialVerdict.Stage.PASSED);
                 }
-                server.apply(RestoreBatch.ofVerified(server.version()));
+                server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(server.version())));
 
-                assertThat(server.machine().lastRestore())
+                assertThat(server.machine().metadata().lastRestore())
                         .as("seed %d, %s", SEED, caches)
-                        .isEqualTo(new RestoreBatch.Outcome(upload, true));
+                        .isEqualTo(new ClusterMetadata.RestoreOutcome(upload, true));
                 assertSame(server, expected, closedAt);
                 assertThat(server.store().check(StoreCheck.COMPLETE)).isEmpty();
                 digests.add(server.machine().position().digest());

@@ -8,9 +8,9 @@ import io.paddock.backupfile.BackupWriter;
 import io.paddock.command.Batch;
 import io.paddock.command.Command;
 import io.paddock.command.CommandCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
 import io.paddock.command.Request;
-import io.paddock.command.RestoreBatch;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
 import io.paddock.outcome.ErrorCode;
@@ -99,7 +99,7 @@ final class RestoringServer implements AutoCloseable {
         write(new Command.Create(Command.CreateForm.CREATE, path, Bytes.of(data), Acl.OPEN.entries(), 0, 0));
     }
 
-    /** Applies a {@link RestoreBatch} as {@link Replica} does. */
+    /** Applies a {@link ControlRecord} as {@link Replica} does. */
     void apply(byte[] encoded) throws IOException {
         Batch batch = CommandCodec.decodeBatch(encoded);
         Path next = folder.resolve("store-" + ++stores);
@@ -107,9 +107,8 @@ final class RestoringServer implements AutoCloseable {
                 folder.resolve("unfinished"),
                 this::open,
                 (version, target) -> trial.isPresent() ? trial.get().take(version, target) : Optional.empty());
-        if (RestoreBatch.restores(batch.server())
-                && machine.isNext(batch)
-                && restorer.build(machine, store, batch, next)) {
+        Optional<ControlRecord.Restore> restore = machine.restoreBefore(batch);
+        if (restore.isPresent() && restorer.build(machine, store, restore.get(), next)) {
             store.close();
             store = open(next);
             machine = CoordinationMachine.open(store);

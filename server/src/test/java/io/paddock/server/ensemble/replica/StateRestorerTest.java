@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.backupfile.ForgedBackup;
+import io.paddock.command.ClusterMetadata.RestoreOutcome;
 import io.paddock.command.Command;
-import io.paddock.command.RestoreBatch;
-import io.paddock.command.RestoreBatch.Outcome;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.server.storage.backup.CurrentTree;
 import io.paddock.server.storage.backup.PreparedTree;
 import io.paddock.server.storage.backup.TrialVerdict;
@@ -63,8 +64,8 @@ final class StateRestorerTest {
 
     private static void restore(RestoringServer into, ForgedBackup backup) throws IOException {
         long upload = into.upload(backup.bytes());
-        into.apply(RestoreBatch.ofVerified(into.version()));
-        assertThat(into.machine().lastRestore()).isEqualTo(new Outcome(upload, true));
+        into.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(into.version())));
+        assertThat(into.machine().metadata().lastRestore()).isEqualTo(new RestoreOutcome(upload, true));
         into.openSession();
     }
 
@@ -113,12 +114,12 @@ final class StateRestorerTest {
         long verified = server.version();
         server.write(new Command.SetData("/zookeeper/restore/0000000000", Bytes.of(file), -1));
 
-        server.apply(RestoreBatch.ofVerified(verified));
-        server.apply(RestoreBatch.refusing(upload));
-        server.apply(RestoreBatch.ofVerified(server.version()));
+        server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(verified)));
+        server.apply(ControlCodec.encode(new ControlRecord.RejectUpload(upload)));
+        server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(server.version())));
 
         assertThat(server.read()).doesNotContainKey("/a");
-        assertThat(server.machine().lastRestore()).isEqualTo(new Outcome(upload, false));
+        assertThat(server.machine().metadata().lastRestore()).isEqualTo(new RestoreOutcome(upload, false));
     }
 
     /** The expected numbers come from 0.3.0, which builds the whole store when it applies the entry. */
@@ -144,7 +145,7 @@ final class StateRestorerTest {
         }
         server.write(new Command.SetData("/zookeeper/config", Bytes.of(new byte[500]), -1));
 
-        server.apply(RestoreBatch.ofVerified(server.version()));
+        server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(server.version())));
 
         assertThat(server.machine().position())
                 .isEqualTo(new Position(1, 4, 909_980_467_200_001L, TIME_MS, 55_944_367_029_825_028L, 11, 1243));
@@ -160,7 +161,7 @@ final class StateRestorerTest {
         Bytes other = Bytes.of(new ForgedBackup().with("/other").bytes());
         server.write(new Command.SetData("/zookeeper/restore/0000000000", other, -1));
 
-        server.apply(RestoreBatch.ofVerified(server.version()));
+        server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(server.version())));
 
         assertThat(server.read()).containsKey("/other").doesNotContainKey("/tried");
         assertThat(server.trialDirectory()).doesNotExist();
@@ -182,7 +183,7 @@ final class StateRestorerTest {
             }
         }
 
-        server.apply(RestoreBatch.ofVerified(server.version()));
+        server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(server.version())));
 
         assertThat(server.read()).containsKey("/a");
         assertThat(server.store().check(StoreCheck.COMPLETE)).isEmpty();
@@ -215,7 +216,7 @@ final class StateRestorerTest {
         assertThat(server.trialDirectory()).exists();
         server.trial().discardUnused(System.nanoTime() + TimeUnit.MINUTES.toNanos(61));
         assertThat(server.trialDirectory()).doesNotExist();
-        server.apply(RestoreBatch.ofVerified(server.version()));
+        server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(server.version())));
 
         assertThat(server.read()).containsKey("/a");
     }
@@ -233,15 +234,15 @@ final class StateRestorerTest {
     void aRefusalAfterTheRestoreChangesNothing() throws IOException {
         long upload = server.upload(new ForgedBackup().bytes());
 
-        server.apply(RestoreBatch.ofVerified(server.version()));
-        server.apply(RestoreBatch.refusing(upload));
+        server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(server.version())));
+        server.apply(ControlCodec.encode(new ControlRecord.RejectUpload(upload)));
 
-        assertThat(server.machine().lastRestore()).isEqualTo(new Outcome(upload, true));
+        assertThat(server.machine().metadata().lastRestore()).isEqualTo(new RestoreOutcome(upload, true));
     }
 
     @Test
     void aRestoreWorksAfterARestoreBatchWithAnImpossibleUploadNumber() throws IOException {
-        server.apply(RestoreBatch.of(99_999_999_999_999_999L));
+        server.apply(ControlCodec.encode(new ControlRecord.RestoreUpload(99_999_999_999_999_999L)));
 
         restore(server, new ForgedBackup().with("/a"));
 
@@ -255,9 +256,9 @@ final class StateRestorerTest {
 
         long upload = server.upload(server.save());
         assertThat(server.verify(LIMITS).stage()).isEqualTo(Stage.PASSED);
-        server.apply(RestoreBatch.ofVerified(server.version()));
+        server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(server.version())));
 
-        assertThat(server.machine().lastRestore()).isEqualTo(new Outcome(upload, true));
+        assertThat(server.machine().metadata().lastRestore()).isEqualTo(new RestoreOutcome(upload, true));
     }
 
     @Test

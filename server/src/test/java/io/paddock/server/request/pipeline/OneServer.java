@@ -8,6 +8,8 @@ import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.EntryCodec;
 import io.paddock.machine.CoordinationMachine;
@@ -332,7 +334,7 @@ public final class OneServer {
     /** Moves the ensemble to the newest format. */
     void upgrade() {
         for (int format = EnsembleFormat.FIRST + 1; format <= EnsembleFormat.CURRENT; format++) {
-            batcher.addForwarded(EnsembleFormat.batchTo(format));
+            batcher.addForwarded(ControlCodec.encode(new ControlRecord.SetFormat(format)));
             applyNext();
         }
     }

@@ -11,6 +11,7 @@ import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.ExpectedStat;
+import io.paddock.command.FormatFeature;
 import io.paddock.compact.TextSet;
 import io.paddock.compact.Texts;
 import io.paddock.outcome.Change;
@@ -257,7 +258,7 @@ final class DialectTest {
 
     @Test
     void anEarlierFormatKeepsTheNewWritesOutOfTheLog() throws IOException {
-        format = EnsembleFormat.CONDITIONAL_WRITES - 1;
+        format = FormatFeature.CONDITIONAL_WRITES.since() - 1;
         Command refused = new Command.Refused(ErrorCode.UNIMPLEMENTED);
 
         for (Write write : WRITES) {

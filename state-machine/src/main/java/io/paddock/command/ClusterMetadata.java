@@ -1,0 +1,22 @@
+package io.paddock.command;
+
+/**
+ * The effect of all applied {@link ControlRecord}s.
+ *
+ * @param format the {@link EnsembleFormat} in use
+ * @param requestedFormat the one that the operator wants
+ * @param clusterId 0 if the state has none. A restore keeps it
+ * @param lastRestore the outcome of the last restore
+ * @param lastRestoreOfFormat3 the number that a {@link ControlRecord.RestoreUpload} must exceed to have an effect
+ */
+public record ClusterMetadata(
+        int format, int requestedFormat, long clusterId, RestoreOutcome lastRestore, long lastRestoreOfFormat3) {
+
+    /**
+     * The outcome of a restore.
+     *
+     * @param upload the number of the upload, -1 if there was none
+     * @param isRestored false if the backup was rejected
+     */
+    public record RestoreOutcome(long upload, boolean isRestored) {}
+}

@@ -1,0 +1,125 @@
+package io.paddock.command;
+
+import io.paddock.command.ClusterMetadata.RestoreOutcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Encodes {@link ControlRecord}s, and is the only class that knows the reserved origins.
+ *
+ * <p>A record is an empty {@link Batch} from an origin that no server has, with its value as the incarnation or the
+ * sequence number. Every release applies such a batch like any other, and keeps the last one of each origin in its store,
+ * snapshots and digest. So a record needs no format of its own.
+ */
+public final class ControlCodec {
+
+    private static final int FORMAT = Integer.MAX_VALUE;
+    private static final int REQUESTED_FORMAT = Integer.MAX_VALUE - 1;
+    private static final int RESTORE = Integer.MAX_VALUE - 2;
+    private static final int VERIFIED_RESTORE = Integer.MAX_VALUE - 8;
+    private static final int RESTORE_OUTCOME = Integer.MAX_VALUE - 9;
+    private static final int CLUSTER_ID = Integer.MAX_VALUE - 16;
+    private static final int PROGRESS = 1 << 30;
+
+    private static final long FORMAT_INCARNATION = 1;
+
+    /** The sequence number in a restored state. It exceeds that of the record, which thus becomes a duplicate. */
+    private static final long RESTORED = 2;
+
+    private ControlCodec() {}
+
+    /** The last applied batch of each origin. */
+    public interface Origins {
+        /** Returns the last incarnation, or -1. */
+        long incarnationOf(int origin);
+
+        /** Returns the last sequence number of this incarnation, or 0. */
+        long lastOf(int origin, long incarnation);
+    }
+
+    /** Returns the record as a part of a log entry. */
+    public static byte[] encode(ControlRecord record) {
+        byte[] bytes = CommandCodec.encodeBatch(toBatch(record));
+        if (record instanceof ControlRecord.RequireFormat required) {
+            bytes[0] = (byte) required.format();
+        }
+        return bytes;
+    }
+
+    /** Returns the batch that stands for the record. */
+    public static Batch toBatch(ControlRecord record) {
+        if (record instanceof ControlRecord.RequestFormat request) {
+            return formatBatch(REQUESTED_FORMAT, request.format());
+        } else if (record instanceof ControlRecord.SetFormat set) {
+            return formatBatch(FORMAT, set.format());
+        } else if (record instanceof ControlRecord.RequireFormat required) {
+            return formatBatch(FORMAT, required.format());
+        } else if (record instanceof ControlRecord.SetClusterId cluster) {
+            return batch(CLUSTER_ID, cluster.id(), 1);
+        } else if (record instanceof ControlRecord.RestoreUpload restore) {
+            return batch(RESTORE, restore.upload(), 1);
+        } else if (record instanceof ControlRecord.RestoreVerified restore) {
+            return batch(VERIFIED_RESTORE, restore.version(), 1);
+        }
+        return batch(RESTORE_OUTCOME, ((ControlRecord.RejectUpload) record).upload(), 1);
+    }
+
+    private static Batch formatBatch(int origin, int format) {
+        return batch(origin, FORMAT_INCARNATION, format - EnsembleFormat.FIRST);
+    }
+
+    private static Batch batch(int origin, long incarnation, long sequence) {
+        return new Batch(origin, incarnation, sequence, false, List.of());
+    }
+
+    /** Returns whether the batch stands for a record. */
+    public static boolean isControl(Batch batch) {
+        return batch.server() >= CLUSTER_ID;
+    }
+
+    /** Returns the restore that the batch stands for, if any. */
+    public static Optional<ControlRecord.Restore> restoreIn(Batch batch) {
+        return switch (batch.server()) {
+            case RESTORE -> Optional.of(new ControlRecord.RestoreUpload(batch.incarnation()));
+            case VERIFIED_RESTORE -> Optional.of(new ControlRecord.RestoreVerified(batch.incarnation()));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the batches that a restored state must contain, in place of earlier ones of their origins. */
+    public static List<Batch> afterRestore(ControlRecord.Restore restore, long upload) {
+        Batch restored = batch(RESTORE, upload, RESTORED);
+        return restore instanceof ControlRecord.RestoreVerified
+                ? List.of(restored, batch(RESTORE_OUTCOME, upload, RESTORED), toBatch(restore))
+                : List.of(restored);
+    }
+
+    /** Returns the origin under which the state keeps the progress of a server's postponed batch. */
+    public static int progressOrigin(int server) {
+        return PROGRESS + server;
+    }
+
+    /** Reads the effect of the applied records. */
+    public static ClusterMetadata metadata(Origins origins) {
+        RestoreOutcome verified = outcome(origins, RESTORE_OUTCOME);
+        RestoreOutcome ofFormat3 = outcome(origins, RESTORE);
+        // A rejection in format 3 may have any number, because earlier releases did not check it.
+        boolean isFormat3Later =
+                verified.upload() < 0 || (ofFormat3.isRestored() && ofFormat3.upload() >= verified.upload());
+        return new ClusterMetadata(
+                format(origins, FORMAT),
+                format(origins, REQUESTED_FORMAT),
+                Math.max(0, origins.incarnationOf(CLUSTER_ID)),
+                isFormat3Later ? ofFormat3 : verified,
+                ofFormat3.upload());
+    }
+
+    private static int format(Origins origins, int origin) {
+        return Math.toIntExact(EnsembleFormat.FIRST + origins.lastOf(origin, FORMAT_INCARNATION));
+    }
+
+    private static RestoreOutcome outcome(Origins origins, int origin) {
+        long upload = origins.incarnationOf(origin);
+        return new RestoreOutcome(upload, origins.lastOf(origin, upload) == RESTORED);
+    }
+}

@@ -1,0 +1,41 @@
+package io.paddock.command;
+
+/**
+ * A part of a log entry that concerns the ensemble instead of a client. Each takes effect at most once, even if it is
+ * sent again. {@link ClusterMetadata} shows the outcome.
+ */
+public sealed interface ControlRecord {
+
+    /**
+     * Records that the operator wants this format. The ensemble moves there once all its servers can. Has no effect
+     * unless the previous format was requested before.
+     */
+    record RequestFormat(int format) implements ControlRecord {}
+
+    /** Moves the ensemble from the previous format to this one. Has no effect if the ensemble has another format. */
+    record SetFormat(int format) implements ControlRecord {}
+
+    /**
+     * Has no effect on an ensemble that has moved to this format. A release that does not know the format exits when it
+     * applies the record. The first release needs this, because it does not notice {@link SetFormat}.
+     */
+    record RequireFormat(int format) implements ControlRecord {}
+
+    /** Gives the ensemble its cluster ID. A higher ID replaces a lower one. */
+    record SetClusterId(long id) implements ControlRecord {}
+
+    /** Replaces the whole state with an uploaded backup, before the rest of the entry is applied. */
+    sealed interface Restore extends ControlRecord {}
+
+    /** Restores the upload with this number, see {@link FormatFeature#RESTORE}. Later uploads have higher numbers. */
+    record RestoreUpload(long upload) implements Restore {}
+
+    /**
+     * Restores the upload if it was last changed by this zxid, and was not rejected. See {@link
+     * FormatFeature#VERIFIED_RESTORE}.
+     */
+    record RestoreVerified(long version) implements Restore {}
+
+    /** Rejects an upload for good, unless it was restored. */
+    record RejectUpload(long upload) implements ControlRecord {}
+}
