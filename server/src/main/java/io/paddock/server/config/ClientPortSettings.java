@@ -5,7 +5,7 @@ package io.paddock.server.config;
  *
  * @param listen {@code clientPortAddress} and {@code clientPort}, or this server's {@code server.N} line;
  *     {@link HostPort#NONE} for no unencrypted port
- * @param secureListen {@code secureClientPortAddress} and {@code secureClientPort}, or {@link HostPort#NONE}
+ * @param secureListen {@code secureClientPortAddress} and {@code secureClientPort}, or that line, or {@link HostPort#NONE}
  * @param listenBacklog {@code clientPortListenBacklog}; -1 for the system's choice
  * @param eventLoopThreads {@code paddock.eventLoopThreads}; 0 for the usual number
  * @param outboxBytesMax {@code paddock.outboxBytesMax}: what waits for one slow client before it is cut off
@@ -23,14 +23,21 @@ public record ClientPortSettings(
     static final int CLIENT_PORT = 2181;
 
     private static final String SECURE_PORT = "secureClientPort";
+    private static final String KEY_STORE = "ssl.keyStore.location";
     private static final String UNIFICATION = "client.portUnification";
 
-    static ClientPortSettings from(SettingSource source, ConfigEnvironment.TextFiles files, HostPort listen)
+    static ClientPortSettings from(
+            SettingSource source, ConfigEnvironment.TextFiles files, HostPort listen, HostPort secureListen)
             throws ConfigException {
-        HostPort secureListen = address(source, SECURE_PORT, "secureClientPortAddress");
         boolean hasBothOnOnePort = source.flag(UNIFICATION);
         String unencrypted = hasBothOnOnePort ? UNIFICATION : "";
         String wanted = secureListen.isNone() ? unencrypted : SECURE_PORT;
+        if (!secureListen.isNone()
+                && source.find(SECURE_PORT).isEmpty()
+                && source.text(KEY_STORE, "").isEmpty()) {
+            throw new ConfigException(source.file() + ": this server's server.N line has the secure client port "
+                    + secureListen.port() + ": expected " + KEY_STORE + " to be set as well");
+        }
         return new ClientPortSettings(
                 listen,
                 secureListen,

@@ -10,15 +10,22 @@ import java.util.List;
  * @param peerAddress the host and the second port, for other messages between servers
  * @param role whether it votes
  * @param clientAddress the address for clients, or {@link HostPort#NONE} if the line does not contain it
+ * @param secureClientAddress the same for clients with TLS, which ZooKeeper 3.10 adds to the line
  */
-public record EnsembleMember(int id, HostPort raftAddress, HostPort peerAddress, Role role, HostPort clientAddress) {
+public record EnsembleMember(
+        int id,
+        HostPort raftAddress,
+        HostPort peerAddress,
+        Role role,
+        HostPort clientAddress,
+        HostPort secureClientAddress) {
     /** The lowest id of a server. */
     public static final int ID_MIN = 0;
     /** The highest id of a server. The id is the top byte of session ids, which must not be 255. */
     public static final int ID_MAX = 254;
 
     private static final String FORM = "expected host:port:port, host:port:port:role, or either with ;port or"
-            + " ;host:port after it, where role is participant or observer";
+            + " ;host:port after it, where role is participant or observer; a second ;port or ;host:port is for TLS";
 
     /** Checks the range of the id. */
     public EnsembleMember {
@@ -33,12 +40,12 @@ public record EnsembleMember(int id, HostPort raftAddress, HostPort peerAddress,
      * @throws IllegalArgumentException with the reason if the value does not have ZooKeeper's format
      */
     public static EnsembleMember parse(int id, String text) {
-        String[] halves = text.trim().split(";", -1);
-        if (halves[0].contains("|")) {
+        String[] sections = text.trim().split(";", -1);
+        if (sections[0].contains("|")) {
             throw new IllegalArgumentException("several addresses for one server are not supported");
         }
-        List<String> parts = HostPort.split(halves[0]);
-        if (halves.length > 2
+        List<String> parts = HostPort.split(sections[0]);
+        if (sections.length > 3
                 || parts.size() < 3
                 || parts.size() > 4
                 || parts.get(0).isBlank()) {
@@ -53,11 +60,14 @@ public record EnsembleMember(int id, HostPort raftAddress, HostPort peerAddress,
         Role role = parts.size() < 4
                 ? Role.PARTICIPANT
                 : Role.named(parts.get(3)).orElseThrow(() -> new IllegalArgumentException(FORM));
-        return new EnsembleMember(id, raft, peer, role, halves.length < 2 ? HostPort.NONE : client(halves[1]));
+        return new EnsembleMember(id, raft, peer, role, client(sections, 1), client(sections, 2));
     }
 
-    private static HostPort client(String text) {
-        List<String> parts = HostPort.split(text.trim());
+    private static HostPort client(String[] sections, int index) {
+        if (index >= sections.length || sections[index].isBlank()) {
+            return HostPort.NONE;
+        }
+        List<String> parts = HostPort.split(sections[index].trim());
         if (parts.size() > 2 || parts.get(0).isBlank()) {
             throw new IllegalArgumentException(FORM);
         }
@@ -67,12 +77,25 @@ public record EnsembleMember(int id, HostPort raftAddress, HostPort peerAddress,
 
     /** Returns a copy with another role. */
     public EnsembleMember withRole(Role other) {
-        return new EnsembleMember(id, raftAddress, peerAddress, other, clientAddress);
+        return new EnsembleMember(id, raftAddress, peerAddress, other, clientAddress, secureClientAddress);
+    }
+
+    /** Returns a copy with another address for clients with TLS. */
+    public EnsembleMember withSecureClientAddress(HostPort other) {
+        return new EnsembleMember(id, raftAddress, peerAddress, role, clientAddress, other);
+    }
+
+    /** Returns whether the line has a plain or a secure client port. */
+    public boolean hasClientPort() {
+        return !clientAddress.isNone() || !secureClientAddress.isNone();
     }
 
     /** Returns the value of the {@code server.N} line in ZooKeeper's format. */
     public String text() {
         String server = raftAddress + ":" + peerAddress.port() + ":" + role.text();
+        if (!secureClientAddress.isNone()) {
+            return server + ";" + (clientAddress.isNone() ? "" : clientAddress) + ";" + secureClientAddress;
+        }
         return clientAddress.isNone() ? server : server + ";" + clientAddress;
     }
 }

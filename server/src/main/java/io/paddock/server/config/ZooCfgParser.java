@@ -77,7 +77,8 @@ public final class ZooCfgParser {
     ParsedConfig parsed() throws ConfigException {
         Path dataDir = dataDir();
         EnsembleSettings ensemble = new EnsembleReader(source, environment, dataDir).read();
-        ClientPortSettings clientPort = ClientPortSettings.from(source, environment.files(), clientAddress(ensemble));
+        ClientPortSettings clientPort =
+                ClientPortSettings.from(source, environment.files(), clientAddress(ensemble), secureAddress(ensemble));
         if (clientPort.listen().isNone() && clientPort.secureListen().isNone()) {
             throw noClientPort();
         }
@@ -158,7 +159,9 @@ public final class ZooCfgParser {
         HostPort plain = ClientPortSettings.address(source, "clientPort", "clientPortAddress");
         HostPort secure = ClientPortSettings.address(source, "secureClientPort", "secureClientPortAddress");
         try {
-            plain = clientAddress(new EnsembleReader(source, environment, dataDir()).read());
+            EnsembleSettings ensemble = new EnsembleReader(source, environment, dataDir()).read();
+            plain = clientAddress(ensemble);
+            secure = secureAddress(ensemble);
         } catch (ConfigException withoutOwnLine) {
             // Monitoring often runs as a user who cannot read myid.
             if (plain.isNone() && secure.isNone()) {
@@ -179,15 +182,27 @@ public final class ZooCfgParser {
                         source.text("clientPortAddress", LOOPBACK),
                         source.number("clientPort", ClientPortSettings.CLIENT_PORT));
         HostPort fromLine = ensemble.self().map(EnsembleMember::clientAddress).orElse(HostPort.NONE);
+        return agreed("clientPort", fromKeys, fromLine, ensemble);
+    }
+
+    private HostPort secureAddress(EnsembleSettings ensemble) throws ConfigException {
+        HostPort fromKeys = ClientPortSettings.address(source, "secureClientPort", "secureClientPortAddress");
+        HostPort fromLine =
+                ensemble.self().map(EnsembleMember::secureClientAddress).orElse(HostPort.NONE);
+        return agreed("secureClientPort", fromKeys, fromLine, ensemble);
+    }
+
+    private HostPort agreed(String portKey, HostPort fromKeys, HostPort fromLine, EnsembleSettings ensemble)
+            throws ConfigException {
         if (fromLine.isNone()) {
             return fromKeys;
         }
-        Optional<Setting> port = source.find("clientPort");
+        Optional<Setting> port = source.find(portKey);
         if (port.isPresent() && fromKeys.port() != fromLine.port()) {
             throw SettingSource.wrong(
                     port.get(), "expected " + fromLine.port() + ", as in server." + ensemble.serverId() + ",");
         }
-        Optional<Setting> host = source.find("clientPortAddress");
+        Optional<Setting> host = source.find(portKey + "Address");
         if (host.isPresent() && !fromKeys.isAnyHost() && !fromKeys.resolve().equals(fromLine.resolve())) {
             throw SettingSource.wrong(
                     host.get(), "expected " + fromLine.host() + ", as in server." + ensemble.serverId() + ",");

@@ -68,6 +68,10 @@ record MembershipComparison(ServerConfig config) {
         if (!listed.isNone()) {
             return listed.isAnyHost() || (listed.isLoopback() && !isLocal) ? new HostPort(host, listed.port()) : listed;
         }
+        if (voter.hasClientPort()) {
+            // It has only TLS, which the probe does not speak.
+            return HostPort.NONE;
+        }
         if (isLocal) {
             return ProcessReader.clientPortOf(voter)
                     .map(port -> new HostPort(host, port))

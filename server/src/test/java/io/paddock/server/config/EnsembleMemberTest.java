@@ -32,6 +32,7 @@ class EnsembleMemberTest {
                 peer,
                 new HostPort(peer.host(), peer.port() + 1),
                 List.of(Role.values()).get(random.nextInt(Role.values().length)),
+                random.nextBoolean() ? address(random) : HostPort.NONE,
                 random.nextBoolean() ? address(random) : HostPort.NONE);
     }
 
@@ -52,6 +53,7 @@ class EnsembleMemberTest {
                         new HostPort("h", 1),
                         new HostPort("h", 2),
                         Role.OBSERVER,
-                        new HostPort(HostPort.ANY_HOST, 2181)));
+                        new HostPort(HostPort.ANY_HOST, 2181),
+                        HostPort.NONE));
     }
 }

@@ -108,4 +108,25 @@ class TlsSettingsTest {
         assertThatThrownBy(() -> fixture.parseMore("sslQuorum=true\nssl.quorum.keyStore.location=/k.p12\n"))
                 .hasMessageContaining("expected ssl.quorum.trustStore.location to be set as well");
     }
+
+    @Test
+    void aServerLineWithOnlyASecurePortOpensNoPlainPort() throws ConfigException {
+        ServerConfig config = fixture.parse("dataDir=/d\nserver.1=h:1:2;;2281\nssl.keyStore.location=/k.pem\n")
+                .config();
+
+        assertThat(config.clientPort().listen()).isEqualTo(HostPort.NONE);
+        assertThat(config.clientPort().secureListen()).hasToString("0.0.0.0:2281");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', has the secure client port 2281: expected ssl.keyStore.location",
+        "ssl.keyStore.location=, ssl.keyStore.location",
+        "secureClientPort=2282, 'secureClientPort: expected 2281, as in server.1'"
+    })
+    void aSecurePortInTheServerLineNeedsMatchingSettings(String line, String message) {
+        assertThatThrownBy(() -> fixture.parse("dataDir=/d\nserver.1=h:1:2;2181;2281\n" + line))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(message);
+    }
 }

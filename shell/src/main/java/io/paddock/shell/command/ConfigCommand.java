@@ -30,7 +30,10 @@ final class ConfigCommand implements ShellCommand {
         }
         // A standalone server has no configuration, which zkCli prints as "null".
         String config = data == null ? "null" : new String(data, StandardCharsets.UTF_8);
-        String shown = call.has("-c") ? ConfigUtils.getClientConfigStr(config) : config;
+        String shown = call.has("-c")
+                ? ConfigUtils.getClientConfigStr(
+                        withOnePort(config, call.session().usesTls()))
+                : config;
         if (call.output().isJson()) {
             Json json = Json.object("config", data == null ? Json.NULL : Json.string(shown));
             call.output().json(call.has("-s") ? json.and("stat", StatText.json(stat)) : json);
@@ -40,5 +43,10 @@ final class ConfigCommand implements ShellCommand {
         if (call.has("-s")) {
             call.output().line(StatText.text(stat));
         }
+    }
+
+    /** The client library cannot parse a secure port. Keeps the kind that the session uses, or the only one. */
+    static String withOnePort(String config, boolean isTls) {
+        return config.replace(";;", ";").replaceAll("(;[^;\\n]+)(;[^;\\n]+)", isTls ? "$2" : "$1");
     }
 }

@@ -21,7 +21,10 @@ final class EnsembleServers {
         List<ServerReport> servers = new ArrayList<>();
         named.forEach(address -> servers.add(ServerReport.ask(call.session(), address)));
         if (servers.stream().anyMatch(ServerReport::isServing)) {
-            MemberAddresses members = MemberAddresses.of(configuration(call, servers), List.copyOf(named));
+            MemberAddresses members = MemberAddresses.of(
+                    configuration(call, servers),
+                    List.copyOf(named),
+                    call.session().usesTls());
             if (!members.hiddenHosts().isEmpty()) {
                 members = members.with(reported(call), List.copyOf(named));
             }

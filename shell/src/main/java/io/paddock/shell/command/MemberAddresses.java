@@ -21,28 +21,31 @@ import java.util.stream.Stream;
  * @param hiddenHosts the hosts of members whose client address is unknown
  */
 record MemberAddresses(List<InetSocketAddress> known, List<String> hiddenHosts) {
-    private static final Pattern MEMBER =
-            Pattern.compile("server\\.\\d+=([^:]+|\\[[^]]+]):[^;]*(?:;(?:(.+):)?(\\d+))?");
+    private static final Pattern MEMBER = Pattern.compile("server\\.\\d+=(?<host>\\[[^]]+]|[^:]+):[^;]*"
+            + "(?:;(?:(?:(?<plainHost>[^;]+):)?(?<plain>\\d+))?(?:;(?:(?<secureHost>[^;]+):)?(?<secure>\\d+))?)?");
+
+    private static final Pattern ANY_HOST = Pattern.compile("0\\.0\\.0\\.0|\\[[0:]+]");
+
     private static final String THIS_MACHINE = "this machine";
 
     /**
      * Parses the configuration. If a member's line has no client port, it probably has the same port as the server that
      * the user has given, unless several members share a machine.
      */
-    static MemberAddresses of(String configuration, List<InetSocketAddress> named) {
+    static MemberAddresses of(String configuration, List<InetSocketAddress> named, boolean isTls) {
         List<InetSocketAddress> known = new ArrayList<>();
         List<String> hosts = new ArrayList<>();
         for (String line : configuration.split("\n", -1)) {
             Matcher member = MEMBER.matcher(line.strip());
-            if (member.matches() && member.group(3) != null) {
-                boolean isAnyAddress =
-                        member.group(2) == null || member.group(2).equals("0.0.0.0");
-                known.add(address(isAnyAddress ? member.group(1) : member.group(2), Integer.parseInt(member.group(3))));
-            } else if (member.matches()) {
-                hosts.add(member.group(1));
+            if (member.matches()) {
+                List<InetSocketAddress> ports = clientAddresses(member, isTls);
+                if (ports.isEmpty()) {
+                    hosts.add(member.group("host"));
+                } else if (ports.stream().noneMatch(port -> named.stream().anyMatch(one -> isSame(one, port)))) {
+                    known.add(ports.get(0));
+                }
             }
         }
-        known.removeAll(named);
         boolean isOneEach = new TreeSet<>(hosts).size() == hosts.size();
         if (!isOneEach) {
             // The user may have given the addresses of these members.
@@ -53,6 +56,19 @@ record MemberAddresses(List<InetSocketAddress> known, List<String> hiddenHosts) 
                 .filter(host -> named.stream().noneMatch(one -> isSameMachine(one.getHostString(), host)))
                 .forEach(host -> known.add(address(host, port)));
         return new MemberAddresses(known, List.of());
+    }
+
+    /** Returns the client addresses in a line, beginning with the kind that the session uses. */
+    private static List<InetSocketAddress> clientAddresses(Matcher member, boolean isTls) {
+        List<InetSocketAddress> addresses = new ArrayList<>();
+        for (String kind : isTls ? List.of("secure", "plain") : List.of("plain", "secure")) {
+            if (member.group(kind) != null) {
+                String host = member.group(kind + "Host");
+                boolean isAnyHost = host == null || ANY_HOST.matcher(host).matches();
+                addresses.add(address(isAnyHost ? member.group("host") : host, Integer.parseInt(member.group(kind))));
+            }
+        }
+        return addresses;
     }
 
     /**

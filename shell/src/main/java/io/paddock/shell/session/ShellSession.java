@@ -186,6 +186,11 @@ public final class ShellSession {
                 .toList();
     }
 
+    /** Returns whether the connection is known to use TLS. */
+    public boolean usesTls() {
+        return settings().encryption() == Encryption.TLS;
+    }
+
     /**
      * Returns the reply of a server to a four-letter command, with TLS if required. If the server does not allow the
      * command, the reply contains the reason.

@@ -48,6 +48,11 @@ public final class ConfigNode {
      */
     public record Content(EnsembleText ensemble, Acl acl) {}
 
+    /** Returns whether every member can parse a line with a secure client port. */
+    boolean takesSecureAddresses() {
+        return published.machine().format() >= 6;
+    }
+
     /** Reads the znode, possibly from disk. */
     public Content read() {
         Optional<Content> content = readFromMemory();

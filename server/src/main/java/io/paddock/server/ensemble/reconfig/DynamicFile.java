@@ -140,18 +140,20 @@ public final class DynamicFile {
     /** The own line determines where this server listens, and the znode may not have moved addresses yet. */
     private EnsembleMember line(EnsembleMember member, List<EnsembleMember> before) {
         RaftMember current = listed.current(RaftMembers.raft(member));
+        EnsembleMember published = RaftMembers.written(current)
+                .withSecureClientAddress(listed.secureClientAddress(member.id(), member.secureClientAddress()));
         return before.stream()
                 .filter(line -> line.id() == member.id())
-                .filter(line -> line.id() == settings.serverId() || isCurrentInZooCfg(line, current))
+                .filter(line -> line.id() == settings.serverId() || isCurrentInZooCfg(line, published))
                 .findFirst()
                 .map(line -> line.withRole(member.role()))
-                .orElseGet(() -> RaftMembers.written(current));
+                .orElse(published);
     }
 
     /** An omitted client address is no reason to change an operator's line. */
-    private boolean isCurrentInZooCfg(EnsembleMember line, RaftMember current) {
+    private boolean isCurrentInZooCfg(EnsembleMember line, EnsembleMember current) {
         return !file.isDynamic()
-                && RaftMembers.raft(line).isAtSameAddressesAs(current)
-                && (line.clientAddress().isNone() || current.clientAddress().isEmpty());
+                && RaftMembers.raft(line).isAtSameAddressesAs(RaftMembers.raft(current))
+                && (!line.hasClientPort() || !current.hasClientPort());
     }
 }

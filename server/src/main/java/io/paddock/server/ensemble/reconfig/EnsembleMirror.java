@@ -5,6 +5,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleText;
+import io.paddock.server.config.HostPort;
 import io.paddock.server.request.write.ServerRequester;
 import io.paddock.server.request.write.WriteBatcher;
 import io.paddock.session.Owner;
@@ -41,6 +42,7 @@ public final class EnsembleMirror {
     private Optional<List<RaftMember>> differing = Optional.empty();
     private long differingNanos;
     private long term;
+    private boolean hasWithheldAddresses;
     private final AtomicBoolean isExpected = new AtomicBoolean();
 
     /**
@@ -110,8 +112,24 @@ public final class EnsembleMirror {
                 .map(member -> {
                     EnsembleMember line = lines.get(member.id());
                     RaftMember known = line == null ? member : listed.current(RaftMembers.raft(line));
-                    return RaftMembers.written(RaftMembers.isSame(known, member) ? known : member);
+                    return RaftMembers.written(RaftMembers.isSame(known, member) ? known : member)
+                            .withSecureClientAddress(secureAddress(
+                                    member.id(), line == null ? HostPort.NONE : line.secureClientAddress()));
                 })
                 .toList();
+    }
+
+    /** A new ensemble reaches its format a moment after the first write, and should not wait for the second. */
+    private HostPort secureAddress(int id, HostPort stored) {
+        HostPort address = listed.secureClientAddress(id, stored);
+        if (!config.takesSecureAddresses()) {
+            hasWithheldAddresses |= !address.isNone();
+            return HostPort.NONE;
+        }
+        if (hasWithheldAddresses && !address.equals(stored)) {
+            hasWithheldAddresses = false;
+            writeSoon();
+        }
+        return address;
     }
 }

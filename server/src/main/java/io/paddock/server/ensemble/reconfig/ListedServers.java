@@ -192,10 +192,23 @@ public final class ListedServers {
     }
 
     private String clientAddress(List<EnsembleMember> known, String remembered) {
-        HostPort now = known.get(known.size() - 1).clientAddress();
+        EnsembleMember now = known.get(known.size() - 1);
         boolean isMoved = areBinding
                 || known.stream()
                         .anyMatch(line -> line.clientAddress().toString().equals(remembered));
-        return isMoved && !now.isNone() ? now.toString() : remembered;
+        return isMoved && now.hasClientPort() ? RaftMembers.raft(now).clientAddress() : remembered;
+    }
+
+    /** Returns a member's current secure client address, given the one in {@code /zookeeper/config}. */
+    HostPort secureClientAddress(int id, HostPort remembered) {
+        List<EnsembleMember> known = state.known().getOrDefault(id, List.of());
+        if (known.isEmpty()) {
+            return remembered;
+        }
+        EnsembleMember now = known.get(known.size() - 1);
+        boolean isMoved = areBinding
+                || remembered.isNone()
+                || known.stream().anyMatch(line -> line.secureClientAddress().equals(remembered));
+        return isMoved && now.hasClientPort() ? now.secureClientAddress() : remembered;
     }
 }

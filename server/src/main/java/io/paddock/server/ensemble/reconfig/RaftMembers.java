@@ -36,14 +36,15 @@ public final class RaftMembers {
         return members.stream().map(RaftMembers::raft).toList();
     }
 
-    /** Returns the server for the configuration. */
+    /** Returns the server for the configuration, without the secure client address, which Raft does not store. */
     static EnsembleMember written(RaftMember member) {
         return new EnsembleMember(
                 member.id(),
                 new HostPort(member.host(), member.raftPort()),
                 new HostPort(member.host(), member.peerPort()),
                 member.observer() ? Role.OBSERVER : Role.PARTICIPANT,
-                member.clientAddress().isEmpty() ? HostPort.NONE : HostPort.parse(member.clientAddress()));
+                member.clientAddress().isEmpty() ? HostPort.NONE : HostPort.parse(member.clientAddress()),
+                HostPort.NONE);
     }
 
     /** Returns whether both are the same for Raft, which ignores client addresses. */

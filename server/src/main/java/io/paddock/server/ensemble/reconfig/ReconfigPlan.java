@@ -137,7 +137,7 @@ record ReconfigPlan(ErrorCode error, List<EnsembleMember> members) {
             }
             String key = halves.get(0);
             EnsembleMember member = member(number(key.substring(key.lastIndexOf('.') + 1)), halves.get(1));
-            if (member.clientAddress().isNone()) {
+            if (!member.hasClientPort()) {
                 throw new WrongException(ErrorCode.BAD_ARGUMENTS, "each server should have 3 ports specified");
             }
             checkAddresses(member, List.copyOf(members.values()));
@@ -187,7 +187,8 @@ record ReconfigPlan(ErrorCode error, List<EnsembleMember> members) {
 
     private static Stream<InetSocketAddress> addresses(EnsembleMember member) {
         List<InetSocketAddress> addresses = new ArrayList<>();
-        for (HostPort each : List.of(member.raftAddress(), member.peerAddress(), member.clientAddress())) {
+        for (HostPort each : List.of(
+                member.raftAddress(), member.peerAddress(), member.clientAddress(), member.secureClientAddress())) {
             if (!each.isNone()) {
                 addresses.add(each.resolve());
             }

@@ -88,6 +88,12 @@ public final class Reconfigurations implements EnsembleChanger {
         if (plan.error() != ErrorCode.OK) {
             return refused(plan.error());
         }
+        Optional<String> obstacle = new ClientPortChange(content.ensemble().members(), plan.members())
+                .obstacle(config.takesSecureAddresses());
+        if (obstacle.isPresent()) {
+            LOG.warn("cannot change the client ports: {}", obstacle.get());
+            return refused(ErrorCode.BAD_ARGUMENTS);
+        }
         boolean mayChange = AccessCheck.allows(content.acl(), Permission.WRITE, identities);
         ChangeAnswer answer = askUntilFinal(new ChangeRequest(mayChange, version, plan.members()));
         return switch (answer) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.raft.RaftMember;
 import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.config.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,5 +75,18 @@ class ListedServersTest {
     @Test
     void withoutReconfigTheConfigurationFileAlwaysWins() throws IOException {
         assertThat(start(NEW, false).current(member("c:21:22;c:23"))).isEqualTo(member(NEW));
+    }
+
+    @Test
+    void anOperatorClosesThePlainPortAndMovesTheSecureOneByEditingTheLine() throws IOException {
+        start(OLD + ";a:4", true);
+
+        ListedServers servers = start("a:1:2;;a:5", true);
+
+        assertThat(servers.current(member(OLD)).clientAddress()).isEmpty();
+        assertThat(servers.secureClientAddress(1, HostPort.parse("a:4"))).hasToString("a:5");
+        assertThat(servers.secureClientAddress(1, HostPort.parse("a:6")))
+                .as("from a reconfig")
+                .hasToString("a:6");
     }
 }

@@ -18,7 +18,12 @@ class MembersPortsTest {
     @CsvSource({"0, 1", "1, 0", "0, 0"})
     void aMemberOfAnEnsembleHasBothPorts(int raftPort, int peerPort) {
         EnsembleMember member = new EnsembleMember(
-                1, new HostPort("h", raftPort), new HostPort("h", peerPort), Role.PARTICIPANT, HostPort.NONE);
+                1,
+                new HostPort("h", raftPort),
+                new HostPort("h", peerPort),
+                Role.PARTICIPANT,
+                HostPort.NONE,
+                HostPort.NONE);
 
         assertThatThrownBy(() -> RaftMembers.raft(member))
                 .isInstanceOf(IllegalArgumentException.class)
