@@ -11,7 +11,6 @@ import io.paddock.server.admin.Overview;
 import io.paddock.server.admin.monitor.EnvironmentListing;
 import io.paddock.server.admin.monitor.FourLetterCommands;
 import io.paddock.server.admin.monitor.ProcessFourLetterCommands;
-import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.admin.operations.Features;
 import io.paddock.server.admin.status.LiveStatus;
 import io.paddock.server.admin.status.ServerFigures;
@@ -115,7 +114,7 @@ public final class PaddockServer implements AutoCloseable {
             EnsembleDuties ensemble) {}
 
     /** The open client ports, and the parts behind them. */
-    private record Listeners(OperatorServices services, ServerGate gate, ServerStatus status, ClientListener clients) {}
+    private record Listeners(OperatorServices services, ServerGate gate, LiveStatus status, ClientListener clients) {}
 
     private PaddockServer(ServerConfig config, Host host, StartupScope scope) throws IOException {
         this.config = config;
@@ -253,7 +252,7 @@ public final class PaddockServer implements AutoCloseable {
                 config, membership, replication, published, replicated.connections(), threads.rights(), fatal);
         scope.own(Part.OPERATOR_SERVICES, services::close);
         ServerGate gate = gate(requestPath(services));
-        ServerStatus status = new LiveStatus(
+        LiveStatus status = new LiveStatus(
                 config,
                 published,
                 replication,
@@ -332,7 +331,7 @@ public final class PaddockServer implements AutoCloseable {
     private void serve(PeerRequestHandler peerRequests) {
         Replication replication = replicated.replication();
         PublishedState published = replicated.published();
-        ServerStatus status = listeners.status();
+        LiveStatus status = listeners.status();
         ports.operators().serve(status, statistics);
         ServerFigures figures = listeners
                 .services()

@@ -30,6 +30,7 @@ import io.paddock.server.admin.operations.ZnodeKinds;
 import io.paddock.server.admin.past.PastReadings;
 import io.paddock.server.admin.status.ClientAddresses;
 import io.paddock.server.admin.status.Inquiries;
+import io.paddock.server.admin.status.LiveStatus;
 import io.paddock.server.admin.status.MemberFigures;
 import io.paddock.server.admin.status.OwnCondition;
 import io.paddock.server.admin.status.Question;
@@ -274,7 +275,7 @@ public final class OperatorServices implements AutoCloseable {
 
     /** Creates the figures of this server, for operators here and at other servers. */
     public ServerFigures figures(
-            ServerStatus status, ServerStatistics statistics, KeyFiles keys, RefusedClients refusals) {
+            LiveStatus status, ServerStatistics statistics, KeyFiles keys, RefusedClients refusals) {
         List<Path> folders = List.of(
                 status.config().storage().dataDir(), status.config().storage().dataLogDir());
         return new ServerFigures(

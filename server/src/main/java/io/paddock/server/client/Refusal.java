@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * The reasons for refusing or disconnecting a client, each with a remedy for the operator. {@code docs/monitor.md}
- * lists these texts.
+ * lists these texts. Servers exchange the names of the limits, which {@code HealthCheckTest} pins.
  */
 public enum Refusal {
     CONNECTIONS_OF_ADDRESS(

@@ -2,8 +2,10 @@ package io.paddock.server.ensemble;
 
 import io.paddock.command.EnsembleFormat;
 import io.paddock.raft.RaftNode;
+import io.paddock.raft.RaftRole;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.server.ensemble.leader.SessionDuties;
 import io.paddock.server.ensemble.peer.PeerHandler;
@@ -14,6 +16,7 @@ import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Presence;
 import io.paddock.server.ensemble.protocol.Release;
+import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.reconfig.MembersLeader;
 import io.paddock.server.ensemble.replica.LeaderContact;
@@ -22,9 +25,9 @@ import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.WriteBatcher;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -39,7 +42,7 @@ public final class PeerRequestHandler implements PeerHandler {
     /**
      * The parts of a started server that answer.
      *
-     * @param figures the statistics that operators see about this server
+     * @param stats the statistics that operators see about this server
      * @param inquiries answers what another server asks for an operator
      */
     public record Parts(
@@ -50,7 +53,7 @@ public final class PeerRequestHandler implements PeerHandler {
             PublishedState published,
             MembersLeader members,
             Supplier<Presence> presence,
-            Supplier<Map<String, Object>> figures,
+            Supplier<ServerStats> stats,
             UnaryOperator<byte[]> inquiries) {}
 
     /** The longest batch that fits into an entry together with one of this server. */
@@ -154,7 +157,7 @@ public final class PeerRequestHandler implements PeerHandler {
                 Optional.of(new Release(ProductVersion.release(), EnsembleFormat.CURRENT)),
                 Optional.of(report()),
                 parts.map(open -> open.published().digestSamples()).orElse(List.of()),
-                parts.map(open -> open.figures().get()).orElse(Map.of()),
+                parts.map(open -> open.stats().get()).orElse(ServerStats.NONE),
                 admission.state().record().counters().marks(),
                 OptionalLong.of(System.currentTimeMillis()),
                 parts.filter(open -> open.raft().isRunning())
@@ -164,12 +167,19 @@ public final class PeerRequestHandler implements PeerHandler {
     }
 
     private PeerReport report() {
-        return PeerReport.of(
-                admission,
-                parts.map(Parts::raft)
-                        .filter(RaftNode::isRunning)
-                        .map(raft -> raft.status().role()),
-                damage);
+        Optional<RaftRole> role = parts.map(Parts::raft)
+                .filter(RaftNode::isRunning)
+                .map(raft -> raft.status().role());
+        ServerReport own = admission.report();
+        return new PeerReport(
+                role.map(running -> running == RaftRole.LEADER ? PeerReport.Phase.LEADING : PeerReport.Phase.RUNNING)
+                        .orElse(PeerReport.Phase.STARTING),
+                admission.isLost(),
+                damage.isPresent(),
+                own.hasLog(),
+                role.isPresent() ? own.term() : 0,
+                role.isPresent() ? own.membership().quorum().current() : Set.of(),
+                ClusterId.isNamed(own.clusterId()) ? own.clusterId() : ClusterId.NONE);
     }
 
     @Override

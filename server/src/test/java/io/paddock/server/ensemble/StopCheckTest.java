@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Presence;
+import io.paddock.server.ensemble.protocol.ServerStats;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +94,7 @@ class StopCheckTest {
                 Optional.empty(),
                 Optional.of(report),
                 List.of(),
-                Map.of(),
+                ServerStats.NONE,
                 Map.of(),
                 OptionalLong.empty(),
                 isOld ? Optional.empty() : Optional.of(presence),

@@ -3,12 +3,12 @@ package io.paddock.server.admin.disk;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftNode;
-import io.paddock.server.admin.status.Condition;
 import io.paddock.server.config.StorageSettings;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.Replication;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.Stat;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.process.NamedThreads;
 import io.paddock.server.process.SystemErrors;
@@ -91,9 +91,7 @@ public final class DiskGuard implements AutoCloseable {
         if (status.report().filter(PeerReport::isIntact).isEmpty()) {
             throw new UncheckedIOException(new IOException("the server does not take part"));
         }
-        return status.figures().get(Condition.DISK_SPARE_BYTES.figure()) instanceof Long bytes
-                ? bytes
-                : UNREPORTED_BYTES;
+        return status.stats().get(Stat.DISK_SPARE_BYTES).orElse(UNREPORTED_BYTES);
     }
 
     /** Returns the limit that this guard sets. */

@@ -2,9 +2,9 @@ package io.paddock.server.admin.health;
 
 import io.paddock.raft.Quorum;
 import io.paddock.server.admin.health.Problem.Severity;
-import io.paddock.server.admin.status.Condition;
 import io.paddock.server.admin.status.MemberFigures.Member;
 import io.paddock.server.ensemble.protocol.Release;
+import io.paddock.server.ensemble.protocol.Stat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -114,12 +114,12 @@ final class HealthCheck {
     private static Optional<Problem> backups(List<ServerView> servers) {
         if (!servers.stream()
                 .allMatch(server ->
-                        server.number(Condition.BACKUP_INTERVAL_SECONDS).orElse(1) == 0)) {
+                        server.stats().get(Stat.BACKUP_INTERVAL_SECONDS).orElse(1) == 0)) {
             return Optional.empty();
         }
         String remedy = "Set `paddock.backupIntervalHours`, unless you save backups with the shell's `snapshot save`.";
         OptionalLong newest = servers.stream()
-                .flatMapToLong(server -> server.number(Condition.BACKUP_AGE_SECONDS).stream())
+                .flatMapToLong(server -> server.stats().get(Stat.BACKUP_AGE_SECONDS).stream())
                 .min();
         if (newest.isEmpty()) {
             return Optional.of(ofEnsemble(

@@ -1,8 +1,9 @@
 package io.paddock.server.admin.health;
 
 import io.paddock.server.admin.health.Problem.Severity;
-import io.paddock.server.admin.status.Condition;
 import io.paddock.server.client.Refusal;
+import io.paddock.server.ensemble.protocol.ServerStats;
+import io.paddock.server.ensemble.protocol.Stat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,10 +42,12 @@ final class ServerCheck {
             Refusal.SLOW_READER, "replies that a client has not read"));
 
     private final ServerView server;
+    private final ServerStats stats;
     private final List<Problem> problems = new ArrayList<>();
 
     private ServerCheck(ServerView server) {
         this.server = server;
+        this.stats = server.stats();
     }
 
     /** @param othersServe whether the ensemble has a leader */
@@ -63,7 +66,7 @@ final class ServerCheck {
     }
 
     private void membership(boolean othersServe) {
-        long lag = server.number("lag").orElse(0);
+        long lag = server.member().lag().orElse(0);
         if (!server.answers()) {
             String address = server.member().address();
             add(
@@ -97,7 +100,7 @@ final class ServerCheck {
                             + " log entries behind the leader, so its clients read old data.",
                     "If this lasts, check its disk, its processor and its connection to the leader.");
         }
-        long aheadMs = server.number(Condition.CLOCK_AHEAD_MS).orElse(0);
+        long aheadMs = stats.get(Stat.CLOCK_AHEAD_MS).orElse(0);
         if (Math.abs(aheadMs) > CLOCK_MS_MAX) {
             add(
                     Severity.WARNING,
@@ -109,11 +112,11 @@ final class ServerCheck {
     }
 
     private void disk() {
-        long free = server.number(Condition.DISK_FREE_BYTES)
-                .orElse(server.number("freeBytes").orElse(Long.MAX_VALUE));
-        long size = server.number(Condition.DISK_BYTES).orElse(Long.MAX_VALUE);
-        boolean isFull = free < DISK_FULL_BYTES
-                || server.number(Condition.DISK_SPARE_BYTES).orElse(0) < 0;
+        long free = stats.get(Stat.DISK_FREE_BYTES)
+                .orElse(stats.get(Stat.DATA_DIR_FREE_BYTES).orElse(Long.MAX_VALUE));
+        long size = stats.get(Stat.DISK_BYTES).orElse(Long.MAX_VALUE);
+        boolean isFull =
+                free < DISK_FULL_BYTES || stats.get(Stat.DISK_SPARE_BYTES).orElse(0) < 0;
         if (isFull || free < Math.min(DISK_LOW_BYTES, size / DISK_LOW_PARTS)) {
             add(
                     isFull ? Severity.CRITICAL : Severity.WARNING,
@@ -121,7 +124,7 @@ final class ServerCheck {
                     "The disk of server " + server.id() + " has only " + (free >> 20) + " MiB left.",
                     "Free space or enlarge the disk. A server stops when it cannot write.");
         }
-        long fsyncMs = server.number(Condition.FSYNC_MS).orElse(0);
+        long fsyncMs = stats.get(Stat.FSYNC_MS).orElse(0);
         if (fsyncMs > FSYNC_MS_MAX) {
             add(
                     Severity.WARNING,
@@ -133,9 +136,9 @@ final class ServerCheck {
     }
 
     private void backups() {
-        long interval = server.number(Condition.BACKUP_INTERVAL_SECONDS).orElse(0);
-        long overdue = server.number(Condition.BACKUP_OVERDUE_SECONDS).orElse(0);
-        if (server.number(Condition.BACKUP_FAILED).orElse(0) != 0) {
+        long interval = stats.get(Stat.BACKUP_INTERVAL_SECONDS).orElse(0);
+        long overdue = stats.get(Stat.BACKUP_OVERDUE_SECONDS).orElse(0);
+        if (stats.get(Stat.BACKUP_FAILED).orElse(0) != 0) {
             add(
                     Severity.WARNING,
                     "backup-failed",
@@ -152,12 +155,11 @@ final class ServerCheck {
     }
 
     private void certificate(Instant now) {
-        OptionalLong endMs = server.number(Condition.CERTIFICATE_END_MS);
+        OptionalLong endMs = stats.get(Stat.CERTIFICATE_END_MS);
         if (endMs.isEmpty()) {
             return;
         }
-        long lifeMs = endMs.getAsLong()
-                - server.number(Condition.CERTIFICATE_BEGIN_MS).orElse(0);
+        long lifeMs = endMs.getAsLong() - stats.get(Stat.CERTIFICATE_BEGIN_MS).orElse(0);
         Duration left = Duration.between(now, Instant.ofEpochMilli(endMs.getAsLong()));
         String remedy =
                 "Renew it or the certificate of its issuer, whichever ends first. Restart the server unless `client.certReload` or `sslQuorumReloadCertFiles` loads it.";
@@ -177,7 +179,7 @@ final class ServerCheck {
     }
 
     private void clients() {
-        long percent = server.number(Condition.CLIENT_MEMORY_PERCENT).orElse(0);
+        long percent = stats.get(Stat.CLIENT_MEMORY_PERCENT).orElse(0);
         if (percent > CLIENT_MEMORY_PERCENT_MAX) {
             add(
                     Severity.WARNING,
@@ -186,7 +188,7 @@ final class ServerCheck {
                             + ", at which it refuses new watches and ephemerals.",
                     "Find them with the shell's `top` or under Load in the console, or raise `PADDOCK_HEAP`.");
         }
-        List<String> recent = List.of(server.text(Condition.REFUSALS.figure()).split(",", -1));
+        List<String> recent = stats.refusals().orElse(List.of());
         LIMITS.forEach((refusal, limited) -> {
             if (recent.contains(refusal.name())) {
                 add(

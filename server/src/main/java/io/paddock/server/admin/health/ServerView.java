@@ -1,15 +1,15 @@
 package io.paddock.server.admin.health;
 
 import io.paddock.command.EnsembleFormat;
-import io.paddock.server.admin.status.Condition;
+import io.paddock.server.admin.monitor.ServerMode;
 import io.paddock.server.admin.status.MemberFigures.Member;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Release;
+import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.process.ProductVersion;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Reads the answer of a member, in which each release fills other parts. */
 record ServerView(Member member) {
@@ -18,24 +18,11 @@ record ServerView(Member member) {
     }
 
     boolean answers() {
-        return member.figures().isPresent();
+        return member.stats().isPresent();
     }
 
-    OptionalLong number(String figure) {
-        return figure(figure) instanceof Long value ? OptionalLong.of(value) : OptionalLong.empty();
-    }
-
-    OptionalLong number(Condition condition) {
-        return number(condition.figure());
-    }
-
-    /** Returns an empty text for a figure that is missing. */
-    String text(String figure) {
-        return figure(figure).toString();
-    }
-
-    private Object figure(String name) {
-        return member.figures().map(figures -> figures.get(name)).orElse("");
+    ServerStats stats() {
+        return member.stats().orElse(ServerStats.NONE);
     }
 
     private Optional<PeerReport> report() {
@@ -54,7 +41,10 @@ record ServerView(Member member) {
 
     /** Returns whether the server has a leader. The first release reports no role, so it counts when it runs. */
     boolean isServing() {
-        return answers() && !isStarting() && !List.of("none", "read-only").contains(text("role"));
+        return answers()
+                && !isStarting()
+                && !List.of(ServerStats.NO_ROLE, ServerMode.READ_ONLY.text())
+                        .contains(stats().role().orElse(""));
     }
 
     /** Returns whether the server would count for a majority. */

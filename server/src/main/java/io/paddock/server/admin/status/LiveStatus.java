@@ -17,6 +17,9 @@ import io.paddock.server.ensemble.Replication;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.leader.EnsembleTime;
 import io.paddock.server.ensemble.leader.SessionDuties;
+import io.paddock.server.ensemble.protocol.ServerStats;
+import io.paddock.server.ensemble.protocol.ServerStatsCodec;
+import io.paddock.server.ensemble.protocol.Stat;
 import io.paddock.server.ensemble.reconfig.ConfigNode;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.process.ProductVersion;
@@ -42,14 +45,18 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 
 /** Collects the current state of this server for operators. Any thread but the apply thread. */
 public final class LiveStatus implements ServerStatus {
@@ -384,33 +391,39 @@ public final class LiveStatus implements ServerStatus {
 
     @Override
     public SortedMap<String, Number> paddockMetrics() {
+        return ServerStatsCodec.metrics(gauges());
+    }
+
+    /** Returns the statistics that are also metrics. May wait for the disk. */
+    ServerStats gauges() {
         io.paddock.raft.RaftStatus status = raft.status();
-        SortedMap<String, Number> metrics = new TreeMap<>();
-        metrics.put("data_dir_bytes", bytesBelow(data.root()));
-        metrics.put("data_dir_free_bytes", data.root().toFile().getUsableSpace());
-        metrics.put("disk_spare_bytes", gate.growth().spareBytes());
-        metrics.put("disk_rejects_growth", gate.growth().reason().isPresent() ? 1 : 0);
-        metrics.put("backup_age_seconds", backups.ageSeconds());
-        metrics.put("backup_interval_seconds", backups.intervalSeconds());
-        metrics.put("past_bytes", past.bytes());
-        metrics.put(
-                "past_begin_time_seconds",
+        Map<Stat, Long> numbers = new EnumMap<>(Stat.class);
+        ObjLongConsumer<Stat> gauge = numbers::put;
+        gauge.accept(Stat.DATA_DIR_BYTES, bytesBelow(data.root()));
+        gauge.accept(Stat.DATA_DIR_FREE_BYTES, data.root().toFile().getUsableSpace());
+        gauge.accept(Stat.DISK_SPARE_BYTES, gate.growth().spareBytes());
+        gauge.accept(Stat.DISK_REJECTS_GROWTH, gate.growth().reason().isPresent() ? 1 : 0);
+        gauge.accept(Stat.BACKUP_SCHEDULE_AGE_SECONDS, backups.ageSeconds());
+        gauge.accept(Stat.BACKUP_INTERVAL_SECONDS, backups.intervalSeconds());
+        gauge.accept(Stat.PAST_BYTES, past.bytes());
+        gauge.accept(
+                Stat.PAST_BEGIN_TIME_SECONDS,
                 past.oldest()
                         .map(base -> TimeUnit.MILLISECONDS.toSeconds(base.timeMs()))
                         .orElse(-1L));
-        metrics.put("change_feed_bytes", changes.map(ChangeFeed::bytes).orElse(0L));
-        metrics.put(
-                "change_feed_oldest_zxid",
+        gauge.accept(Stat.CHANGE_FEED_BYTES, changes.map(ChangeFeed::bytes).orElse(0L));
+        gauge.accept(
+                Stat.CHANGE_FEED_OLDEST_ZXID,
                 changes.map(feed -> feed.oldest().zxid()).orElse(0L));
-        metrics.put("change_feed_readers", changes.map(ChangeFeed::readers).orElse(0));
-        metrics.put("slow_fsync_ms", raft.slowFsyncMs());
-        metrics.put("clock_ahead_ms", time.aheadMs());
-        metrics.put("format", published.machine().format());
-        metrics.put("format_supported", EnsembleFormat.CURRENT);
-        metrics.put("client_memory_bytes", gate.budget().bytes());
-        metrics.put("client_memory_bytes_max", gate.budget().bytesMax());
-        metrics.put(
-                "admission_phase",
+        gauge.accept(Stat.CHANGE_FEED_READERS, changes.map(ChangeFeed::readers).orElse(0));
+        gauge.accept(Stat.SLOW_FSYNC_MS, raft.slowFsyncMs());
+        gauge.accept(Stat.CLOCK_AHEAD_MS, time.aheadMs());
+        gauge.accept(Stat.FORMAT, published.machine().format());
+        gauge.accept(Stat.FORMAT_SUPPORTED, EnsembleFormat.CURRENT);
+        gauge.accept(Stat.CLIENT_MEMORY_BYTES, gate.budget().bytes());
+        gauge.accept(Stat.CLIENT_MEMORY_BYTES_MAX, gate.budget().bytesMax());
+        gauge.accept(
+                Stat.ADMISSION_PHASE,
                 switch (admission.state().phase()) {
                     case ASKING -> 0;
                     case WAITING -> 1;
@@ -419,19 +432,18 @@ public final class LiveStatus implements ServerStatus {
                     case OUTSIDE -> 4;
                     case FENCED -> 5;
                 });
-        metrics.put("raft_term", status.term());
-        metrics.put("raft_leader_id", status.leader().orElse(-1));
-        metrics.put("raft_committed_index", status.committedIndex());
-        metrics.put("raft_applied_index", status.appliedIndex());
-        metrics.put("raft_snapshot_index", status.snapshotIndex());
-        metrics.put("raft_log_first_index", status.firstIndex());
-        metrics.put("raft_log_last_index", status.lastIndex());
-        metrics.put("raft_log_bytes", bytesBelow(data.log()));
-        metrics.put("raft_log_bytes_since_snapshot", status.bytesSinceSnapshot());
-        status.peers()
-                .forEach(peer ->
-                        metrics.put("raft_peer_" + peer.id() + "_lag_entries", status.lastIndex() - peer.matchIndex()));
-        return metrics;
+        gauge.accept(Stat.TERM, status.term());
+        gauge.accept(Stat.LEADER_ID, status.leader().orElse(-1));
+        gauge.accept(Stat.COMMITTED_INDEX, status.committedIndex());
+        gauge.accept(Stat.APPLIED_INDEX, status.appliedIndex());
+        gauge.accept(Stat.SNAPSHOT_INDEX, status.snapshotIndex());
+        gauge.accept(Stat.FIRST_INDEX, status.firstIndex());
+        gauge.accept(Stat.LAST_INDEX, status.lastIndex());
+        gauge.accept(Stat.LOG_BYTES, bytesBelow(data.log()));
+        gauge.accept(Stat.LOG_BYTES_SINCE_SNAPSHOT, status.bytesSinceSnapshot());
+        Map<Integer, Long> lags = new HashMap<>();
+        status.peers().forEach(peer -> lags.put(peer.id(), status.lastIndex() - peer.matchIndex()));
+        return ServerStats.of(numbers, lags);
     }
 
     @Override

@@ -6,13 +6,13 @@ import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Role;
 import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.ServerStats;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -46,32 +46,32 @@ public final class MemberFigures {
      * A member of the ensemble.
      *
      * @param address the address for clients, empty if that server has not reported it yet
-     * @param figures see {@link ServerFigures#collect}. Nothing if the server does not answer, and no figures if it is starting
-     *     or runs an older release
+     * @param stats nothing if the server does not answer
+     * @param lag how many log entries it lacks, if both it and a leader answer
      * @param status the rest of its answer; nothing for this server itself
      */
     public record Member(
             int id,
             String address,
             boolean isVoter,
-            Optional<SortedMap<String, Object>> figures,
+            Optional<ServerStats> stats,
+            OptionalLong lag,
             Optional<PeerStatus> status) {
         /** A server that does not answer keeps the address that it has reported before. */
         private Member withAddressIn(List<Member> earlier) {
             return earlier.stream()
                     .filter(before -> address.isEmpty() && before.id == id)
                     .findFirst()
-                    .map(before -> new Member(id, before.address, isVoter, figures, status))
+                    .map(before -> new Member(id, before.address, isVoter, stats, lag, status))
                     .orElse(this);
         }
 
         private Member withLag(List<Member> all) {
-            String name = ServerFigures.LAG_OF + id;
-            figures.ifPresent(own -> all.stream()
-                    .flatMap(other -> other.figures().stream())
-                    .filter(other -> other.containsKey(name))
-                    .forEach(leader -> own.put("lag", leader.get(name))));
-            return this;
+            OptionalLong reported = all.stream()
+                    .flatMap(other -> other.stats().stream())
+                    .flatMapToLong(other -> other.lagOf(id).stream())
+                    .reduce((first, second) -> second);
+            return stats.isEmpty() ? this : new Member(id, address, isVoter, stats, reported, status);
         }
     }
 
@@ -97,8 +97,8 @@ public final class MemberFigures {
         if (last.isEmpty() || System.nanoTime() - collectedNanos > FRESH_NANOS) {
             List<CompletableFuture<Member>> asked = new ArrayList<>();
             if (status.members().isEmpty()) {
-                asked.add(CompletableFuture.completedFuture(
-                        new Member(self, ownAddress(), true, Optional.of(own.collect()), Optional.empty())));
+                asked.add(CompletableFuture.completedFuture(new Member(
+                        self, ownAddress(), true, Optional.of(own.collect()), OptionalLong.empty(), Optional.empty())));
             }
             status.members().forEach(member -> asked.add(ask(member)));
             List<Member> all = asked.stream().map(CompletableFuture::join).toList();
@@ -107,7 +107,7 @@ public final class MemberFigures {
                     .map(member -> member.withLag(all).withAddressIn(earlier))
                     .toList();
             List<Integer> silent = all.stream()
-                    .filter(member -> member.figures().isEmpty())
+                    .filter(member -> member.stats().isEmpty())
                     .map(Member::id)
                     .toList();
             silentSinceMs.keySet().retainAll(silent);
@@ -134,16 +134,15 @@ public final class MemberFigures {
                 .copy()
                 .completeOnTimeout(Optional.empty(), WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .exceptionally(unreachable -> Optional.empty())
-                .thenApply(answer -> member(member, answer.map(found -> new TreeMap<>(found.figures())), answer));
+                .thenApply(answer -> member(member, answer.map(PeerStatus::stats), answer));
     }
 
     /** A server that accepts clients at all its addresses is shown with the one for other servers. */
-    private static Member member(
-            EnsembleMember member, Optional<SortedMap<String, Object>> figures, Optional<PeerStatus> answer) {
+    private static Member member(EnsembleMember member, Optional<ServerStats> stats, Optional<PeerStatus> answer) {
         HostPort address = member.clientAddress();
         if (address.isNone()) {
-            address = figures.map(found -> found.get(ServerFigures.CLIENT_ADDRESS))
-                    .map(found -> HostPort.parse(found.toString()))
+            address = stats.flatMap(ServerStats::clientAddress)
+                    .map(HostPort::parse)
                     .orElse(HostPort.NONE);
         }
         if (address.isAnyHost()) {
@@ -153,7 +152,8 @@ public final class MemberFigures {
                 member.id(),
                 address.isNone() ? "" : address.toString(),
                 member.role() == Role.PARTICIPANT,
-                figures,
+                stats,
+                OptionalLong.empty(),
                 answer);
     }
 

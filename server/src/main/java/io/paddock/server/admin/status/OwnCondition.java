@@ -3,6 +3,8 @@ package io.paddock.server.admin.status;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.server.client.Refusal;
 import io.paddock.server.client.RefusedClients;
+import io.paddock.server.ensemble.protocol.ServerStats;
+import io.paddock.server.ensemble.protocol.Stat;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Summary;
 import io.paddock.server.metrics.Timing;
@@ -21,9 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
-/** Measures the {@link Condition} of this server. Thread-safe; may wait for the disk. */
+/** Measures the statistics of this server that only the health check needs. Thread-safe; may wait for the disk. */
 public final class OwnCondition {
     private static final Duration REFUSALS_WITHIN = Duration.ofMinutes(5);
     private static final long FSYNC_STEP_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -56,39 +57,39 @@ public final class OwnCondition {
         this.refusals = refusals;
     }
 
-    /** @param metrics see {@link io.paddock.server.admin.monitor.ServerStatus#paddockMetrics} */
-    Map<Condition, Object> measure(Map<String, Number> metrics) {
-        Map<Condition, Object> found = new EnumMap<>(Condition.class);
+    /** @param gauges see {@link LiveStatus#gauges} */
+    Map<Stat, Long> measure(ServerStats gauges) {
+        Map<Stat, Long> found = new EnumMap<>(Stat.class);
         folders.stream()
                 .map(Path::toFile)
                 .min(Comparator.comparingLong(File::getUsableSpace))
                 .ifPresent(disk -> {
-                    found.put(Condition.DISK_FREE_BYTES, disk.getUsableSpace());
-                    found.put(Condition.DISK_BYTES, disk.getTotalSpace());
+                    found.put(Stat.DISK_FREE_BYTES, disk.getUsableSpace());
+                    found.put(Stat.DISK_BYTES, disk.getTotalSpace());
                 });
-        recentFsyncMs().ifPresent(ms -> found.put(Condition.FSYNC_MS, ms));
+        recentFsyncMs().ifPresent(ms -> found.put(Stat.FSYNC_MS, ms));
         // A very slow disk completes too few fsyncs for an average, and earlier quick ones outnumber them.
-        long slowMs = metrics.get("slow_fsync_ms").longValue();
+        long slowMs = gauges.get(Stat.SLOW_FSYNC_MS).orElseThrow();
         if (slowMs > 0) {
-            found.put(Condition.FSYNC_MS, slowMs);
+            found.put(Stat.FSYNC_MS, slowMs);
         }
         measureBackups(found);
         keys.firstToExpire().ifPresent(certificate -> {
             found.put(
-                    Condition.CERTIFICATE_BEGIN_MS,
+                    Stat.CERTIFICATE_BEGIN_MS,
                     certificate.getNotBefore().toInstant().toEpochMilli());
             found.put(
-                    Condition.CERTIFICATE_END_MS,
+                    Stat.CERTIFICATE_END_MS,
                     certificate.getNotAfter().toInstant().toEpochMilli());
         });
-        double used = metrics.get("client_memory_bytes").doubleValue()
-                / metrics.get("client_memory_bytes_max").doubleValue();
-        found.put(Condition.CLIENT_MEMORY_PERCENT, Math.round(100 * used));
-        found.put(Condition.CLOCK_AHEAD_MS, metrics.get("clock_ahead_ms").longValue());
-        found.put(
-                Condition.REFUSALS,
-                refusals.within(REFUSALS_WITHIN).stream().map(Refusal::name).collect(Collectors.joining(",")));
+        double used = (double) gauges.get(Stat.CLIENT_MEMORY_BYTES).orElseThrow()
+                / gauges.get(Stat.CLIENT_MEMORY_BYTES_MAX).orElseThrow();
+        found.put(Stat.CLIENT_MEMORY_PERCENT, Math.round(100 * used));
         return found;
+    }
+
+    List<String> recentRefusals() {
+        return refusals.within(REFUSALS_WITHIN).stream().map(Refusal::name).toList();
     }
 
     private synchronized OptionalLong recentFsyncMs() {
@@ -101,22 +102,21 @@ public final class OwnCondition {
         return count < FSYNCS_MIN ? OptionalLong.empty() : OptionalLong.of((now.sumMs() - older.sumMs()) / count);
     }
 
-    private void measureBackups(Map<Condition, Object> found) {
+    private void measureBackups(Map<Stat, Long> found) {
         boolean hasFailed = !backups.lastFailure().isEmpty();
         try {
             backups.saved().stream()
                     .findFirst()
                     .ifPresent(newest -> found.put(
-                            Condition.BACKUP_AGE_SECONDS,
+                            Stat.BACKUP_AGE_SECONDS,
                             Duration.between(newest.time(), Instant.now()).toSeconds()));
         } catch (NoSuchFileException replaced) {
             // A new backup has just replaced this one.
-            found.put(Condition.BACKUP_AGE_SECONDS, 0L);
+            found.put(Stat.BACKUP_AGE_SECONDS, 0L);
         } catch (IOException | UncheckedIOException unreadable) {
             hasFailed = true;
         }
-        found.put(Condition.BACKUP_FAILED, hasFailed ? 1L : 0L);
-        found.put(Condition.BACKUP_INTERVAL_SECONDS, backups.intervalSeconds());
-        found.put(Condition.BACKUP_OVERDUE_SECONDS, Math.max(0, backups.ageSeconds() - backups.intervalSeconds()));
+        found.put(Stat.BACKUP_FAILED, hasFailed ? 1L : 0L);
+        found.put(Stat.BACKUP_OVERDUE_SECONDS, Math.max(0, backups.ageSeconds() - backups.intervalSeconds()));
     }
 }

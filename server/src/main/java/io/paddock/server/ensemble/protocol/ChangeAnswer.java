@@ -28,7 +28,11 @@ public enum ChangeAnswer {
         return new byte[] {(byte) code};
     }
 
-    /** @throws IllegalArgumentException if the reply is unknown */
+    /**
+     * Reads the body of the message.
+     *
+     * @throws IllegalArgumentException if the reply is unknown
+     */
     public static ChangeAnswer decode(byte[] bytes) {
         for (ChangeAnswer answer : values()) {
             if (bytes.length == 1 && bytes[0] == answer.code) {

@@ -28,7 +28,11 @@ public record ChangeRequest(boolean mayChange, long version, List<EnsembleMember
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** @throws IllegalArgumentException if the bytes are invalid */
+    /**
+     * Reads the body of the message.
+     *
+     * @throws IllegalArgumentException if the bytes are invalid
+     */
     public static ChangeRequest decode(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         boolean mayChange = text.startsWith(MAY);

@@ -1,10 +1,5 @@
 package io.paddock.server.ensemble.protocol;
 
-import io.paddock.raft.RaftRole;
-import io.paddock.server.ensemble.admission.Admission;
-import io.paddock.server.ensemble.admission.ClusterId;
-import io.paddock.server.ensemble.admission.ServerReport;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,25 +28,6 @@ public record PeerReport(
 
     public PeerReport {
         voters = Set.copyOf(voters);
-    }
-
-    /**
-     * Returns the summary of this server's own report.
-     *
-     * @param role empty unless Raft runs
-     * @param damage the corruption of its store, if any
-     */
-    public static PeerReport of(Admission admission, Optional<RaftRole> role, Optional<String> damage) {
-        ServerReport own = admission.report();
-        return new PeerReport(
-                role.map(running -> running == RaftRole.LEADER ? Phase.LEADING : Phase.RUNNING)
-                        .orElse(Phase.STARTING),
-                admission.isLost(),
-                damage.isPresent(),
-                own.hasLog(),
-                role.isPresent() ? own.term() : 0,
-                role.isPresent() ? own.membership().quorum().current() : Set.of(),
-                ClusterId.isNamed(own.clusterId()) ? own.clusterId() : ClusterId.NONE);
     }
 
     /** Returns the report of a server of an earlier release that is starting, from its answer to the hello. */

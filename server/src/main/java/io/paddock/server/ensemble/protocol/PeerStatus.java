@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * @param release what it runs; earlier releases report none while they start
  * @param report its data and its part in Raft; earlier releases report none while they start
  * @param digests of its state after recent entries
- * @param figures for operators, by name. Values are {@code Long} or {@code String}
+ * @param stats for operators
  * @param marks the mark that each other server may record, by its id
  * @param clockMs its clock, in ms since 1970
  * @param presence whether the others can rely on it; only running servers of 0.3.0 and later report that
@@ -26,19 +26,15 @@ public record PeerStatus(
         Optional<Release> release,
         Optional<PeerReport> report,
         List<Sample> digests,
-        Map<String, Object> figures,
+        ServerStats stats,
         Map<Integer, Long> marks,
         OptionalLong clockMs,
         Optional<Presence> presence,
         Optional<String> askerHost,
         Optional<PeerAnswer> answer) {
 
-    /** The name of the last zxid among the figures. Its prefix keeps it out of the HTTP API. */
-    public static final String ZXID = "condition.zxid";
-
     public PeerStatus {
         digests = List.copyOf(digests);
-        figures = Map.copyOf(figures);
         marks = Map.copyOf(marks);
     }
 
@@ -47,10 +43,10 @@ public record PeerStatus(
             Optional<Release> release,
             Optional<PeerReport> report,
             List<Sample> digests,
-            Map<String, Object> figures,
+            ServerStats stats,
             Map<Integer, Long> marks,
             OptionalLong clockMs) {
-        this(release, report, digests, figures, marks, clockMs, Optional.empty(), Optional.empty(), Optional.empty());
+        this(release, report, digests, stats, marks, clockMs, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Returns the server's newest term, or 0 while it starts. */
@@ -88,6 +84,6 @@ public record PeerStatus(
 
     /** Returns the status for a server that this one finds at {@code host}. */
     public PeerStatus forAskerAt(Optional<String> host, PeerAnswer toAsker) {
-        return new PeerStatus(release, report, digests, figures, marks, clockMs, presence, host, Optional.of(toAsker));
+        return new PeerStatus(release, report, digests, stats, marks, clockMs, presence, host, Optional.of(toAsker));
     }
 }

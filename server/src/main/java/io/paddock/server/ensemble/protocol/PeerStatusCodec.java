@@ -30,18 +30,16 @@ public final class PeerStatusCodec {
     private static final int DECIMAL = 10;
     private static final Pattern RELEASE = line("release=(\\S{1,100}) format=(\\d{1,9})$");
     /** Later releases may add fields at the end. */
-    private static final Pattern REPORT = line("phase=(STARTING|RUNNING|LEADING) lost=(\\w+) log=(\\w+)"
+    private static final Pattern REPORT = line("phase=(\\w+) lost=(\\w+) log=(\\w+)"
             + " term=(\\d{1,18}) voters=([\\d,]*) damaged=(\\w+) history=(\\p{XDigit}{1,16})");
     /** The number identifies the algorithm, so that digests of another one are never compared with these. */
     private static final String DIGEST = "digest1 ";
 
-    private static final String FIGURE = "figure ";
+    private static final String STAT = "figure ";
     private static final String ANSWER = "admission ";
-    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
     private static final Pattern MARK = line("mark (\\d{1,9}) (\\d{1,18})$");
     private static final Pattern CLOCK = line("clock (\\d{1,18})$");
-    private static final Pattern PRESENCE =
-            line("ready=(\\w+) intent=(STAYING|WAITING|LEAVING) changing=(\\w+) committed=(-?\\d{1,18})");
+    private static final Pattern PRESENCE = line("ready=(\\w+) intent=(\\w+) changing=(\\w+) committed=(-?\\d{1,18})");
 
     private static final Pattern ASKER_HOST = line("your-host (\\S{1,255})$");
     /** How running servers of 0.1.0 and 0.2.0 begin their status. Neither needs this line from later releases. */
@@ -62,13 +60,14 @@ public final class PeerStatusCodec {
         for (Sample sample : status.digests()) {
             lines.add(DIGEST + sample.index() + " " + sample.term() + " " + Long.toHexString(sample.digest()));
         }
-        new TreeMap<>(status.figures()).forEach((name, value) -> lines.add(FIGURE + name + " " + value));
+        ServerStatsCodec.encode(status.stats()).forEach((name, value) -> lines.add(STAT + name + " " + value));
         status.report().ifPresent(report -> lines.add(encode(report)));
         new TreeMap<>(status.marks()).forEach((server, mark) -> lines.add("mark " + server + " " + mark));
         status.clockMs().ifPresent(clockMs -> lines.add("clock " + clockMs));
         status.presence()
-                .ifPresent(presence -> lines.add("ready=" + presence.isReady() + " intent=" + presence.intent()
-                        + " changing=" + presence.changesMembers() + " committed=" + presence.committedIndex()));
+                .ifPresent(presence -> lines.add(
+                        "ready=" + presence.isReady() + " intent=" + WireNames.of(presence.intent()) + " changing="
+                                + presence.changesMembers() + " committed=" + presence.committedIndex()));
         status.askerHost().ifPresent(host -> lines.add("your-host " + host));
         status.answer().ifPresent(answer -> answer.encode().lines().forEach(line -> lines.add(ANSWER + line)));
         return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
@@ -77,7 +76,8 @@ public final class PeerStatusCodec {
     private static String encode(PeerReport report) {
         String voters =
                 new TreeSet<>(report.voters()).stream().map(String::valueOf).collect(Collectors.joining(","));
-        return "phase=" + report.phase() + " lost=" + report.isLost() + " log=" + report.hasLog() + " term="
+        return "phase=" + WireNames.of(report.phase()) + " lost=" + report.isLost() + " log=" + report.hasLog()
+                + " term="
                 + report.term() + " voters=" + voters + " damaged=" + report.isDamaged() + " history="
                 + Long.toHexString(report.history());
     }
@@ -85,15 +85,15 @@ public final class PeerStatusCodec {
     /** Returns the status in these bytes. */
     public static PeerStatus decode(byte[] bytes) {
         List<Sample> digests = new ArrayList<>();
-        Map<String, Object> figures = new HashMap<>();
+        Map<String, String> stats = new HashMap<>();
         List<String> answerLines = new ArrayList<>();
         List<String> rest = new ArrayList<>();
         // Patterns are too slow for these hundreds of lines: clients wait for the same event loop.
         for (String line : new String(bytes, StandardCharsets.UTF_8).split("\n", -1)) {
             if (line.startsWith(DIGEST)) {
                 sample(line).ifPresent(digests::add);
-            } else if (line.startsWith(FIGURE)) {
-                addFigure(line, figures);
+            } else if (line.startsWith(STAT)) {
+                addStat(line, stats);
             } else if (line.startsWith(ANSWER)) {
                 answerLines.add(line.substring(ANSWER.length()));
             } else {
@@ -106,7 +106,7 @@ public final class PeerStatusCodec {
                 .findFirst()
                 .or(() -> earlier.map(line -> Release.FIRST));
         Optional<PeerReport> report = all(REPORT, rest)
-                .map(PeerStatusCodec::report)
+                .flatMap(line -> report(line).stream())
                 .findFirst()
                 .or(() -> earlier.map(PeerStatusCodec::earlierReport));
         Map<Integer, Long> marks = new HashMap<>();
@@ -114,21 +114,23 @@ public final class PeerStatusCodec {
         OptionalLong clockMs =
                 all(CLOCK, rest).mapToLong(line -> number(line, 1)).findFirst();
         Optional<Presence> presence =
-                all(PRESENCE, rest).map(PeerStatusCodec::presence).findFirst();
+                all(PRESENCE, rest).flatMap(line -> presence(line).stream()).findFirst();
         Optional<String> askerHost =
                 all(ASKER_HOST, rest).map(line -> line.group(1)).findFirst();
         Optional<PeerAnswer> answer = answerLines.isEmpty()
                 ? Optional.empty()
                 : Optional.of(PeerAnswer.decode(String.join("\n", answerLines)));
-        return new PeerStatus(release, report, digests, figures, marks, clockMs, presence, askerHost, answer);
+        return new PeerStatus(
+                release, report, digests, ServerStatsCodec.decode(stats), marks, clockMs, presence, askerHost, answer);
     }
 
-    private static Presence presence(MatchResult line) {
-        return new Presence(
-                Boolean.parseBoolean(line.group(1)),
-                Presence.Intent.valueOf(line.group(2)),
-                Boolean.parseBoolean(line.group(3)),
-                number(line, 4));
+    private static Optional<Presence> presence(MatchResult line) {
+        return WireNames.find(Presence.Intent.values(), WireNames::of, line.group(2))
+                .map(intent -> new Presence(
+                        Boolean.parseBoolean(line.group(1)),
+                        intent,
+                        Boolean.parseBoolean(line.group(3)),
+                        number(line, 4)));
     }
 
     private static Stream<Matcher> all(Pattern line, List<String> lines) {
@@ -156,28 +158,26 @@ public final class PeerStatusCodec {
         return Long.parseLong(line.group(group));
     }
 
-    private static void addFigure(String line, Map<String, Object> figures) {
-        int end = line.indexOf(' ', FIGURE.length());
-        if (end > FIGURE.length()) {
-            String value = line.substring(end + 1);
-            figures.put(
-                    line.substring(FIGURE.length(), end),
-                    NUMBER.matcher(value).matches() ? Long.valueOf(value) : value);
+    private static void addStat(String line, Map<String, String> stats) {
+        int end = line.indexOf(' ', STAT.length());
+        if (end > STAT.length()) {
+            stats.put(line.substring(STAT.length(), end), line.substring(end + 1));
         }
     }
 
-    private static PeerReport report(MatchResult line) {
-        return new PeerReport(
-                Phase.valueOf(line.group(1)),
-                Boolean.parseBoolean(line.group(2)),
-                Boolean.parseBoolean(line.group(6)),
-                Boolean.parseBoolean(line.group(3)),
-                number(line, 4),
-                Arrays.stream(line.group(5).split(","))
-                        .filter(id -> !id.isEmpty())
-                        .map(Integer::valueOf)
-                        .collect(Collectors.toSet()),
-                Long.parseUnsignedLong(line.group(7), HEX));
+    private static Optional<PeerReport> report(MatchResult line) {
+        return WireNames.find(Phase.values(), WireNames::of, line.group(1))
+                .map(phase -> new PeerReport(
+                        phase,
+                        Boolean.parseBoolean(line.group(2)),
+                        Boolean.parseBoolean(line.group(6)),
+                        Boolean.parseBoolean(line.group(3)),
+                        number(line, 4),
+                        Arrays.stream(line.group(5).split(","))
+                                .filter(id -> !id.isEmpty())
+                                .map(Integer::valueOf)
+                                .collect(Collectors.toSet()),
+                        Long.parseUnsignedLong(line.group(7), HEX)));
     }
 
     private static PeerReport earlierReport(MatchResult line) {

@@ -12,6 +12,7 @@ import io.paddock.server.ensemble.peer.StatusClient;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Release;
+import io.paddock.server.ensemble.protocol.Stat;
 import io.paddock.server.ensemble.recover.Inventory.Cause;
 import io.paddock.server.ensemble.recover.Inventory.Unknown;
 import io.paddock.server.process.EventLoops;
@@ -26,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -179,10 +181,10 @@ final class InventoryReader implements AutoCloseable {
                     "it runs " + status.release().map(Release::version).orElse("an earlier release"));
         }
         Optional<ServerCopy.Tree> tree = Optional.empty();
-        if (status.figures().get(PeerStatus.ZXID) instanceof Long zxid
-                && status.figures().get("znodes") instanceof Long znodes
-                && zxid > 0) {
-            tree = Optional.of(new ServerCopy.Tree(zxid, znodes));
+        long zxid = status.stats().get(Stat.ZXID).orElse(0);
+        OptionalLong znodes = status.stats().get(Stat.ZNODES);
+        if (zxid > 0 && znodes.isPresent()) {
+            tree = Optional.of(new ServerCopy.Tree(zxid, znodes.getAsLong()));
         }
         String remark = status.report().filter(PeerReport::isDamaged).isPresent() ? "its store is corrupt" : "";
         return found(new ServerCopy(line, true, status.answer().get().report(), tree, remark));

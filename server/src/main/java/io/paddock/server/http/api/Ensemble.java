@@ -4,11 +4,11 @@ import io.paddock.acl.Permission;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.admin.status.Answer;
-import io.paddock.server.admin.status.Condition;
 import io.paddock.server.admin.status.MemberFigures;
 import io.paddock.server.admin.status.Question;
 import io.paddock.server.admin.status.Question.Topic;
 import io.paddock.server.admin.status.SessionOverview;
+import io.paddock.server.ensemble.protocol.ServerStatsCodec;
 import io.paddock.server.ensemble.replica.Elections.Election;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.request.wire.Call;
@@ -60,13 +60,9 @@ final class Ensemble {
         fields.put("id", member.id());
         fields.put("address", member.address());
         fields.put("voter", member.isVoter());
-        fields.put("answers", member.figures().isPresent());
+        fields.put("answers", member.stats().isPresent());
         silentSinceMs.ifPresent(time -> fields.put("silentSince", time));
-        member.figures().ifPresent(fields::putAll);
-        // These have become the address, the lag and the health of a server.
-        fields.keySet()
-                .removeIf(name ->
-                        name.equals("clientAddress") || name.startsWith("lagOf") || name.startsWith(Condition.PREFIX));
+        member.stats().ifPresent(stats -> fields.putAll(ServerStatsCodec.json(stats, member.lag())));
         return fields;
     }
 

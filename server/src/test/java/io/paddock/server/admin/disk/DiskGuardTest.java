@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.ServerStats;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ final class DiskGuardTest {
     private static PeerStatus status(PeerReport.Phase phase) {
         PeerReport report = new PeerReport(phase, false, false, true, 1, Set.of(), 0);
         return new PeerStatus(
-                Optional.empty(), Optional.of(report), List.of(), Map.of(), Map.of(), OptionalLong.empty());
+                Optional.empty(), Optional.of(report), List.of(), ServerStats.NONE, Map.of(), OptionalLong.empty());
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
-import io.paddock.server.admin.status.Condition;
 import io.paddock.server.admin.status.MemberFigures.Member;
 import io.paddock.server.ensemble.admission.Phase;
 import io.paddock.server.ensemble.admission.Rollback;
@@ -14,6 +13,8 @@ import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.PeerStatusCodec;
 import io.paddock.server.ensemble.protocol.Release;
+import io.paddock.server.ensemble.protocol.ServerStats;
+import io.paddock.server.ensemble.protocol.ServerStatsCodec;
 import io.paddock.server.process.ProductVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,30 +37,35 @@ class HealthCheckTest {
     private static final Release CURRENT = new Release(ProductVersion.release(), EnsembleFormat.CURRENT);
 
     /** Returns a voter that has saved a backup, as another server sees it. */
-    private static Member server(int id, String role, Map<String, Object> more) {
-        Map<String, Object> figures = new HashMap<>(Map.of(
-                "role",
-                role,
-                Condition.BACKUP_INTERVAL_SECONDS.figure(),
-                0L,
-                Condition.BACKUP_AGE_SECONDS.figure(),
-                60L));
+    private static Member server(int id, String role, Map<String, String> more) {
+        Map<String, String> figures = new HashMap<>(
+                Map.of("role", role, "condition.backup_interval_seconds", "0", "condition.backup_age_seconds", "60"));
         figures.putAll(more);
         PeerReport report = new PeerReport(PeerReport.Phase.RUNNING, false, false, true, 1, Set.of(), 0);
         return answering(
                 id,
                 new PeerStatus(
-                        Optional.of(CURRENT), Optional.of(report), List.of(), figures, Map.of(), OptionalLong.empty()));
+                        Optional.of(CURRENT),
+                        Optional.of(report),
+                        List.of(),
+                        ServerStatsCodec.decode(figures),
+                        Map.of(),
+                        OptionalLong.empty()));
     }
 
     private static Member answering(int id, PeerStatus status) {
         PeerStatus received = PeerStatusCodec.decode(PeerStatusCodec.encode(status));
         return new Member(
-                id, "zk" + id + ":2181", true, Optional.of(new TreeMap<>(received.figures())), Optional.of(received));
+                id,
+                "zk" + id + ":2181",
+                true,
+                Optional.of(received.stats()),
+                received.stats().lagOf(id),
+                Optional.of(received));
     }
 
     private static Member silent(int id, boolean isVoter) {
-        return new Member(id, "zk" + id + ":2181", isVoter, Optional.empty(), Optional.empty());
+        return new Member(id, "zk" + id + ":2181", isVoter, Optional.empty(), OptionalLong.empty(), Optional.empty());
     }
 
     private static Health check(List<Member> members, int format, Instant now) {
@@ -113,7 +118,12 @@ class HealthCheckTest {
         Health health = with(answering(
                 3,
                 new PeerStatus(
-                        Optional.of(CURRENT), Optional.of(lost), List.of(), Map.of(), Map.of(), OptionalLong.empty())));
+                        Optional.of(CURRENT),
+                        Optional.of(lost),
+                        List.of(),
+                        ServerStats.NONE,
+                        Map.of(),
+                        OptionalLong.empty())));
 
         assertThat(health.spareServers()).isZero();
         assertThat(health.problems()).extracting(Problem::kind).containsExactly("repairing");
@@ -121,8 +131,8 @@ class HealthCheckTest {
 
     @ParameterizedTest
     @CsvSource({
-        "lag=1000, healthy, ''",
-        "lag=1001, warning, 1001 log entries behind",
+        "lagOf3=1000, healthy, ''",
+        "lagOf3=1001, warning, 1001 log entries behind",
         "role=none, warning, serves no clients",
         "freeBytes=1073741824, warning, only 1024 MiB left",
         "condition.disk_free_bytes=1073741824 condition.disk_bytes=2147483648, healthy, ''",
@@ -136,10 +146,17 @@ class HealthCheckTest {
         "condition.client_memory_percent=91, warning, 91 % of their memory limit",
         "condition.clock_ahead_ms=-5000, warning, 5 seconds behind",
         "'condition.refusals=AUTHENTICATION,OF_A_LATER_RELEASE', healthy, ''",
+        "condition.refusals=CONNECTIONS, warning, limit on connections.",
+        "condition.refusals=SESSIONS, warning, limit on memory for sessions",
+        "condition.refusals=CONNECTION_RATE, warning, limit on new connections",
+        "condition.refusals=REQUEST_LENGTH, warning, limit on the length",
+        "condition.refusals=LARGE_REQUESTS, warning, limit on memory for large",
+        "condition.refusals=STALE_REQUESTS, warning, limit on waiting requests",
+        "condition.refusals=SLOW_READER, warning, limit on replies",
         "condition.refusals=CONNECTIONS_OF_ADDRESS, warning, limit on connections from one address"
     })
     void aFigureBeyondItsLimitIsAProblemOfThatServer(String figures, String status, String text) {
-        Map<String, Object> given = Stream.of(figures.split(" ", -1))
+        Map<String, String> given = Stream.of(figures.split(" ", -1))
                 .map(pair -> pair.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
 
@@ -181,7 +198,9 @@ class HealthCheckTest {
         Member server = server(
                 1,
                 "standalone",
-                Map.of(Condition.BACKUP_AGE_SECONDS.figure(), Duration.ofDays(9).toSeconds()));
+                Map.of(
+                        "condition.backup_age_seconds",
+                        String.valueOf(Duration.ofDays(9).toSeconds())));
 
         Health health = check(List.of(server), EnsembleFormat.CURRENT, NOW);
 

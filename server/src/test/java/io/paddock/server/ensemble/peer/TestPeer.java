@@ -16,6 +16,7 @@ import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.process.EventLoops;
 import java.io.IOException;
@@ -227,9 +228,16 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     public PeerStatus status() {
         return new PeerStatus(
                 Optional.empty(),
-                Optional.of(PeerReport.of(admission, Optional.empty(), Optional.empty())),
+                Optional.of(new PeerReport(
+                        PeerReport.Phase.STARTING,
+                        admission.isLost(),
+                        false,
+                        admission.report().hasLog(),
+                        0,
+                        Set.of(),
+                        0)),
                 List.of(),
-                Map.of("health", "fine"),
+                ServerStats.NONE.withRole("follower"),
                 admission.state().record().counters().marks(),
                 OptionalLong.empty());
     }

@@ -20,7 +20,7 @@ final class PeerStatusCodecTest {
             Optional.of(new Release("0.3.0", 4)),
             Optional.of(new PeerReport(Phase.LEADING, false, true, true, 7, Set.of(3, 1, 2), 0xabc)),
             List.of(new Sample(10, 7, -2), new Sample(12, 7, 5)),
-            Map.of("role", "leader", "lagOf2", 0L),
+            ServerStats.of(Map.of(), Map.of(2, 0L)).withRole("leader"),
             Map.of(2, 1798113500007L),
             OptionalLong.of(1798113600000L),
             Optional.of(new Presence(true, Presence.Intent.WAITING, false, 12)),
@@ -79,7 +79,7 @@ final class PeerStatusCodecTest {
         assertThat(status.release()).contains(new Release("0.1.0-SNAPSHOT", 3));
         assertThat(status.report()).contains(EARLIER_REPORT);
         assertThat(status.digests()).containsExactly(new Sample(12, 7, 5));
-        assertThat(status.figures()).containsExactly(Map.entry("role", "leader"));
+        assertThat(status.stats()).isEqualTo(ServerStats.NONE.withRole("leader"));
         assertThat(status.clockMs()).hasValue(1798113600000L);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.state.DigestHistory.Sample;
@@ -50,7 +51,7 @@ class DivergenceDetectorTest {
 
     private static PeerStatus holding(Sample... samples) {
         return new PeerStatus(
-                Optional.empty(), Optional.empty(), List.of(samples), Map.of(), Map.of(), OptionalLong.empty());
+                Optional.empty(), Optional.empty(), List.of(samples), ServerStats.NONE, Map.of(), OptionalLong.empty());
     }
 
     @Test

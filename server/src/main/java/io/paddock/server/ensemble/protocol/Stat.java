@@ -1,0 +1,98 @@
+package io.paddock.server.ensemble.protocol;
+
+import java.util.Optional;
+
+/**
+ * The numbers in {@link ServerStats}, each with its name between servers and its name as a metric. Programs and released
+ * servers read these names, so they never change. Counts grow from the start of the server.
+ */
+public enum Stat {
+    UPTIME_MS("uptimeMs", ""),
+    /** A monotonic clock, from which readers compute rates. */
+    MEASURED_MS("measuredMs", ""),
+    HEAP_BYTES("heapBytes", ""),
+    HEAP_BYTES_MAX("heapBytesMax", ""),
+    CLOCK_AHEAD_MS("condition.clock_ahead_ms", "clock_ahead_ms"),
+    FORMAT("", "format"),
+    FORMAT_SUPPORTED("", "format_supported"),
+    ADMISSION_PHASE("", "admission_phase"),
+
+    /** -1 without a leader. */
+    LEADER_ID("leader", "raft_leader_id"),
+    TERM("term", "raft_term"),
+    FIRST_INDEX("", "raft_log_first_index"),
+    LAST_INDEX("lastIndex", "raft_log_last_index"),
+    COMMITTED_INDEX("", "raft_committed_index"),
+    APPLIED_INDEX("appliedIndex", "raft_applied_index"),
+    SNAPSHOT_INDEX("", "raft_snapshot_index"),
+    LOG_BYTES("", "raft_log_bytes"),
+    LOG_BYTES_SINCE_SNAPSHOT("", "raft_log_bytes_since_snapshot"),
+
+    ZXID("condition.zxid", ""),
+    ZNODES("znodes", ""),
+    EPHEMERALS("ephemerals", ""),
+    SESSIONS("sessions", ""),
+    WATCHES("watches", ""),
+    CONNECTIONS("connections", ""),
+    OUTSTANDING("outstanding", ""),
+    READS("reads", ""),
+    WRITES("writes", ""),
+    LATENCY_SUM_MS("latencySumMs", ""),
+    LATENCY_COUNT("latencyCount", ""),
+    CLIENT_MEMORY_BYTES("", "client_memory_bytes"),
+    CLIENT_MEMORY_BYTES_MAX("", "client_memory_bytes_max"),
+    CLIENT_MEMORY_PERCENT("condition.client_memory_percent", ""),
+
+    DATA_DIR_BYTES("dataBytes", "data_dir_bytes"),
+    DATA_DIR_FREE_BYTES("freeBytes", "data_dir_free_bytes"),
+    /** The free space and the size of the disk that is fuller, of those with the store and with the log. */
+    DISK_FREE_BYTES("condition.disk_free_bytes", ""),
+    DISK_BYTES("condition.disk_bytes", ""),
+    /** The free space beyond the reserve; negative if a disk is nearly full. Other servers reject growth by it. */
+    DISK_SPARE_BYTES("condition.disk_spare_bytes", "disk_spare_bytes"),
+    DISK_REJECTS_GROWTH("", "disk_rejects_growth"),
+    /** The average time of an fsync of the log in the last minute, if there were enough; the median of a slow disk. */
+    FSYNC_MS("condition.fsync_ms", ""),
+    SLOW_FSYNC_MS("", "slow_fsync_ms"),
+
+    /** The age of the newest backup. Missing if the server has none. */
+    BACKUP_AGE_SECONDS("condition.backup_age_seconds", ""),
+    /** The age by which the schedule goes, which is never missing. */
+    BACKUP_SCHEDULE_AGE_SECONDS("", "backup_age_seconds"),
+    /** For how long a scheduled backup has been due. */
+    BACKUP_OVERDUE_SECONDS("condition.backup_overdue_seconds", ""),
+    /** 0 without a schedule. */
+    BACKUP_INTERVAL_SECONDS("condition.backup_interval_seconds", "backup_interval_seconds"),
+    /** 1 if the last backup has failed. */
+    BACKUP_FAILED("condition.backup_failed", ""),
+    PAST_BYTES("", "past_bytes"),
+    PAST_BEGIN_TIME_SECONDS("", "past_begin_time_seconds"),
+    CHANGE_FEED_BYTES("", "change_feed_bytes"),
+    CHANGE_FEED_OLDEST_ZXID("", "change_feed_oldest_zxid"),
+    CHANGE_FEED_READERS("", "change_feed_readers"),
+
+    /** The validity of the certificate that expires first, in ms since 1970. */
+    CERTIFICATE_BEGIN_MS("condition.certificate_begin_ms", ""),
+    CERTIFICATE_END_MS("condition.certificate_end_ms", "");
+
+    private final String wireName;
+    private final String metricName;
+
+    /**
+     * @param wireName empty if other servers do not get it. Every release shows it under this name in the HTTP API, unless
+     *     it begins with {@code condition.}
+     * @param metricName empty if it is not among Paddock's own metrics
+     */
+    Stat(String wireName, String metricName) {
+        this.wireName = wireName;
+        this.metricName = metricName;
+    }
+
+    Optional<String> wireName() {
+        return wireName.isEmpty() ? Optional.empty() : Optional.of(wireName);
+    }
+
+    Optional<String> metricName() {
+        return metricName.isEmpty() ? Optional.empty() : Optional.of(metricName);
+    }
+}
