@@ -56,8 +56,8 @@ import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.past.PastFiles;
+import io.paddock.server.takeover.MigrationAnswers;
 import io.paddock.server.takeover.TakeoverFiles;
-import io.paddock.server.takeover.TakeoverMessages;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -135,10 +135,8 @@ public final class PaddockServer implements AutoCloseable {
 
         StateOpener opener = new StateOpener(config.storage(), statistics, budget, fatal);
         store.open(opener, takeover.isFounder());
-        PeerRequestHandler peerRequests = new PeerRequestHandler(
-                config,
-                question -> TakeoverMessages.answerAfterSwitch(data, question),
-                host.listener()::waitingForPeers);
+        PeerRequestHandler peerRequests =
+                new PeerRequestHandler(config, MigrationAnswers.afterCutover(data), host.listener()::waitingForPeers);
         membership = joinEnsemble(peerRequests);
         replicated = prepareReplication(opener, obtainState(opener));
         listeners = openListeners();
@@ -347,7 +345,7 @@ public final class PaddockServer implements AutoCloseable {
                 replicated.ensemble().members(),
                 replicated.ensemble()::presence,
                 figures::last,
-                overview.inquiries()::answer));
+                overview.inquiries().own()));
         scope.own(Part.PERIODIC_TASKS, timer::stopPeriodic);
         runTimer(replication, replicated.ensemble(), listeners.gate());
         StoreRepair repair = new StoreRepair(store, membership, replication.raft(), published, peerRequests);

@@ -32,8 +32,8 @@ import io.paddock.server.admin.status.ClientAddresses;
 import io.paddock.server.admin.status.Inquiries;
 import io.paddock.server.admin.status.LiveStatus;
 import io.paddock.server.admin.status.MemberFigures;
+import io.paddock.server.admin.status.OwnAnswers;
 import io.paddock.server.admin.status.OwnCondition;
-import io.paddock.server.admin.status.Question;
 import io.paddock.server.admin.status.ServerFigures;
 import io.paddock.server.admin.status.SessionOverview;
 import io.paddock.server.client.ConnectionTable;
@@ -44,6 +44,8 @@ import io.paddock.server.ensemble.EnsembleDuties;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.Replication;
 import io.paddock.server.ensemble.peer.PeerChannel;
+import io.paddock.server.ensemble.protocol.DescribeLoad;
+import io.paddock.server.ensemble.protocol.VerifyUpload;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.ensemble.replica.PublishedTree;
 import io.paddock.server.metrics.RequestSamples;
@@ -248,8 +250,8 @@ public final class OperatorServices implements AutoCloseable {
         RestoreCoordinator coordinator = new RestoreCoordinator(
                 new PublishedTree(published),
                 published::machine,
-                version ->
-                        overview.map(all -> all.inquiries().verdictsOn(version)).orElseGet(TreeMap::new),
+                version -> overview.map(all -> all.inquiries().askAll(new VerifyUpload(version)))
+                        .orElseGet(TreeMap::new),
                 replication.proposer(),
                 restores);
         return new RestoreRequest(published::machine, coordinator, replication.restorer()::refusal, upload);
@@ -291,22 +293,17 @@ public final class OperatorServices implements AutoCloseable {
         SessionOverview sessions = new SessionOverview(published, connections);
         MemberFigures members = new MemberFigures(id, status, figures, peers::status);
         OwnLoad load = new OwnLoad(samples, published, sessions);
-        Inquiries inquiries = new Inquiries(
-                id,
-                status,
-                sessions,
-                backups,
-                version -> replication.trial().verdictOn(version, restores),
-                load::describe,
-                peers::ask);
+        OwnAnswers own = new OwnAnswers(
+                sessions, backups, version -> replication.trial().verdictOn(version, restores), load::describe);
+        Inquiries inquiries = new Inquiries(id, status, own, peers);
         HealthMonitor health = new HealthMonitor(
                 members,
                 replication.admission(),
                 () -> published.machine().format(),
                 growth()::reason,
                 () -> connections.activeLimits().size());
-        LoadReports reports = new LoadReports(
-                () -> inquiries.askAll(new Question(Question.Topic.LOAD, "")), new ZnodePermissions(published));
+        LoadReports reports =
+                new LoadReports(() -> inquiries.askAll(new DescribeLoad()), new ZnodePermissions(published));
         overview = Optional.of(new Overview(
                 members,
                 sessions,

@@ -12,10 +12,13 @@ import io.paddock.server.ensemble.peer.PeerHandler;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
+import io.paddock.server.ensemble.protocol.OperatorQuestion;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Presence;
+import io.paddock.server.ensemble.protocol.Question;
 import io.paddock.server.ensemble.protocol.Release;
+import io.paddock.server.ensemble.protocol.Responder;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.reconfig.MembersLeader;
@@ -28,9 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,12 +55,12 @@ public final class PeerRequestHandler implements PeerHandler {
             MembersLeader members,
             Supplier<Presence> presence,
             Supplier<ServerStats> stats,
-            UnaryOperator<byte[]> inquiries) {}
+            OperatorQuestion.Handler inquiries) {}
 
     /** The longest batch that fits into an entry together with one of this server. */
     private final int batchBytesMax;
 
-    private final Function<byte[], Optional<byte[]>> earlyAnswers;
+    private final Responder earlyAnswers;
     private final Runnable onWaiting;
     private final LeaderContact contact = new LeaderContact();
     private volatile Optional<Parts> parts = Optional.empty();
@@ -70,8 +71,7 @@ public final class PeerRequestHandler implements PeerHandler {
      * @param earlyAnswers answers the questions that need no started server, and no others
      * @param onWaiting runs when this server has had no leader for some seconds
      */
-    public PeerRequestHandler(
-            ServerConfig config, Function<byte[], Optional<byte[]>> earlyAnswers, Runnable onWaiting) {
+    public PeerRequestHandler(ServerConfig config, Responder earlyAnswers, Runnable onWaiting) {
         this.batchBytesMax = MembershipPlan.forwardedBytesMax(config);
         this.earlyAnswers = earlyAnswers;
         this.onWaiting = onWaiting;
@@ -183,10 +183,9 @@ public final class PeerRequestHandler implements PeerHandler {
     }
 
     @Override
-    public byte[] answer(byte[] question) {
-        return earlyAnswers
-                .apply(question)
-                .or(() -> parts.map(open -> open.inquiries().apply(question)))
-                .orElse(new byte[0]);
+    public <R> Optional<R> answer(Question<R> question) {
+        return question instanceof OperatorQuestion<R> inquiry
+                ? parts.map(open -> inquiry.answerWith(open.inquiries()))
+                : earlyAnswers.answer(question);
     }
 }

@@ -3,6 +3,8 @@ package io.paddock.server.takeover;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.ensemble.peer.EarlyPeerChannel;
+import io.paddock.server.ensemble.protocol.ExchangeAcceptorState;
+import io.paddock.server.ensemble.protocol.Question;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
@@ -166,9 +168,8 @@ final class Negotiation implements EarlyPeerChannel.Answers {
 
     private void ask(int other) {
         questions.put(
-                other, peers.ask(other, TakeoverMessages.askForStance(own)).handle((answer, failure) -> {
-                    Optional<Stance> stance =
-                            failure == null ? TakeoverMessages.stanceInAnswer(answer) : Optional.empty();
+                other, peers.call(other, new ExchangeAcceptorState(own.text())).handle((answer, failure) -> {
+                    Optional<Stance> stance = failure == null ? answer.flatMap(Stance::parse) : Optional.empty();
                     if (stance.isEmpty()) {
                         LOG.debug("server {} has not switched", other, failure);
                         stances.remove(other);
@@ -230,9 +231,8 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     }
 
     @Override
-    public byte[] answer(byte[] question) {
-        TakeoverMessages.stanceInQuestion(question).ifPresent(this::learn);
-        return TakeoverMessages.answer(own, ZooKeeperFolders.of(files.data()), question);
+    public <R> Optional<R> answer(Question<R> question) {
+        return new MigrationAnswers(files.data(), () -> Optional.of(own), this::learn).answer(question);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.paddock.raft.DurableFiles;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.peer.EarlyPeerChannel;
+import io.paddock.server.ensemble.protocol.FetchTransactions;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.server.storage.zookeeper.LoggedTransaction;
@@ -116,8 +117,7 @@ final class SealedStates {
 
     private Optional<List<LoggedTransaction>> tailOf(Stance source, long afterZxid) {
         try {
-            return TakeoverMessages.decodeTail(peers.ask(source.server(), TakeoverMessages.askForTail(afterZxid))
-                    .join());
+            return peers.call(source.server(), new FetchTransactions(afterZxid)).join();
         } catch (CompletionException failed) {
             LOG.info("server {} did not send its last transactions: {}", source.server(), failed.getMessage());
             return Optional.empty();

@@ -2,9 +2,6 @@ package io.paddock.server.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.storage.zookeeper.LoggedTransaction;
-import io.paddock.tree.Bytes;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -198,19 +195,15 @@ class AgreementTest {
     }
 
     @Test
-    void messagesHaveTheirDocumentedForm() {
+    void theStateOfAnAcceptorHasItsDocumentedForm() {
         Stance first = Stance.first(2, THREE, 4, 17);
         Stance decided = first.promising(new Ballot(5, 3))
                 .adopting(new Seal(4, 18, 1000, -7))
                 .deciding(new Seal(4, 18, 1000, -7));
 
         assertThat(first.text()).isEqualTo("1 2 1,2,3 4 17 0 -1 0 -1 0");
-        assertThat(TakeoverMessages.askForStance(decided))
-                .asString(StandardCharsets.US_ASCII)
-                .isEqualTo("TAKEOVER 1 2 1,2,3 4 17 5 3 5 3 1 4 18 1000 -7");
+        assertThat(decided.text()).isEqualTo("1 2 1,2,3 4 17 5 3 5 3 1 4 18 1000 -7");
         assertThat(Stance.parse(decided.text())).contains(decided);
-        assertThat(TakeoverMessages.encodeTail(List.of(new LoggedTransaction(Bytes.of(new byte[] {8, 9})))))
-                .containsExactly(1, 3, 8, 9);
         assertThat(List.of("", "2 2 1 4 17 0 -1 0 -1 0", "1 2 x 4 17 0 -1 0 -1 0", "1 2 1 4 17 0 -1 0 -1 1"))
                 .allMatch(text -> Stance.parse(text).isEmpty());
     }

@@ -1,16 +1,14 @@
 package io.paddock.server.admin.clients;
 
-import io.paddock.server.admin.status.Answer;
 import io.paddock.server.admin.status.Inquiries;
-import io.paddock.server.admin.status.Question;
 import io.paddock.server.client.limit.ClientLimit;
+import io.paddock.server.ensemble.protocol.CountLimited;
 import io.paddock.server.request.state.PublishedState;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -30,8 +28,8 @@ public record LimitReport(List<Row> rows, List<Integer> silentServers) {
         if (limits.isEmpty()) {
             return new LimitReport(List.of(), List.of());
         }
-        String names = limits.stream().map(limit -> limit.client().text()).collect(Collectors.joining("\n"));
-        SortedMap<Integer, Optional<Answer>> answers = inquiries.askAll(new Question(Question.Topic.LIMITED, names));
+        List<String> names = limits.stream().map(limit -> limit.client().text()).toList();
+        SortedMap<Integer, Optional<List<Integer>>> answers = inquiries.askAll(new CountLimited(names));
         return new LimitReport(
                 IntStream.range(0, limits.size())
                         .mapToObj(at -> new Row(limits.get(at), sum(answers.values(), at)))
@@ -41,10 +39,10 @@ public record LimitReport(List<Row> rows, List<Integer> silentServers) {
                         .toList());
     }
 
-    private static int sum(Collection<Optional<Answer>> answers, int item) {
+    private static int sum(Collection<Optional<List<Integer>>> answers, int item) {
         return answers.stream()
                 .flatMap(Optional::stream)
-                .mapToInt(answer -> Integer.parseInt(answer.items().get(item)))
+                .mapToInt(counts -> counts.get(item))
                 .sum();
     }
 

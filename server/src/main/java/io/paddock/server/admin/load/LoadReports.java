@@ -4,7 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.path.ZnodePath;
-import io.paddock.server.admin.status.Answer;
+import io.paddock.server.ensemble.protocol.DescribeLoad;
+import io.paddock.server.metrics.Load;
 import io.paddock.server.request.read.ZnodePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,17 +33,18 @@ public final class LoadReports {
 
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Supplier<SortedMap<Integer, Optional<Answer>>> members;
+    private final Supplier<SortedMap<Integer, Optional<DescribeLoad.Reply>>> members;
     private final ZnodePermissions permissions;
 
     @GuardedBy("this")
-    private SortedMap<Integer, Optional<Answer>> last = new TreeMap<>();
+    private SortedMap<Integer, Optional<DescribeLoad.Reply>> last = new TreeMap<>();
 
     @GuardedBy("this")
     private long askedNanos;
 
     /** @param members returns the answers of {@link OwnLoad} by server */
-    public LoadReports(Supplier<SortedMap<Integer, Optional<Answer>>> members, ZnodePermissions permissions) {
+    public LoadReports(
+            Supplier<SortedMap<Integer, Optional<DescribeLoad.Reply>>> members, ZnodePermissions permissions) {
         this.members = members;
         this.permissions = permissions;
     }
@@ -57,7 +59,7 @@ public final class LoadReports {
     }
 
     /** Requests within a second share the answers, so that they do not each wait for a silent server. */
-    private synchronized SortedMap<Integer, Optional<Answer>> answers() {
+    private synchronized SortedMap<Integer, Optional<DescribeLoad.Reply>> answers() {
         if (last.isEmpty() || System.nanoTime() - askedNanos > FRESH_NANOS) {
             last = members.get();
             askedNanos = System.nanoTime();
@@ -66,31 +68,25 @@ public final class LoadReports {
     }
 
     /** @param isReadable whether the caller may list a znode. A deleted one may have been closed to it, so it may not */
-    static LoadReport merge(SortedMap<Integer, Optional<Answer>> answers, Predicate<String> isReadable) {
+    static LoadReport merge(SortedMap<Integer, Optional<DescribeLoad.Reply>> answers, Predicate<String> isReadable) {
         Load total = Load.NONE;
         Map<Long, LoadReport.Client> clients = new HashMap<>();
         Map<String, Load> subtrees = new HashMap<>();
         List<Integer> silent = new ArrayList<>();
-        for (Map.Entry<Integer, Optional<Answer>> server : answers.entrySet()) {
+        for (Map.Entry<Integer, Optional<DescribeLoad.Reply>> server : answers.entrySet()) {
             if (server.getValue().isEmpty()) {
                 silent.add(server.getKey());
                 continue;
             }
-            total = total.plus(
-                    Load.parse(server.getValue().get().field(OwnLoad.TOTAL).split(" ", -1)));
-            for (String line : server.getValue().get().items()) {
-                if (line.startsWith(OwnLoad.CLIENT)) {
-                    String[] words = line.substring(OwnLoad.CLIENT.length()).split(" ", -1);
-                    long session = Long.parseLong(words[3]);
-                    clients.merge(
-                            session,
-                            new LoadReport.Client(session, words[4], server.getKey(), Load.parse(words)),
-                            LoadReports::moved);
-                } else if (line.startsWith(OwnLoad.SUBTREE)) {
-                    String[] words = line.substring(OwnLoad.SUBTREE.length()).split(" ", 4);
-                    subtrees.merge(words[3], Load.parse(words), Load::plus);
-                }
+            DescribeLoad.Reply reply = server.getValue().get();
+            total = total.plus(reply.total());
+            for (DescribeLoad.Client client : reply.clients()) {
+                clients.merge(
+                        client.session(),
+                        new LoadReport.Client(client.session(), client.address(), server.getKey(), client.load()),
+                        LoadReports::moved);
             }
+            reply.subtrees().forEach(subtree -> subtrees.merge(subtree.path(), subtree.load(), Load::plus));
         }
         subtrees.keySet().removeIf(path -> !isVisible(path, isReadable));
         return new LoadReport(total, heaviestClients(clients), heaviestSubtrees(subtrees), silent);

@@ -1,5 +1,6 @@
 package io.paddock.server.admin.load;
 
+import io.paddock.server.metrics.Load;
 import java.util.Map;
 
 /** The load of some time, in all, by session and by subtree. Not thread-safe. */

@@ -1,5 +1,6 @@
 package io.paddock.server.admin.load;
 
+import io.paddock.server.metrics.Load;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,8 +1,9 @@
 package io.paddock.server.admin.load;
 
 import io.paddock.compact.Texts;
-import io.paddock.server.admin.status.Answer;
 import io.paddock.server.admin.status.SessionOverview;
+import io.paddock.server.ensemble.protocol.DescribeLoad;
+import io.paddock.server.metrics.Load;
 import io.paddock.server.metrics.RequestSamples;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.pipeline.RequestLoad;
@@ -17,11 +18,6 @@ import java.util.Map;
 
 /** Describes the load of this server. Thread-safe. */
 public final class OwnLoad {
-    /** The kinds of lines in an answer. The figures of a {@link Load} and a name follow. */
-    static final String CLIENT = "c ";
-
-    static final String SUBTREE = "s ";
-    static final String TOTAL = "total";
 
     /** An answer has so many clients and subtrees by each measure. */
     private static final int CLIENTS = 25;
@@ -49,11 +45,13 @@ public final class OwnLoad {
     }
 
     /** Returns the heaviest clients and subtrees. */
-    public Answer describe() {
+    public DescribeLoad.Reply describe() {
         LoadSums sums = requests.rates();
         addWatches(sums);
-        List<String> lines = lines(sums);
-        return Answer.of(Map.of(TOTAL, sums.total().text()), lines.size(), lines);
+        List<DescribeLoad.Subtree> subtrees = new ArrayList<>();
+        LoadTable.heaviest(sums.subtrees(), SUBTREES)
+                .forEach((path, load) -> subtrees.add(new DescribeLoad.Subtree(path, load)));
+        return new DescribeLoad.Reply(sums.total(), heaviestClients(sums), subtrees);
     }
 
     private void addWatches(LoadSums sums) {
@@ -89,15 +87,13 @@ public final class OwnLoad {
         }
     }
 
-    private List<String> lines(LoadSums sums) {
+    private List<DescribeLoad.Client> heaviestClients(LoadSums sums) {
         Map<Long, Load> clients = LoadTable.heaviest(sums.clients(), CLIENTS);
         Map<Long, String> addresses = new HashMap<>();
         sessions.clients(clients::containsKey).forEach(client -> addresses.put(client.session(), client.address()));
-        List<String> lines = new ArrayList<>();
+        List<DescribeLoad.Client> heaviest = new ArrayList<>();
         clients.forEach((session, load) ->
-                lines.add(CLIENT + load.text() + " " + session + " " + addresses.getOrDefault(session, "")));
-        LoadTable.heaviest(sums.subtrees(), SUBTREES)
-                .forEach((path, load) -> lines.add(SUBTREE + load.text() + " " + path));
-        return lines;
+                heaviest.add(new DescribeLoad.Client(session, addresses.getOrDefault(session, ""), load)));
+        return heaviest;
     }
 }

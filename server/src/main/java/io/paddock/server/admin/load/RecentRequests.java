@@ -1,6 +1,7 @@
 package io.paddock.server.admin.load;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.server.metrics.Load;
 import io.paddock.server.metrics.RequestSamples;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -4,6 +4,9 @@ import io.paddock.clients.SessionClient;
 import io.paddock.compact.Texts;
 import io.paddock.server.client.ConnectionTable;
 import io.paddock.server.client.limit.ClientName;
+import io.paddock.server.ensemble.protocol.DescribeSession;
+import io.paddock.server.ensemble.protocol.ListWatchers;
+import io.paddock.server.ensemble.protocol.OperatorQuestion;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.session.Session;
@@ -15,13 +18,10 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -72,38 +72,13 @@ public final class SessionOverview {
                         ClientName.usersOf(connection.pipeline().identities())));
     }
 
-    /** Answers {@link Question.Topic#CONNECTIONS}. */
-    Answer connectionsOf(String ids) {
-        Set<Long> wanted = Stream.of(ids.split(" ", -1)).map(Long::valueOf).collect(Collectors.toSet());
-        List<String> lines = clients(wanted::contains).map(SessionClient::line).toList();
-        return Answer.of(Map.of(), lines.size(), lines);
-    }
-
-    /** Answers {@link Question.Topic#LIMITED}. */
-    Answer limitedBy(String names) {
-        List<String> counts = names.lines()
-                .map(name -> ClientName.parse(name).map(this::countCovered).orElse(0L))
-                .map(String::valueOf)
-                .toList();
-        return Answer.of(Map.of(), counts.size(), counts);
-    }
-
-    private long countCovered(ClientName name) {
-        return connections.all().stream()
+    /** Returns the number of connections that a limit for this client matches. */
+    int countCovered(ClientName name) {
+        return (int) connections.all().stream()
                 .filter(connection -> connections
                         .activeLimits()
                         .covers(name, connection.pipeline().identities()))
                 .count();
-    }
-
-    /** @param range the first and the last session */
-    Answer clientsIn(String range) {
-        long[] bounds =
-                Arrays.stream(range.split(" ", 2)).mapToLong(Long::parseLong).toArray();
-        List<String> lines = clients(session -> session >= bounds[0] && session <= bounds[1])
-                .map(client -> client.session() + " " + client.watches() + " " + client.address())
-                .toList();
-        return Answer.of(Map.of(), lines.size(), lines);
     }
 
     private <T> T read(Function<SessionTable, T> reader) {
@@ -158,7 +133,7 @@ public final class SessionOverview {
         PriorityQueue<String> first = new PriorityQueue<>(Comparator.reverseOrder());
         for (Iterable<String> paths : all) {
             for (String path : paths) {
-                if (first.size() < Answer.ITEMS_MAX) {
+                if (first.size() < OperatorQuestion.ITEMS_MAX) {
                     first.add(path);
                 } else if (path.compareTo(first.element()) < 0) {
                     first.remove();
@@ -170,33 +145,30 @@ public final class SessionOverview {
     }
 
     /** Returns the sessions whose clients watch this path itself on this server, ordered by id. */
-    Answer watchersOf(String path) {
+    ListWatchers.Reply watchersOf(String path) {
         List<ConnectedClient> watchers = read(sessions -> state.watches().watchersOf(path));
-        return Answer.of(
-                Map.of(),
+        return new ListWatchers.Reply(
                 watchers.size(),
-                () -> watchers.stream()
+                watchers.stream()
                         .map(ConnectedClient::sessionId)
                         .sorted()
-                        .map(id -> "0x" + Long.toHexString(id))
-                        .iterator());
+                        .limit(OperatorQuestion.ITEMS_MAX)
+                        .toList());
     }
 
     /** Returns the address of a client and the paths that it watches, if it is connected to this server. */
-    Answer client(long session) {
+    DescribeSession.Reply client(long session) {
         ConnectedClient client = state.attached().get(session);
         if (client == null) {
-            return Answer.of(Map.of(), 0, List.of());
+            return new DescribeSession.Reply(Optional.empty(), 0, List.of());
         }
-        Map<String, String> fields = Map.of(
-                "address",
-                clients(id -> id == session)
-                        .map(SessionClient::address)
-                        .findFirst()
-                        .orElse(""));
+        String address = clients(id -> id == session)
+                .map(SessionClient::address)
+                .findFirst()
+                .orElse("");
         WatchedPaths<ConnectedClient> watches = read(sessions -> state.watches().allPathsOf(client));
         List<Iterable<String>> paths = new ArrayList<>(watches.own());
         paths.add(watches.shared());
-        return Answer.of(fields, watches.size(), first(paths));
+        return new DescribeSession.Reply(Optional.of(address), watches.size(), first(paths));
     }
 }

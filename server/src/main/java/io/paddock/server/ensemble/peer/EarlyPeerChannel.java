@@ -10,8 +10,10 @@ import io.paddock.raft.Quorum;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerMessage;
+import io.paddock.server.ensemble.protocol.Question;
+import io.paddock.server.ensemble.protocol.QuestionCodec;
+import io.paddock.server.ensemble.protocol.Responder;
 import io.paddock.server.process.EventLoops;
-import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -32,8 +34,7 @@ public final class EarlyPeerChannel implements AutoCloseable {
     private final long incarnation = System.currentTimeMillis();
 
     /** Answers the other servers. May wait for the disk. */
-    public interface Answers {
-        byte[] answer(byte[] question);
+    public interface Answers extends Responder {
 
         /** Returns the checkpoints that other servers may fetch. */
         Optional<SnapshotFiles> snapshots();
@@ -52,10 +53,10 @@ public final class EarlyPeerChannel implements AutoCloseable {
     }
 
     /** Asks another server. Fails if the connection does, or stays silent. */
-    public CompletableFuture<byte[]> ask(int server, byte[] question) {
-        PeerCall call = PeerCall.question(Bytes.of(question));
+    public <R> CompletableFuture<Optional<R>> call(int server, Question<R> question) {
+        PeerCall call = PeerCall.question(question);
         dial(server, PeerMessage.Purpose.PROBE, call);
-        return call.answer().thenApply(Bytes::array);
+        return call.answer().thenApply(reply -> QuestionCodec.decodeReply(question, reply));
     }
 
     /** Copies the newest checkpoint of another server to {@code target}. Empty if it has none. */
@@ -108,9 +109,7 @@ public final class EarlyPeerChannel implements AutoCloseable {
         private boolean serve(Channel channel, PeerMessage message) {
             if (message instanceof PeerMessage.Question question) {
                 transport.blocking(() -> Connections.send(
-                        channel,
-                        new PeerMessage.StatusReply(
-                                Bytes.of(answers.answer(question.bytes().array())))));
+                        channel, new PeerMessage.StatusReply(QuestionCodec.answer(question.bytes(), answers))));
                 return true;
             }
             if (message.kind() == PeerMessage.Kind.PING) {

@@ -15,6 +15,7 @@ import io.paddock.server.ensemble.protocol.OtherVersionException;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.PeerStatusCodec;
+import io.paddock.server.ensemble.protocol.QuestionCodec;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -208,8 +209,8 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
 
     private void answer(ChannelHandlerContext context, PeerMessage.Question question) {
         host.blocking().execute(() -> {
-            byte[] answer = host.handler().answer(question.bytes().array());
-            Connections.send(context.channel(), new PeerMessage.StatusReply(Bytes.of(answer)));
+            Bytes answer = QuestionCodec.answer(question.bytes(), host.handler());
+            Connections.send(context.channel(), new PeerMessage.StatusReply(answer));
         });
     }
 

@@ -2,6 +2,8 @@ package io.paddock.server.ensemble.peer;
 
 import io.netty.channel.Channel;
 import io.paddock.server.ensemble.protocol.PeerMessage;
+import io.paddock.server.ensemble.protocol.Question;
+import io.paddock.server.ensemble.protocol.QuestionCodec;
 import io.paddock.tree.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +30,8 @@ final class PeerCall implements Conversation {
     }
 
     /** Asks for something else that only the other server knows. */
-    static PeerCall question(Bytes question) {
-        return new PeerCall(Optional.of(new PeerMessage.Question(question)));
+    static PeerCall question(Question<?> question) {
+        return new PeerCall(Optional.of(new PeerMessage.Question(QuestionCodec.encode(question))));
     }
 
     /** Requests a change of the members. */

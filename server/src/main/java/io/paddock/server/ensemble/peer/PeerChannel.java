@@ -17,6 +17,8 @@ import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.PeerStatusCodec;
+import io.paddock.server.ensemble.protocol.Question;
+import io.paddock.server.ensemble.protocol.QuestionCodec;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.process.EventLoops;
 import io.paddock.tree.Bytes;
@@ -255,11 +257,13 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                 });
     }
 
-    /** Asks another server, see {@link PeerHandler#answer}. */
-    public CompletionStage<byte[]> ask(int server, byte[] question) {
-        PeerCall call = PeerCall.question(Bytes.of(question));
+    /** Asks another server. Empty if it does not know the question, or cannot answer it yet. */
+    public <R> CompletionStage<Optional<R>> call(int server, Question<R> question) {
+        PeerCall call = PeerCall.question(question);
         dial(server, PeerMessage.Purpose.PROBE, call);
-        return call.answer().orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS).thenApply(Bytes::array);
+        return call.answer()
+                .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .thenApply(reply -> QuestionCodec.decodeReply(question, reply));
     }
 
     /** Lets the other servers log why this one exits. Blocks until they have, for a few seconds at most. */

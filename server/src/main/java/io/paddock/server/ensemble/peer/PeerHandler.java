@@ -4,10 +4,11 @@ import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.Responder;
 import io.paddock.server.ensemble.protocol.SessionReport;
 
 /** Processes messages from other servers. Unless stated otherwise, calls are on the event loop and must not block. */
-public interface PeerHandler {
+public interface PeerHandler extends Responder {
 
     /**
      * Receives a batch. Batches of one connection arrive in the order in which they were sent. The array belongs to
@@ -43,7 +44,4 @@ public interface PeerHandler {
 
     /** Returns this server's status for another server. Does not block. */
     PeerStatus status();
-
-    /** Answers a question that another server asks for an operator. May wait for the disk. */
-    byte[] answer(byte[] question);
 }

@@ -144,7 +144,7 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** The status or another answer, which is opaque here. */
+    /** The bytes of a {@link PeerStatus} or of the reply to a question. Only the asking server knows which. */
     record StatusReply(Bytes bytes) implements PeerMessage {
         @Override
         public Kind kind() {
@@ -153,7 +153,7 @@ public sealed interface PeerMessage {
     }
 
     /**
-     * Asks for something that only the other server knows, and is opaque here. The answer is a {@link StatusReply}. A server
+     * Asks for something that only the other server knows, see {@link QuestionCodec}. The answer is a {@link StatusReply}. A server
      * of an older release closes the connection.
      */
     record Question(Bytes bytes) implements PeerMessage {
@@ -163,7 +163,7 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** Requests a change of the members, which is opaque here. */
+    /** Requests a change of the members, with the bytes of an {@link io.paddock.server.ensemble.protocol.ChangeRequest}. */
     record ChangeRequest(Bytes bytes) implements PeerMessage {
         @Override
         public Kind kind() {

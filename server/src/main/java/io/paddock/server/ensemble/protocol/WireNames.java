@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.protocol;
 
+import io.paddock.server.storage.backup.TrialVerdict;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -21,6 +22,15 @@ final class WireNames {
             case STAYING -> "STAYING";
             case WAITING -> "WAITING";
             case LEAVING -> "LEAVING";
+        };
+    }
+
+    static String of(TrialVerdict.Stage stage) {
+        return switch (stage) {
+            case BEHIND -> "BEHIND";
+            case RUNNING -> "RUNNING";
+            case PASSED -> "PASSED";
+            case REFUSED -> "REFUSED";
         };
     }
 

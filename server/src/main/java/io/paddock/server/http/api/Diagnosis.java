@@ -2,9 +2,9 @@ package io.paddock.server.http.api;
 
 import io.paddock.server.admin.health.HealthMonitor;
 import io.paddock.server.admin.health.Problem;
-import io.paddock.server.admin.load.Load;
 import io.paddock.server.admin.load.LoadReport;
 import io.paddock.server.http.transport.HttpReply;
+import io.paddock.server.metrics.Load;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -3,11 +3,12 @@ package io.paddock.server.http.api;
 import io.paddock.acl.Permission;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
-import io.paddock.server.admin.status.Answer;
 import io.paddock.server.admin.status.MemberFigures;
-import io.paddock.server.admin.status.Question;
-import io.paddock.server.admin.status.Question.Topic;
 import io.paddock.server.admin.status.SessionOverview;
+import io.paddock.server.ensemble.protocol.DescribeSession;
+import io.paddock.server.ensemble.protocol.ListBackups;
+import io.paddock.server.ensemble.protocol.ListWatchers;
+import io.paddock.server.ensemble.protocol.OperatorQuestion;
 import io.paddock.server.ensemble.protocol.ServerStatsCodec;
 import io.paddock.server.ensemble.replica.Elections.Election;
 import io.paddock.server.http.transport.HttpReply;
@@ -116,19 +117,20 @@ final class Ensemble {
         Map<String, Object> fields = summary(session.summary());
         // Only this server knows the client.
         int server = session.summary().server();
-        Question question =
-                new Question(Topic.SESSION, Long.toHexString(session.summary().id()));
-        Optional<Answer> client = exchange.overview().inquiries().ask(server, question);
+        Optional<DescribeSession.Reply> client = exchange.overview()
+                .inquiries()
+                .ask(server, new DescribeSession(session.summary().id()));
         fields.put("answers", client.isPresent());
-        fields.put("address", client.map(found -> found.field("address")).orElse(""));
+        fields.put("address", client.flatMap(DescribeSession.Reply::address).orElse(""));
         if (client.isPresent()) {
             new ClientFields(exchange, List.of(session.summary()))
                     .addTo(fields, session.summary().id());
         }
         VisiblePaths visible = new VisiblePaths(exchange);
         fields.put("ephemerals", visible.of(session.ephemerals()));
-        fields.put("watchCount", client.map(Answer::count).orElse(0));
-        fields.put("watches", visible.of(client.map(Answer::items).orElse(List.of())));
+        fields.put("watchCount", client.map(DescribeSession.Reply::watchCount).orElse(0));
+        fields.put(
+                "watches", visible.of(client.map(DescribeSession.Reply::watches).orElse(List.of())));
         return Json.reply(200, fields, Map.of());
     }
 
@@ -170,12 +172,12 @@ final class Ensemble {
             throw Failure.of(ErrorCode.NO_AUTH);
         }
         int count = 0;
-        List<String> sessions = new ArrayList<>();
+        List<Long> sessions = new ArrayList<>();
         List<Integer> silent = new ArrayList<>();
-        for (Map.Entry<Integer, Optional<Answer>> server :
-                askAll(exchange, new Question(Topic.WATCHERS, path)).entrySet()) {
-            count += server.getValue().map(Answer::count).orElse(0);
-            sessions.addAll(server.getValue().map(Answer::items).orElse(List.of()));
+        for (Map.Entry<Integer, Optional<ListWatchers.Reply>> server :
+                askAll(exchange, new ListWatchers(path)).entrySet()) {
+            count += server.getValue().map(ListWatchers.Reply::count).orElse(0);
+            sessions.addAll(server.getValue().map(ListWatchers.Reply::sessions).orElse(List.of()));
             if (server.getValue().isEmpty()) {
                 silent.add(server.getKey());
             }
@@ -183,12 +185,12 @@ final class Ensemble {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", path);
         fields.put("sessionCount", count);
-        fields.put("sessions", sessions);
+        fields.put("sessions", sessions.stream().map(Json::hex).toList());
         fields.put("silentServers", silent);
         return Json.reply(200, fields, Map.of());
     }
 
-    private static SortedMap<Integer, Optional<Answer>> askAll(Exchange exchange, Question question) {
+    private static <R> SortedMap<Integer, Optional<R>> askAll(Exchange exchange, OperatorQuestion<R> question) {
         return exchange.overview().inquiries().askAll(question);
     }
 
@@ -206,7 +208,7 @@ final class Ensemble {
         fields.put("failure", own.lastFailure().isEmpty() ? null : own.lastFailure());
         fields.put("backups", own.saved().stream().map(Ensemble::backup).toList());
         List<Map<String, Object>> others = new ArrayList<>();
-        askAll(exchange, new Question(Topic.BACKUPS, "")).forEach((server, answer) -> {
+        askAll(exchange, new ListBackups()).forEach((server, answer) -> {
             if (server != self) {
                 others.add(backupsOf(server, answer));
             }
@@ -215,16 +217,15 @@ final class Ensemble {
         return Json.reply(status, fields, Map.of());
     }
 
-    private static Map<String, Object> backupsOf(int server, Optional<Answer> answer) {
+    private static Map<String, Object> backupsOf(int server, Optional<ListBackups.Reply> answer) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("server", server);
         fields.put("answers", answer.isPresent());
-        fields.put("folder", answer.map(found -> found.field("folder")).orElse(""));
-        fields.put("failure", answer.map(found -> found.fields().get("failure")).orElse(null));
+        fields.put("folder", answer.map(ListBackups.Reply::directory).orElse(""));
+        fields.put("failure", answer.flatMap(ListBackups.Reply::failure).orElse(null));
         fields.put(
                 "backups",
-                answer.map(Answer::items).orElse(List.of()).stream()
-                        .map(SavedBackup::parse)
+                answer.map(ListBackups.Reply::saved).orElse(List.of()).stream()
                         .map(Ensemble::backup)
                         .toList());
         return fields;

@@ -1,8 +1,5 @@
 package io.paddock.server.storage.backup;
 
-import java.util.Arrays;
-import java.util.Optional;
-
 /**
  * How far a server is with the trial of an upload.
  *
@@ -10,20 +7,12 @@ import java.util.Optional;
  */
 public record TrialVerdict(Stage stage, String reason) {
 
-    /** Servers exchange these names. */
+    /** The progress of the dry run. */
     public enum Stage {
         /** The server has not applied the whole upload yet. */
         BEHIND,
         RUNNING,
         PASSED,
         REFUSED
-    }
-
-    /** Returns the verdict of another server, or nothing if this release does not know its stage. */
-    public static Optional<TrialVerdict> of(String stage, String reason) {
-        return Arrays.stream(Stage.values())
-                .filter(known -> known.name().equals(stage))
-                .map(known -> new TrialVerdict(known, reason))
-                .findFirst();
     }
 }

@@ -3,10 +3,10 @@ package io.paddock.server.admin.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.paddock.server.admin.status.Answer;
+import io.paddock.server.ensemble.protocol.DescribeLoad;
 import io.paddock.server.metrics.RequestSamples;
 import io.paddock.server.request.pipeline.RequestLoad;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -87,9 +87,10 @@ class LoadTest {
 
     @Test
     void aReportMergesServersAndShowsTheDeepestVisibleCause() {
-        Answer one =
+        DescribeLoad.Reply one =
                 answer("c 10 0 0 7 ", "s 6 0 0 /app", "s 6 0 0 /app/a b", "s 4 0 0 /closed", "s 4 0 0 /closed/name");
-        Answer two = answer("c 1 0 0 7 10.0.0.7", "s 1 0 0 /app", "s 1 0 0 /app/a b", "x a line of a later release");
+        DescribeLoad.Reply two =
+                answer("c 1 0 0 7 10.0.0.7", "s 1 0 0 /app", "s 1 0 0 /app/a b", "x a line of a later release");
 
         LoadReport report = LoadReports.merge(
                 new TreeMap<>(Map.of(1, Optional.of(one), 2, Optional.of(two), 3, Optional.empty())),
@@ -104,7 +105,8 @@ class LoadTest {
                         "silent=3");
     }
 
-    private static Answer answer(String... lines) {
-        return new Answer(Map.of(OwnLoad.TOTAL, "10 0 0"), lines.length, List.of(lines));
+    private static DescribeLoad.Reply answer(String... lines) {
+        String text = "total 10 0 0\n- " + String.join("\n- ", lines);
+        return new DescribeLoad().decodeReply(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -10,10 +10,12 @@ import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.PeerStatusCodec;
+import io.paddock.server.ensemble.protocol.Question;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,8 +75,8 @@ class LeaderLinkTest {
         }
 
         @Override
-        public byte[] answer(byte[] question) {
-            return question;
+        public <R> Optional<R> answer(Question<R> question) {
+            return Optional.empty();
         }
     }
 

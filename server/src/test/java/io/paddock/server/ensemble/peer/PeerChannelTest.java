@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.raft.Wait;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
+import io.paddock.server.ensemble.protocol.ExchangeAcceptorState;
+import io.paddock.server.ensemble.protocol.ListBackups;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import java.io.IOException;
 import java.net.Socket;
@@ -129,10 +131,15 @@ class PeerChannelTest {
                             .forAskerAt(
                                     Optional.of("127.0.0.1"), leader.admission().answer(2)));
             assertThat(follower.channel()
-                            .ask(1, bytes("why"))
+                            .call(1, new ExchangeAcceptorState("1 2"))
                             .toCompletableFuture()
                             .join())
-                    .isEqualTo(bytes("you asked: why"));
+                    .contains("you sent: 1 2");
+            assertThat(follower.channel()
+                            .call(1, new ListBackups())
+                            .toCompletableFuture()
+                            .join())
+                    .isEmpty();
         }
     }
 

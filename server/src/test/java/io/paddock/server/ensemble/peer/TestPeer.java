@@ -13,9 +13,11 @@ import io.paddock.server.ensemble.admission.LocalFacts;
 import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
+import io.paddock.server.ensemble.protocol.ExchangeAcceptorState;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
+import io.paddock.server.ensemble.protocol.Question;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.process.EventLoops;
@@ -243,8 +245,10 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     }
 
     @Override
-    public byte[] answer(byte[] question) {
-        return ("you asked: " + new String(question, UTF_8)).getBytes(UTF_8);
+    public <R> Optional<R> answer(Question<R> question) {
+        return question instanceof ExchangeAcceptorState state
+                ? Optional.of(question.decodeReply(("you sent: " + state.line()).getBytes(UTF_8)))
+                : Optional.empty();
     }
 
     @Override

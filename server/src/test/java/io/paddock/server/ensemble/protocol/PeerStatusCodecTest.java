@@ -56,6 +56,14 @@ final class PeerStatusCodecTest {
     }
 
     @Test
+    void aLineWithAConstantOfALaterReleaseIsSkipped() {
+        PeerStatus status = decode(GOLDEN.replace("LEADING", "LATER").replace("WAITING", "LATER"));
+
+        assertThat(status.report()).isEmpty();
+        assertThat(status.presence()).isEmpty();
+    }
+
+    @Test
     void linesAndFieldsOfLaterReleasesAreSkipped() {
         assertThat(decode("digest2 1 2 3\n" + GOLDEN.replace("history=abc", "history=abc later=1") + "other line\n"))
                 .isEqualTo(STATUS);

@@ -1,4 +1,4 @@
-package io.paddock.server.admin.load;
+package io.paddock.server.metrics;
 
 import java.util.List;
 import java.util.Locale;
@@ -11,27 +11,28 @@ import java.util.function.ToDoubleFunction;
  * @param watches the watches that exist now
  */
 public record Load(double requests, double bytes, double watches) {
-    static final Load NONE = new Load(0, 0, 0);
+    public static final Load NONE = new Load(0, 0, 0);
 
     /** The figures by which loads are ranked. */
-    static final List<ToDoubleFunction<Load>> MEASURES = List.of(Load::requests, Load::bytes, Load::watches);
+    public static final List<ToDoubleFunction<Load>> MEASURES = List.of(Load::requests, Load::bytes, Load::watches);
 
-    Load plus(Load other) {
+    /** Returns the sum of both loads. */
+    public Load plus(Load other) {
         return new Load(requests + other.requests, bytes + other.bytes, watches + other.watches);
     }
 
     /** Returns the rates for sums over this time. */
-    Load per(double seconds) {
+    public Load per(double seconds) {
         return new Load(requests / seconds, bytes / seconds, watches);
     }
 
-    /** Returns the three figures, separated by spaces. */
-    String text() {
+    /** Returns the three figures, separated by spaces, as other servers and the shell read them. */
+    public String text() {
         return String.format(Locale.ROOT, "%.2f %.0f %.0f", requests, bytes, watches);
     }
 
     /** Reads the first three words of a line. */
-    static Load parse(String[] words) {
+    public static Load parse(String[] words) {
         return new Load(Double.parseDouble(words[0]), Double.parseDouble(words[1]), Double.parseDouble(words[2]));
     }
 }

@@ -1,56 +1,52 @@
-package io.paddock.server.admin.status;
+package io.paddock.server.ensemble.protocol;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * The answer to a {@link Question}. Its encoding has a line {@code NAME VALUE} for each field, and {@code - ITEM} for each
+ * The syntax of the reply to an {@link OperatorQuestion}: a line {@code NAME VALUE} for each field, and {@code - ITEM} for each
  * element of a list.
  *
  * @param count the number of elements, which may be more than {@code items}
  */
-public record Answer(Map<String, String> fields, int count, List<String> items) {
-
-    /** A list may have many more elements than anybody reads. */
-    static final int ITEMS_MAX = 1000;
+record ReplyLines(Map<String, String> fields, int count, List<String> items) {
 
     private static final int LETTERS_MAX = 50_000;
     private static final String COUNT = "count";
     private static final String ITEM = "-";
 
-    /** Copies the fields and items. */
-    public Answer {
+    ReplyLines {
         fields = Map.copyOf(fields);
         items = List.copyOf(items);
     }
 
-    /** Returns an answer with as many of these elements as a message may contain. */
-    public static Answer of(Map<String, String> fields, int count, Iterable<String> items) {
-        List<String> first = new ArrayList<>();
+    static ReplyLines of(Map<String, String> fields, Stream<String> items) {
+        List<String> all = items.toList();
+        return new ReplyLines(fields, all.size(), all);
+    }
+
+    Optional<String> field(String name) {
+        return Optional.ofNullable(fields.get(name));
+    }
+
+    /** Returns the bytes, with as many items as a message may contain. */
+    byte[] encode() {
+        StringBuilder text = new StringBuilder();
+        new TreeMap<>(fields).forEach((name, value) -> line(text, name, value));
+        line(text, COUNT, String.valueOf(count));
         int letters = 0;
-        for (String item : items) {
+        for (String item : items.subList(0, Math.min(items.size(), OperatorQuestion.ITEMS_MAX))) {
             letters += item.length();
-            if (letters > LETTERS_MAX || first.size() == ITEMS_MAX) {
+            if (letters > LETTERS_MAX) {
                 break;
             }
-            first.add(item);
+            line(text, ITEM, item);
         }
-        return new Answer(fields, count, first);
-    }
-
-    /** Returns a field, or an empty text. */
-    public String field(String name) {
-        return fields.getOrDefault(name, "");
-    }
-
-    byte[] encoded() {
-        StringBuilder text = new StringBuilder();
-        fields.forEach((name, value) -> line(text, name, value));
-        line(text, COUNT, String.valueOf(count));
-        items.forEach(item -> line(text, ITEM, item));
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -58,7 +54,7 @@ public record Answer(Map<String, String> fields, int count, List<String> items) 
         text.append(name).append(' ').append(value.replace('\n', ' ')).append('\n');
     }
 
-    static Answer decoded(byte[] text) {
+    static ReplyLines decode(byte[] text) {
         Map<String, String> fields = new TreeMap<>();
         List<String> items = new ArrayList<>();
         for (String line : new String(text, StandardCharsets.UTF_8).split("\n", -1)) {
@@ -70,6 +66,6 @@ public record Answer(Map<String, String> fields, int count, List<String> items) 
             }
         }
         String count = fields.remove(COUNT);
-        return new Answer(fields, count == null ? items.size() : Integer.parseInt(count), items);
+        return new ReplyLines(fields, count == null ? items.size() : Integer.parseInt(count), items);
     }
 }

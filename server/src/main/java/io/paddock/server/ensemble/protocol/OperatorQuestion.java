@@ -1,0 +1,49 @@
+package io.paddock.server.ensemble.protocol;
+
+import io.paddock.clients.SessionClient;
+import io.paddock.server.storage.backup.TrialVerdict;
+import java.util.List;
+
+/** A question that a server asks on behalf of an operator. Only a started server answers it. */
+public sealed interface OperatorQuestion<R> extends Question<R>
+        permits ListWatchers,
+                DescribeSession,
+                ListClients,
+                ListConnections,
+                CountLimited,
+                DescribeLoad,
+                ListBackups,
+                VerifyUpload {
+    /** A list in a reply has at most so many elements. */
+    int ITEMS_MAX = 1000;
+
+    /** Returns the reply of this server. */
+    R answerWith(Handler handler);
+
+    /** Answers each question. May wait for the disk. */
+    interface Handler {
+        /** Answers {@link ListWatchers}. */
+        ListWatchers.Reply watchers(String path);
+
+        /** Answers {@link DescribeSession}. */
+        DescribeSession.Reply session(long session);
+
+        /** Answers {@link ListClients}. */
+        List<SessionClient> clients(long first, long last);
+
+        /** Answers {@link ListConnections}. */
+        List<SessionClient> connections(List<Long> sessions);
+
+        /** Answers {@link CountLimited}. */
+        List<Integer> limited(List<String> clients);
+
+        /** Answers {@link DescribeLoad}. */
+        DescribeLoad.Reply load();
+
+        /** Answers {@link ListBackups}. */
+        ListBackups.Reply backups();
+
+        /** Answers {@link VerifyUpload}. */
+        TrialVerdict verdict(long version);
+    }
+}

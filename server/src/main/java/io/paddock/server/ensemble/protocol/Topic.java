@@ -1,0 +1,25 @@
+package io.paddock.server.ensemble.protocol;
+
+/** The kinds of {@link Question}, with their names between servers. Never change or reuse a name. */
+public enum Topic {
+    WATCHERS("WATCHERS"),
+    SESSION("SESSION"),
+    CLIENTS("CLIENTS"),
+    CONNECTIONS("CONNECTIONS"),
+    LIMITED("LIMITED"),
+    LOAD("LOAD"),
+    BACKUPS("BACKUPS"),
+    RESTORE("RESTORE"),
+    ACCEPTOR_STATE("TAKEOVER"),
+    TRANSACTIONS("TAKEOVER_LOG");
+
+    private final String wireName;
+
+    Topic(String wireName) {
+        this.wireName = wireName;
+    }
+
+    String wireName() {
+        return wireName;
+    }
+}
