@@ -142,7 +142,7 @@ public final class MigrateMain {
             return;
         }
         String host = own.orElseThrow().host();
-        Optional<String> mismatch = keys.load(config.peerTls()).get().mismatchWith(host);
+        Optional<String> mismatch = keys.load(config.peerTls().tls()).get().mismatchWith(host);
         if (mismatch.isPresent()) {
             throw new IOException("the other servers would refuse this server's certificate for " + host + " ("
                     + mismatch.get() + "), because Paddock makes no reverse lookup: use a name of the certificate"

@@ -1,6 +1,5 @@
 package io.paddock.raft.append;
 
-import io.paddock.raft.PeerTls;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.ReplicatedState;
 import io.paddock.raft.ratis.RatisSettings;
@@ -17,7 +16,6 @@ import io.paddock.ratis.server.ServerFactory;
 import io.paddock.ratis.server.leader.FollowerInfo;
 import io.paddock.ratis.server.leader.LeaderState;
 import io.paddock.ratis.server.leader.LogAppender;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -51,12 +49,7 @@ public final class SocketRpcFactory implements ServerFactory {
 
         /** Returns the transport for these settings. */
         public static Transport of(RaftSettings settings) {
-            PeerSockets sockets = new PeerSockets(
-                    settings.bindHost(),
-                    settings.tls().map(tls -> tls::context),
-                    settings.tls().map(PeerTls::protocols).orElse(List.of()),
-                    settings.tls().map(PeerTls::ciphers).orElse(List.of()),
-                    settings.proof());
+            PeerSockets sockets = new PeerSockets(settings.bindHost(), settings.tls(), settings.proof());
             // The longest request with its envelope.
             int messageBytesMax = Math.toIntExact(RatisSettings.longestRecord(settings.limits()) + (1 << 20));
             // The log contains the members with their addresses. If clients cannot change them, the operator's

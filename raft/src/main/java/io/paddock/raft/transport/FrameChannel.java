@@ -5,6 +5,7 @@ import io.paddock.raft.ProofExchange;
 import io.paddock.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import io.paddock.ratis.thirdparty.com.google.protobuf.MessageLite;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -18,6 +19,8 @@ import java.util.Arrays;
 final class FrameChannel implements Closeable {
 
     private static final int BUFFER_BYTES = 64 * 1024;
+    /** The first byte of TLS. A frame that starts with it would have more than 350 MiB. */
+    private static final int TLS_HANDSHAKE = 22;
 
     private final Socket socket;
     private final int bodyBytesMax;
@@ -92,6 +95,19 @@ final class FrameChannel implements Closeable {
         }
         buffered.reset();
         return true;
+    }
+
+    /** Returns whether the next byte begins a TLS handshake, without consuming it. */
+    boolean startsWithTls() throws IOException {
+        buffered.mark(1);
+        int first = buffered.read();
+        buffered.reset();
+        return first == TLS_HANDSHAKE;
+    }
+
+    /** Consumes the bytes that have arrived, for another reader of the socket. */
+    InputStream takeReceived() throws IOException {
+        return new ByteArrayInputStream(buffered.readNBytes(buffered.available()));
     }
 
     /** Returns whether the connection starts with these bytes, which are then consumed. Call it before {@link #receive}. */

@@ -122,8 +122,10 @@ final class PeerListener implements Closeable {
             accepted.setSoTimeout(FIRST_FRAME_MS);
             channel = new FrameChannel(accepted, bodyBytesMax);
             channels.add(channel);
-            if (!channel.awaitFrame()) {
-                throw new IOException("nothing was received within " + FIRST_FRAME_MS + " ms");
+            awaitFirstByte(channel);
+            if (sockets.acceptsBoth() && channel.startsWithTls()) {
+                channel = encrypted(accepted, channel);
+                awaitFirstByte(channel);
             }
             authenticate(accepted, channel);
             accepted.setSoTimeout(0);
@@ -155,6 +157,20 @@ final class PeerListener implements Closeable {
                 ended(channel);
             }
         }
+    }
+
+    private static void awaitFirstByte(FrameChannel channel) throws IOException {
+        if (!channel.awaitFrame()) {
+            throw new IOException("nothing was received within " + FIRST_FRAME_MS + " ms");
+        }
+    }
+
+    /** Replaces the channel of a connection that has turned out to use TLS. */
+    private FrameChannel encrypted(Socket accepted, FrameChannel plain) throws IOException {
+        FrameChannel secure = new FrameChannel(sockets.encrypt(accepted, plain.takeReceived()), bodyBytesMax);
+        channels.add(secure);
+        channels.remove(plain);
+        return secure;
     }
 
     private void authenticate(Socket accepted, FrameChannel channel) throws IOException {

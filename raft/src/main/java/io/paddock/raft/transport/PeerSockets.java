@@ -1,8 +1,10 @@
 package io.paddock.raft.transport;
 
 import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerTls;
 import io.paddock.raft.ProofExchange;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,37 +12,23 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Creates sockets between servers, without encryption or with mutual TLS. Immutable.
+ * Creates sockets between servers, without encryption or with TLS. Immutable.
  *
  * @param bindHost the address to listen on, empty for all
- * @param tls returns the current keys for each connection; empty for no encryption
- * @param protocols the allowed versions of TLS, empty for the JVM's defaults
- * @param ciphers the allowed cipher suites, empty for the JVM's defaults
+ * @param tls empty for no encryption
  * @param proof how the servers authenticate in addition to that
  */
-public record PeerSockets(
-        String bindHost,
-        Optional<Supplier<SSLContext>> tls,
-        List<String> protocols,
-        List<String> ciphers,
-        PeerProof proof) {
+public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerProof proof) {
 
     private static final int BACKLOG = 50;
     /** Shorter than the limit of the accepting side, because requests for votes wait for the connection. */
     private static final int PROOF_MS = 3_000;
     /** A server that has just started with little CPU time needs seconds for TLS. Another attempt would add to its load. */
     private static final int HANDSHAKE_MS = 5_000;
-
-    public PeerSockets {
-        protocols = List.copyOf(protocols);
-        ciphers = List.copyOf(ciphers);
-    }
 
     ServerSocket listen(int port) throws IOException {
         InetAddress address = bindHost.isEmpty() ? null : InetAddress.getByName(bindHost);
@@ -52,22 +40,42 @@ public record PeerSockets(
 
     /**
      * Accepts the next connection of a socket from {@link #listen}. The TLS handshake takes place at the first read or
-     * write.
+     * write. If the port {@link #acceptsBoth}, the connection is in plain text until {@link #encrypt}.
      */
     Socket accept(ServerSocket listener) throws IOException {
         Socket accepted = listener.accept();
-        if (tls.isEmpty()) {
+        if (tls.isEmpty() || acceptsBoth()) {
             return accepted;
         }
         try {
-            // Nothing was read from the connection yet.
-            SSLSocket secure = (SSLSocket) tls.get().get().getSocketFactory().createSocket(accepted, null, true);
-            secure.setSSLParameters(restricted(secure.getSSLParameters()));
-            return secure;
+            return encrypt(accepted, InputStream.nullInputStream());
         } catch (IOException | RuntimeException | OutOfMemoryError failed) {
             accepted.close();
             throw failed;
         }
+    }
+
+    /** Returns whether the connecting server chooses between TLS and plain text. */
+    boolean acceptsBoth() {
+        return tls.filter(PeerTls::acceptsPlainText).isPresent();
+    }
+
+    /**
+     * Adds TLS with the current keys to an accepted connection.
+     *
+     * @param consumed what was already read from it
+     */
+    Socket encrypt(Socket accepted, InputStream consumed) throws IOException {
+        PeerTls settings = tls.orElseThrow();
+        SSLSocket secure = (SSLSocket) settings.context().getSocketFactory().createSocket(accepted, consumed, true);
+        SSLParameters parameters = restricted(secure.getSSLParameters());
+        switch (settings.clientAuth()) {
+            case NEED -> parameters.setNeedClientAuth(true);
+            case WANT -> parameters.setWantClientAuth(true);
+            case NONE -> parameters.setWantClientAuth(false);
+        }
+        secure.setSSLParameters(parameters);
+        return secure;
     }
 
     /**
@@ -93,9 +101,9 @@ public record PeerSockets(
     }
 
     private Socket connectUnproven(InetSocketAddress address, int timeoutMs) throws IOException {
-        Socket socket = tls.isEmpty()
+        Socket socket = tls.filter(PeerTls::connectsWithTls).isEmpty()
                 ? new Socket()
-                : tls.get().get().getSocketFactory().createSocket();
+                : tls.orElseThrow().context().getSocketFactory().createSocket();
         try {
             socket.connect(address, timeoutMs);
             socket.setTcpNoDelay(true);
@@ -130,7 +138,8 @@ public record PeerSockets(
     }
 
     private SSLParameters restricted(SSLParameters parameters) {
-        parameters.setNeedClientAuth(true);
+        List<String> protocols = tls.orElseThrow().protocols();
+        List<String> ciphers = tls.orElseThrow().ciphers();
         if (!protocols.isEmpty()) {
             parameters.setProtocols(protocols.toArray(String[]::new));
         }

@@ -61,7 +61,7 @@ class PeerLinkTest {
         return new PeerLink(
                 "peer",
                 "127.0.0.1:" + listener.getLocalPort(),
-                new PeerSockets("", Optional.empty(), List.of(), List.of(), PeerProof.NONE),
+                new PeerSockets("", Optional.empty(), PeerProof.NONE),
                 answerMs,
                 BODY_MAX);
     }

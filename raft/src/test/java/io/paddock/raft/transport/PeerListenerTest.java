@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,11 +22,14 @@ final class PeerListenerTest {
     void connectionsAreAcceptedAfterOneThatExceededTheMemory() throws IOException {
         PeerSockets sockets = new PeerSockets(
                 "127.0.0.1",
-                Optional.of(() -> {
-                    throw new OutOfMemoryError("unable to create native thread");
-                }),
-                List.of(),
-                List.of(),
+                Optional.of(new PeerTls(
+                        () -> {
+                            throw new OutOfMemoryError("unable to create native thread");
+                        },
+                        List.of(),
+                        List.of(),
+                        PeerTls.Mode.REQUIRED,
+                        PeerTls.ClientAuth.NEED)),
                 PeerProof.NONE);
         ServerSocket socket = sockets.listen(0);
         try (PeerListener listener = new PeerListener(null, PeerHandlers.NONE, sockets, socket, 1_000, () -> false)) {
@@ -39,7 +43,7 @@ final class PeerListenerTest {
     /** Raft restarts within the process. Linux keeps a closed socket listening while a thread waits in it. */
     @Test
     void thePortIsFreeAsSoonAsTheListenerIsClosed() throws IOException {
-        PeerSockets sockets = new PeerSockets("127.0.0.1", Optional.empty(), List.of(), List.of(), PeerProof.NONE);
+        PeerSockets sockets = new PeerSockets("127.0.0.1", Optional.empty(), PeerProof.NONE);
         int port = FreePorts.next();
         for (int restart = 0; restart < 200; restart++) {
             try (PeerListener listener =

@@ -136,7 +136,7 @@ class PeerProofTest {
     }
 
     private static PeerSockets sockets(PeerProof proof) {
-        return new PeerSockets("127.0.0.1", Optional.empty(), List.of(), List.of(), proof);
+        return new PeerSockets("127.0.0.1", Optional.empty(), proof);
     }
 
     private static PeerListener listener(PeerSockets sockets, ServerSocket socket) {

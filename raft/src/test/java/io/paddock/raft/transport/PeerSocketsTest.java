@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerTls;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,9 +19,13 @@ final class PeerSocketsTest {
 
     @Test
     void aTlsHandshakeMayTakeLongerThanConnectingButNotForEver() throws Exception {
-        SSLContext tls = SSLContext.getDefault();
-        PeerSockets sockets =
-                new PeerSockets("127.0.0.1", Optional.of(() -> tls), List.of(), List.of(), PeerProof.NONE);
+        PeerTls tls = new PeerTls(
+                () -> new PeerTls.Keys(null, null),
+                List.of(),
+                List.of(),
+                PeerTls.Mode.REQUIRED,
+                PeerTls.ClientAuth.NEED);
+        PeerSockets sockets = new PeerSockets("127.0.0.1", Optional.of(tls), PeerProof.NONE);
         try (ServerSocket silent = sockets.listen(0)) {
             long begin = System.nanoTime();
 

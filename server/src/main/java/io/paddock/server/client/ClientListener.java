@@ -137,7 +137,7 @@ public final class ClientListener implements AutoCloseable {
                 return;
             }
             clients.add(accepted);
-            port.handlers(accepted.alloc()).forEach(accepted.pipeline()::addLast);
+            port.handlers(accepted).forEach(accepted.pipeline()::addLast);
             accepted.pipeline().addLast(connections.get());
         }
     }

@@ -1,6 +1,6 @@
 package io.paddock.server.client;
 
-import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -10,6 +10,7 @@ import io.paddock.server.config.TlsSettings;
 import io.paddock.server.security.tls.TlsMaterial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -42,7 +43,7 @@ public final class ClientTls {
     /**
      * Always uses the current keys for new connections.
      *
-     * @param handshakes runs handshakes that check whether a certificate was revoked, which may take long
+     * @param handshakes runs handshakes that check revocation or look up a host name, which may take long
      * @throws IOException if the keys do not match the settings
      */
     public ClientTls(Supplier<TlsMaterial> current, Executor handshakes) throws IOException {
@@ -60,19 +61,23 @@ public final class ClientTls {
     }
 
     /** Returns the handler for a connection. */
-    ChannelHandler newHandler(ByteBufAllocator allocator) {
+    ChannelHandler newHandler(Channel channel) {
         TlsMaterial material = current.get();
-        if (material.settings().revocation() != TlsSettings.Revocation.UNASKED) {
+        if (material.settings().revocation() != TlsSettings.Revocation.UNASKED
+                || material.settings().verifiesClientHost()) {
             // A context for this connection only: a resumed TLS session would skip the check whether the certificate
-            // was revoked.
-            return make(material).context().newHandler(allocator, handshakes);
+            // was revoked, or is for the client's host.
+            InetSocketAddress client = (InetSocketAddress) channel.remoteAddress();
+            return make(material)
+                    .context()
+                    .newHandler(channel.alloc(), client.getAddress().getHostAddress(), client.getPort(), handshakes);
         }
         Made last = made;
         if (!last.material().equals(material)) {
             last = make(material);
             made = last;
         }
-        return last.context().newHandler(allocator);
+        return last.context().newHandler(channel.alloc());
     }
 
     private static Made make(TlsMaterial material) {

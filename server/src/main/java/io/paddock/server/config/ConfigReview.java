@@ -161,6 +161,14 @@ final class ConfigReview {
         boolean isOperatorTls = !config.admin().server().tls().isNone()
                 || !config.admin().metrics().tls().isNone();
         warnUnless(isClientTls, "ssl.keyStore.location", "no client port uses TLS; set secureClientPort");
+        warnUnless(
+                isClientTls || isOff("ssl.clientHostnameVerification"),
+                "ssl.clientHostnameVerification",
+                "no client port uses TLS; set secureClientPort");
+        warnUnless(
+                !config.peerTls().isNone() || isOff("ssl.quorum.clientHostnameVerification"),
+                "ssl.quorum.clientHostnameVerification",
+                "the connections between servers do not use TLS; set sslQuorum=true");
         for (String check : List.of("crl", "ocsp")) {
             warnUnless(
                     isClientTls || isOff("ssl." + check),

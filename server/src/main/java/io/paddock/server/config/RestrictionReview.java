@@ -2,7 +2,6 @@ package io.paddock.server.config;
 
 import io.paddock.acl.AclScheme;
 import io.paddock.server.config.SettingSource.Setting;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,7 +11,6 @@ import java.util.TreeMap;
  * a protection that does not exist. A setting whose restriction holds anyway is accepted.
  */
 final class RestrictionReview {
-    private static final String UNSUPPORTED = "is not supported: expected this setting to be absent";
     private static final String ZOOKEEPERS_CLASSES = "org.apache.zookeeper.";
     private static final String ENFORCE = "enforce.auth.enabled";
     private static final String SCHEMES = "enforce.auth.schemes";
@@ -51,6 +49,8 @@ final class RestrictionReview {
         checkUnsupported();
         checkClasses();
         checkCertificates();
+        checkClientHosts("ssl.", config.clientPort().tls());
+        checkClientHosts("ssl.quorum.", config.peerTls().tls());
         checkTrust();
         checkLogins();
         checkSpelling();
@@ -58,9 +58,6 @@ final class RestrictionReview {
     }
 
     private void checkUnsupported() throws ConfigException {
-        for (String name : List.of("ssl.clientHostnameVerification", "ssl.quorum.clientHostnameVerification")) {
-            refuseIf(source.flag(name), name, UNSUPPORTED);
-        }
         // Behind a proxy, all callers would have the proxy's address in ACLs.
         String forwarded = "IPAuthenticationProvider.usexforwardedfor";
         AdminServerSettings admin = config.admin().server();
@@ -104,9 +101,21 @@ final class RestrictionReview {
                 "ssl.clientAuth",
                 "certificates need TLS: expected secureClientPort to be set as well");
         refuseIf(
-                !config.ensemble().isStandalone() && isMissing("sslQuorum") && needsCertificate("ssl.quorum."),
+                !config.ensemble().isStandalone()
+                        && config.peerTls().isNone()
+                        && isMissing("sslQuorum")
+                        && needsCertificate("ssl.quorum."),
                 "ssl.quorum.clientAuth",
                 "certificates need TLS: expected sslQuorum to be set as well");
+    }
+
+    private void checkClientHosts(String prefix, TlsSettings tls) throws ConfigException {
+        String name = prefix + "clientHostnameVerification";
+        String cause = prefix + (tls.verifiesHostnames() ? "clientAuth=none" : "hostnameVerification=false");
+        refuseIf(
+                source.flag(name) && !tls.isNone() && !tls.verifiesClientHost(),
+                name,
+                "no host name is checked with " + cause + ": expected false");
     }
 
     /** Without a key, the line only repeats the default. */

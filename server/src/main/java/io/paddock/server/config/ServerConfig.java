@@ -18,7 +18,7 @@ import java.util.List;
  * @param changeFeed the change feed of the HTTP API
  * @param auth identities and access
  * @param operators who may send operator requests
- * @param peerTls what servers speak to each other, {@link TlsSettings#NONE} for plain text
+ * @param peerTls TLS between servers
  * @param peerAuth how servers authenticate to each other by SASL
  * @param admin what operators may ask
  * @param effective the same values by their names, for comparing them with ZooKeeper's
@@ -37,7 +37,7 @@ public record ServerConfig(
         ChangeFeedSettings changeFeed,
         AuthSettings auth,
         OperatorSettings operators,
-        TlsSettings peerTls,
+        PeerTlsSettings peerTls,
         PeerAuthSettings peerAuth,
         AdminSettings admin,
         EffectiveSettings effective) {

@@ -11,6 +11,7 @@ import java.util.List;
  * @param ciphers the allowed cipher suites; empty for the JVM's defaults
  * @param clientAuth whether the connecting side must have a certificate
  * @param verifiesHostnames whether the connecting side checks the host name in the certificate
+ * @param clientHost which host the certificate of the connecting side must name
  * @param followsFiles whether changed files are read again
  * @param revocation how to check whether a certificate was revoked
  */
@@ -21,6 +22,7 @@ public record TlsSettings(
         List<String> ciphers,
         ClientAuth clientAuth,
         boolean verifiesHostnames,
+        ClientHost clientHost,
         boolean followsFiles,
         Revocation revocation) {
 
@@ -32,6 +34,16 @@ public record TlsSettings(
         WANT,
         /** It is not asked for one. */
         NONE
+    }
+
+    /** Which host the certificate of the connecting side must name, if it presents one. */
+    public enum ClientHost {
+        /** No check. */
+        ANY,
+        /** The address from which it connects. */
+        ADDRESS,
+        /** That address, or the name that a reverse DNS lookup returns for it. */
+        ADDRESS_OR_NAME
     }
 
     /** How to check whether a certificate was revoked. If the check is not possible, the certificate is refused. */
@@ -52,6 +64,7 @@ public record TlsSettings(
             List.of(),
             ClientAuth.NONE,
             false,
+            ClientHost.ANY,
             false,
             Revocation.UNASKED);
 
@@ -77,10 +90,15 @@ public record TlsSettings(
         return clientAuth == ClientAuth.NEED;
     }
 
+    /** Returns whether the accepting side asks for a certificate, and checks the host in it. */
+    public boolean verifiesClientHost() {
+        return clientHost != ClientHost.ANY && clientAuth != ClientAuth.NONE;
+    }
+
     /** Returns a copy with other keys and certificates. */
     public TlsSettings withStores(KeyStoreSettings keys, KeyStoreSettings trusted) {
         return new TlsSettings(
-                keys, trusted, protocols, ciphers, clientAuth, verifiesHostnames, followsFiles, revocation);
+                keys, trusted, protocols, ciphers, clientAuth, verifiesHostnames, clientHost, followsFiles, revocation);
     }
 
     /**
@@ -102,15 +120,14 @@ public record TlsSettings(
 
     /** Returns the settings for connections between servers. */
     static TlsSettings ofPeers(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {
-        if (!source.flag("sslQuorum")) {
+        // Without the stores, ZooKeeper and earlier releases start with portUnification and serve plain text.
+        boolean hasStores = !source.text(PEERS + "keyStore.location").isEmpty()
+                && !source.text(PEERS + "trustStore.location").isEmpty();
+        boolean acceptsTls = source.flag("sslQuorum") || (source.flag(PeerTlsSettings.UNIFICATION) && hasStores);
+        if (!acceptsTls) {
             return unused(source, files, PEERS, "sslQuorumReloadCertFiles");
         }
         TlsSettings settings = from(source, files, PEERS, "sslQuorumReloadCertFiles");
-        if (settings.clientAuth() != ClientAuth.NEED) {
-            throw SettingSource.wrong(
-                    source.find(PEERS + "clientAuth").orElseThrow(),
-                    "expected need, because servers always authenticate each other,");
-        }
         settings.orMissing(source, "sslQuorum", PEERS + "keyStore.location");
         if (settings.trustStore().isNone()) {
             throw missing(source, "sslQuorum", PEERS + "trustStore.location");
@@ -139,6 +156,7 @@ public record TlsSettings(
                 peers.ciphers,
                 needsClientAuth ? ClientAuth.NEED : ClientAuth.NONE,
                 peers.verifiesHostnames,
+                ClientHost.ANY,
                 peers.followsFiles,
                 peers.revocation);
     }
@@ -184,8 +202,18 @@ public record TlsSettings(
                 SettingValues.words(source.text(prefix + "ciphersuites")),
                 ClientAuth.valueOf(source.value(prefix + "clientAuth")),
                 source.flag(prefix + "hostnameVerification"),
+                clientHost(source, prefix),
                 source.flag(follow),
                 revocation(source, prefix));
+    }
+
+    /** As in ZooKeeper 3.9.5, {@code hostnameVerification=false} turns the check off for both sides. */
+    private static ClientHost clientHost(SettingSource source, String prefix) throws ConfigException {
+        boolean allowsLookup = source.flag(prefix + "allowReverseDnsLookup");
+        if (source.flag(prefix + "clientHostnameVerification") && source.flag(prefix + "hostnameVerification")) {
+            return allowsLookup ? ClientHost.ADDRESS_OR_NAME : ClientHost.ADDRESS;
+        }
+        return ClientHost.ANY;
     }
 
     private static Revocation revocation(SettingSource source, String prefix) throws ConfigException {

@@ -99,7 +99,7 @@ public final class ZooCfgParser {
                 ChangeFeedSettings.from(source),
                 auth,
                 OperatorSettings.from(source, auth.digestAlgorithm()),
-                TlsSettings.ofPeers(source, environment.files()),
+                PeerTlsSettings.from(source, environment.files()),
                 PeerAuthSettings.from(source),
                 admin,
                 effective(auth, admin));
@@ -107,6 +107,7 @@ public final class ZooCfgParser {
             new SpellingReview(config, source, environment.files()).run();
         }
         new ConfigReview(config, source).run();
+        new PeerSecurityReview(config, source).run();
         IgnoredSettings.note(source);
         LAUNCHER_PROPERTIES.forEach(source::find);
         source.withPrefix(Launcher.PREFIX);

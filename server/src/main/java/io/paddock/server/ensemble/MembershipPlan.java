@@ -9,7 +9,9 @@ import io.paddock.raft.RaftSettings;
 import io.paddock.raft.RaftTimeouts;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.config.PeerTlsSettings;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.TlsSettings;
 import io.paddock.server.ensemble.peer.PeerAddress;
 import io.paddock.server.ensemble.peer.PeerSettings;
 import io.paddock.server.ensemble.reconfig.RaftMembers;
@@ -112,11 +114,26 @@ public final class MembershipPlan {
         if (config.peerTls().isNone()) {
             return Optional.empty();
         }
-        CurrentTls tls = keys.load(config.peerTls());
+        TlsSettings settings = config.peerTls().tls();
+        CurrentTls tls = keys.load(settings);
+        PeerTls.ClientAuth clientAuth = switch (settings.clientAuth()) {
+            case NEED -> PeerTls.ClientAuth.NEED;
+            case WANT -> PeerTls.ClientAuth.WANT;
+            case NONE -> PeerTls.ClientAuth.NONE;
+        };
         return Optional.of(new PeerTls(
                 () -> keysOf(tls.get()),
-                config.peerTls().protocols(),
-                config.peerTls().ciphers()));
+                settings.protocols(),
+                settings.ciphers(),
+                modeOf(config.peerTls()),
+                clientAuth));
+    }
+
+    private static PeerTls.Mode modeOf(PeerTlsSettings settings) {
+        if (settings.acceptsBoth()) {
+            return settings.connectsWithTls() ? PeerTls.Mode.PREFERRED : PeerTls.Mode.ACCEPTED;
+        }
+        return PeerTls.Mode.REQUIRED;
     }
 
     private static PeerTls.Keys keysOf(TlsMaterial material) {

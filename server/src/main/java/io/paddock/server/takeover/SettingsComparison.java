@@ -6,6 +6,7 @@ import io.paddock.server.config.SettingDefinition;
 import io.paddock.server.config.SettingDifference;
 import io.paddock.server.config.SettingTable;
 import io.paddock.server.config.SettingType;
+import io.paddock.server.config.TlsSettings;
 import io.paddock.server.config.ZooKeeperSettings;
 import io.paddock.server.config.ZooKeeperVersion;
 import io.paddock.server.takeover.MigrationCheck.Finding;
@@ -183,17 +184,26 @@ final class SettingsComparison {
         boolean isFips = theirs.written("fips-mode")
                 .map(Boolean::parseBoolean)
                 .orElse(!source.version().isBefore("3.9.0"));
-        boolean hasTls = !config.ensemble().isStandalone()
-                && theirs.value("sslQuorum").orElse("").equals("true");
-        if (hasTls
+        TlsSettings tls = config.peerTls().tls();
+        if (config.ensemble().isStandalone() || tls.clientAuth() == TlsSettings.ClientAuth.NONE) {
+            return;
+        }
+        boolean hasTls = theirs.value("sslQuorum").orElse("").equals("true");
+        if (isFips && tls.verifiesClientHost()) {
+            add(
+                    Level.CHANGES,
+                    "ZooKeeper ignores " + name + " in its FIPS mode, and Paddock does not: the certificate of each"
+                            + " server must name the host from which it connects");
+        } else if (hasTls
                 && !isFips
-                && config.peerTls().verifiesHostnames()
+                && tls.verifiesHostnames()
+                && !tls.verifiesClientHost()
                 && theirs.written(name).isEmpty()) {
             add(
                     Level.PREVENTS,
                     "access control would differ: ZooKeeper checks the host name of a server that connects,"
-                            + " and Paddock accepts every certificate of a trusted CA; to accept that, add to zoo.cfg: "
-                            + name + "=false");
+                            + " and Paddock does not by default; to keep ZooKeeper's behaviour, add to zoo.cfg: "
+                            + name + "=true");
         }
     }
 }

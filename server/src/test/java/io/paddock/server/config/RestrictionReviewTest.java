@@ -27,6 +27,8 @@ class RestrictionReviewTest {
         "metricsProvider.httpsPort=7443" + METRICS + ",admin.needClientAuth",
         "ssl.clientAuth=need ssl.keyStore.location=/k.p12,expected secureClientPort",
         "ssl.quorum.clientAuth=need ssl.quorum.keyStore.location=/k.p12" + ENSEMBLE + ",expected sslQuorum",
+        "ssl.clientHostnameVerification=true ssl.clientAuth=none" + TLS + ",ssl.clientAuth=none",
+        "ssl.clientHostnameVerification=true ssl.hostnameVerification=false" + TLS + ",ssl.hostnameVerification=false",
         "enforce.auth.schemes=digest,expected enforce.auth.enabled",
         "enforce.auth.schemes=x509 enforce.auth.enabled=true" + TLS + ",ssl.trustStore.location",
         "X509AuthenticationProvider.superUser=CN=a" + TLS + ",ssl.trustStore.location",

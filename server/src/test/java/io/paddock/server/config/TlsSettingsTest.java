@@ -75,8 +75,8 @@ class TlsSettingsTest {
         ServerConfig config = fixture.parseMore("sslQuorum=true\nssl.quorum.hostnameVerification=false\n" + PEER_KEYS)
                 .config();
 
-        assertThat(config.peerTls().keyStore().file()).isEqualTo(Path.of("/k.p12"));
-        assertThat(config.peerTls().verifiesHostnames()).isFalse();
+        assertThat(config.peerTls().tls().keyStore().file()).isEqualTo(Path.of("/k.p12"));
+        assertThat(config.peerTls().tls().verifiesHostnames()).isFalse();
         assertThat(config.clientPort().tls().isNone()).isTrue();
     }
 
@@ -102,9 +102,7 @@ class TlsSettingsTest {
     }
 
     @Test
-    void serversAlwaysAuthenticateEachOther() {
-        assertThatThrownBy(() -> fixture.parseMore("sslQuorum=true\nssl.quorum.clientAuth=none\n" + PEER_KEYS))
-                .hasMessageContaining("ssl.quorum.clientAuth: expected need");
+    void tlsBetweenServersNeedsATrustStore() {
         assertThatThrownBy(() -> fixture.parseMore("sslQuorum=true\nssl.quorum.keyStore.location=/k.p12\n"))
                 .hasMessageContaining("expected ssl.quorum.trustStore.location to be set as well");
     }

@@ -87,7 +87,7 @@ class ZooCfgParserTest {
                         "h2:2888:3888:participant;0.0.0.0:2182",
                         "h3:2888:3888:participant",
                         "[fe80::1]:2888:3888:observer;[::1]:2184");
-        assertThat(parsed.notices()).isEmpty();
+        assertThat(parsed.notices()).singleElement().asString().contains("nothing authenticates the servers");
     }
 
     @Test
@@ -426,7 +426,7 @@ class ZooCfgParserTest {
         ParsedConfig parsed = fixture.file("/d/myid", "1").parseMore("server.1=h:1:2\nserver.2=h:3:4");
 
         assertThat(parsed.notices())
-                .containsExactly(Notice.warning(
+                .containsOnlyOnce(Notice.warning(
                         "an ensemble of 2 voting servers survives no failure; three are needed for that"));
     }
 

@@ -136,6 +136,19 @@ final class ContainerPlannerTest {
     }
 
     @Test
+    void variablesCanMakeAServerAcceptTlsBeforeItConnectsWithTls() throws Exception {
+        host.with("ZOO_TLS_QUORUM_ENABLE=no ZOO_CFG_portUnification=true"
+                + " ZOO_CFG_ssl_quorum_keyStore_location=/k.pem ZOO_CFG_ssl_quorum_trustStore_location=/t.pem");
+
+        assertThat(file(host.containerPlan(), "/conf/zoo.cfg").text())
+                .contains(
+                        "portUnification=true",
+                        "ssl.quorum.keyStore.location=/k.pem",
+                        "ssl.quorum.trustStore.location=/t.pem")
+                .doesNotContain("sslQuorum=true");
+    }
+
+    @Test
     void twoValuesForATimeoutCauseOnlyAWarning() throws Exception {
         ContainerPlan plan =
                 host.with("ZOO_TICK_TIME=500 ZOOKEEPER_TICK_TIME=900").containerPlan();

@@ -9,7 +9,6 @@ import io.paddock.server.config.LimitSettings;
 import io.paddock.server.config.RequestThrottle;
 import io.paddock.server.config.Role;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.config.TlsSettings;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import java.time.Instant;
@@ -95,7 +94,8 @@ final class ServerBeans {
                         .count())
                 .integer("InitLimit", ensemble::initLimitTicks)
                 .integer("SyncLimit", ensemble::syncLimitTicks)
-                .flag("SslQuorum", () -> !config.peerTls().equals(TlsSettings.NONE));
+                .flag("SslQuorum", config.peerTls()::connectsWithTls)
+                .flag("PortUnification", config.peerTls()::acceptsBoth);
     }
 
     private ReadOnlyBean localPeer(String name) {

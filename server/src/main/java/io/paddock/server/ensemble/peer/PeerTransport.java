@@ -13,6 +13,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -21,7 +22,9 @@ import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.IdleConnections;
 import io.paddock.server.process.OnDemandThreads;
+import io.paddock.server.process.TlsDetector;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -50,6 +53,7 @@ final class PeerTransport {
     private final ChannelGroup connections;
 
     private final IdleConnections unknown = new IdleConnections();
+    private final TlsRefusals refusals = new TlsRefusals();
     private final ExecutorService disk;
     private final ExecutorService handshakes;
     private volatile boolean closing;
@@ -99,15 +103,12 @@ final class PeerTransport {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
-                    protected void initChannel(Channel channel) throws IOException {
+                    protected void initChannel(Channel channel) {
                         if (unknown.size() >= UNKNOWN_MAX) {
                             unknown.closeOldest(any -> true);
                         }
                         connections.add(channel);
-                        if (settings.tls().isPresent()) {
-                            channel.pipeline()
-                                    .addLast(serverTls(settings.tls().get()).newHandler(channel.alloc(), handshakes));
-                        }
+                        settings.tls().ifPresent(tls -> addAcceptingTls(channel, tls));
                         addIdleDetection(channel, settings.silenceMs());
                         channel.pipeline().addLast(ProofHandler.accepting(settings.proof(), handshakes));
                         channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
@@ -124,9 +125,38 @@ final class PeerTransport {
         listener = bound.channel();
     }
 
-    private static SslContext serverTls(PeerTls tls) throws IOException {
+    private void addAcceptingTls(Channel channel, PeerTls tls) {
+        channel.pipeline()
+                .addLast(
+                        tls.acceptsPlainText()
+                                ? new TlsDetector(detected -> acceptingTls(detected, tls))
+                                : acceptingTls(channel, tls));
+    }
+
+    private SslHandler acceptingTls(Channel channel, PeerTls tls) {
+        InetSocketAddress peer = (InetSocketAddress) channel.remoteAddress();
+        String address = peer.getAddress().getHostAddress();
+        SslHandler handler = serverTls(tls).newHandler(channel.alloc(), address, peer.getPort(), handshakes);
+        handler.handshakeFuture().addListener(done -> {
+            if (!done.isSuccess()) {
+                refusals.report(address, done.cause());
+            }
+        });
+        return handler;
+    }
+
+    private static SslContext serverTls(PeerTls tls) {
         PeerTls.Keys keys = tls.keys().get();
-        return context(SslContextBuilder.forServer(keys.key()).clientAuth(ClientAuth.REQUIRE), keys, tls);
+        ClientAuth clientAuth = switch (tls.clientAuth()) {
+            case NEED -> ClientAuth.REQUIRE;
+            case WANT -> ClientAuth.OPTIONAL;
+            case NONE -> ClientAuth.NONE;
+        };
+        try {
+            return context(SslContextBuilder.forServer(keys.key()).clientAuth(clientAuth), keys, tls);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot set up TLS with the current keys", e);
+        }
     }
 
     private static SslContext clientTls(PeerTls tls) throws IOException {
@@ -178,7 +208,7 @@ final class PeerTransport {
                     @Override
                     protected void initChannel(Channel channel) throws IOException {
                         connections.add(channel);
-                        if (settings.tls().isPresent()) {
+                        if (settings.tls().filter(PeerTls::connectsWithTls).isPresent()) {
                             channel.pipeline()
                                     .addLast(clientTls(settings.tls().get())
                                             .newHandler(channel.alloc(), address.host(), address.port(), handshakes));

@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.recover;
 
 import io.paddock.raft.MovedAddresses;
+import io.paddock.raft.PeerTls;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftSettings;
 import io.paddock.server.config.HostPort;
@@ -168,7 +169,7 @@ final class InventoryReader implements AutoCloseable {
     /** A server that lists itself at all addresses has a certificate for another name. */
     private String ownHost() {
         return keys.hostNames().stream()
-                .filter(name -> raft.tls().isPresent() && !name.contains("*"))
+                .filter(name -> raft.tls().filter(PeerTls::connectsWithTls).isPresent() && !name.contains("*"))
                 .findFirst()
                 .orElse("localhost");
     }

@@ -72,7 +72,7 @@ public final class HttpListener implements AutoCloseable {
                         }
                         accepted.closeFuture().addListener(closed -> sockets.releaseOfHttp());
                         connections.add(accepted);
-                        port.handlers(accepted.alloc()).forEach(accepted.pipeline()::addLast);
+                        port.handlers(accepted).forEach(accepted.pipeline()::addLast);
                         prepare(accepted.pipeline(), idleMs, service, new BodyMemory(bodyBytes), unsentBytes);
                         String conversation = accepted.pipeline().lastContext().name();
                         accepted.pipeline()

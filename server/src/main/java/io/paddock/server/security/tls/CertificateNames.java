@@ -14,7 +14,8 @@ import javax.net.ssl.X509KeyManager;
 final class CertificateNames {
 
     private static final List<String> KEY_TYPES = List.of("RSA", "RSASSA-PSS", "EC", "EdDSA", "DSA");
-    private static final Integer DNS_NAME = 2;
+    static final int DNS_NAME = 2;
+    static final int IP_ADDRESS = 7;
     private static final Pattern COMMON_NAME = Pattern.compile("(?:^|,)CN=((?:\\*\\.)?[\\w.-]+)(?=,|$)");
 
     private CertificateNames() {}
@@ -23,7 +24,7 @@ final class CertificateNames {
     static Stream<String> of(X509KeyManager keys) {
         return chains(keys)
                 .map(chain -> chain[0])
-                .flatMap(own -> Stream.concat(commonNames(own), alternativeNames(own)));
+                .flatMap(own -> Stream.concat(commonNames(own), alternativeNames(own, DNS_NAME)));
     }
 
     /** Returns each certificate of the server, followed by those of its issuers. */
@@ -42,11 +43,11 @@ final class CertificateNames {
                 .map(name -> name.group(1));
     }
 
-    private static Stream<String> alternativeNames(X509Certificate certificate) {
+    static Stream<String> alternativeNames(X509Certificate certificate, int type) {
         try {
             return Stream.ofNullable(certificate.getSubjectAlternativeNames())
                     .flatMap(Collection::stream)
-                    .filter(name -> DNS_NAME.equals(name.get(0)))
+                    .filter(name -> name.get(0).equals(type))
                     .map(name -> name.get(1).toString());
         } catch (CertificateParsingException malformed) {
             // No client would accept these names either.

@@ -161,6 +161,9 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
             factory.init(new CertPathTrustManagerParameters(parameters(issuers, settings.revocation())));
             strict = manager(factory);
         }
+        if (settings.verifiesClientHost()) {
+            return new ClientHostTrust(strict, settings.clientHost());
+        }
         return settings.verifiesHostnames() ? strict : new AnyHostTrust(strict);
     }
 

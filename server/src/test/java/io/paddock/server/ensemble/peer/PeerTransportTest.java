@@ -121,7 +121,12 @@ class PeerTransportTest {
     private static PeerSettings settings(int port, SlowKeys keys) {
         X509TrustManager trust =
                 (X509TrustManager) InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
-        PeerTls tls = new PeerTls(() -> new PeerTls.Keys(keys, trust), List.of("TLSv1.3"), List.of());
+        PeerTls tls = new PeerTls(
+                () -> new PeerTls.Keys(keys, trust),
+                List.of("TLSv1.3"),
+                List.of(),
+                PeerTls.Mode.REQUIRED,
+                PeerTls.ClientAuth.NEED);
         return new PeerSettings(
                 1,
                 "test",

@@ -32,6 +32,7 @@ class TlsMaterialTest {
                 List.of(),
                 TlsSettings.ClientAuth.NEED,
                 true,
+                TlsSettings.ClientHost.ANY,
                 false,
                 Revocation.UNASKED);
 
@@ -51,6 +52,7 @@ class TlsMaterialTest {
                 List.of(),
                 TlsSettings.ClientAuth.NEED,
                 true,
+                TlsSettings.ClientHost.ANY,
                 false,
                 Revocation.UNASKED);
 

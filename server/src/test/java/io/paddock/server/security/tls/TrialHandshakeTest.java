@@ -77,6 +77,7 @@ class TrialHandshakeTest {
                 ciphers,
                 TlsSettings.ClientAuth.NEED,
                 true,
+                TlsSettings.ClientHost.ANY,
                 false,
                 TlsSettings.Revocation.UNASKED);
     }

@@ -1,0 +1,60 @@
+package io.paddock.server.config;
+
+/** Warns if the Raft port and the peer port are less protected than an operator may believe. */
+record PeerSecurityReview(ServerConfig config, SettingSource source) {
+    private static final String HOST_CHECK = "ssl.quorum.clientHostnameVerification";
+
+    void run() throws ConfigException {
+        PeerTlsSettings peers = config.peerTls();
+        if (peers.isNone() && source.flag(PeerTlsSettings.UNIFICATION)) {
+            warn(
+                    PeerTlsSettings.UNIFICATION,
+                    "has no effect: TLS between servers needs ssl.quorum.keyStore.location and"
+                            + " ssl.quorum.trustStore.location");
+        }
+        if (config.ensemble().isStandalone()) {
+            return;
+        }
+        if (peers.acceptsBoth() && peers.connectsWithTls()) {
+            warn(
+                    PeerTlsSettings.UNIFICATION,
+                    "lets other servers connect in plain text and without a certificate;"
+                            + " remove it when all servers run with sslQuorum=true");
+        }
+        warnOfAuthentication(peers);
+        warnOfHostCheck(peers.tls());
+    }
+
+    private void warnOfAuthentication(PeerTlsSettings peers) {
+        boolean needsCertificate = peers.tls().needsCertificate() && !peers.acceptsBoth();
+        if (needsCertificate || config.peerAuth().isRequired() || (peers.isNone() && listensOnlyOnLoopback())) {
+            return;
+        }
+        source.add(Notice.warning("nothing authenticates the servers, so anybody who reaches the Raft port or the peer"
+                + " port can change all data; use sslQuorum=true with ssl.quorum.clientAuth=need and without"
+                + " portUnification, or quorum.auth.serverRequireSasl=true (docs/security.md)"));
+    }
+
+    private boolean listensOnlyOnLoopback() {
+        return !config.ensemble().quorumListenOnAllIps()
+                && config.ensemble().members().stream()
+                        .allMatch(member -> member.peerAddress().isLoopback());
+    }
+
+    /** Following ZooKeeper here could split an ensemble during its upgrade from a release without this check. */
+    private void warnOfHostCheck(TlsSettings tls) {
+        if (tls.needsCertificate()
+                && tls.verifiesHostnames()
+                && source.find(HOST_CHECK).isEmpty()
+                && source.text("fips-mode").equalsIgnoreCase("false")) {
+            warn(
+                    "fips-mode",
+                    "is false, so ZooKeeper would check the host name of a server that connects; set " + HOST_CHECK
+                            + " to true or false");
+        }
+    }
+
+    private void warn(String name, String text) {
+        source.warn(source.find(name).orElseThrow(), text);
+    }
+}
