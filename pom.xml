@@ -54,7 +54,7 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.18</slf4j.version>
     <swagger-parser.version>2.1.34</swagger-parser.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
 
     <!-- Overridden by a module that needs more; -D on the command line wins. -->
     <surefire.forks>3</surefire.forks>

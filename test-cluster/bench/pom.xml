@@ -29,6 +29,8 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
+      <!-- The release of the published measurements. -->
+      <version>3.9.5</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Provides the programs for the tests of the scripts and of the Debian package: lintian, systemd-analyze, zsh, and the
-# scripts of the ZooKeeper release whose jars the tests use.
+# scripts of ZooKeeper.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
 
@@ -16,7 +16,8 @@ if [ ${#missing[@]} -gt 0 ]; then
   "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q -y --no-install-recommends install "${missing[@]}"
 fi
 
-version=$(sed -n 's|.*<zookeeper.version>\(.*\)</zookeeper.version>.*|\1|p' pom.xml)
+# Maven serves no source archive of the release whose jars the tests use.
+version=3.9.5
 folder=$PWD/test-cluster/tests/target/zookeeper-scripts
 if [ ! -d "$folder/$version" ]; then
   rm -rf "$folder"

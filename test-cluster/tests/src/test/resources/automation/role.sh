@@ -67,7 +67,7 @@ cat >"$ZOOCFGDIR/java.env" <<'END'
 JVMFLAGS=-XX:TieredStopAtLevel=1
 export SERVER_JVMFLAGS="-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -Xlog:gc:file=$ZOO_LOG_DIR/gc.log
   -Dlog4j.configuration=file:$ZOOCFGDIR/log4j.properties -Dlogback.configurationFile=$ZOOCFGDIR/logback.xml
-  -Dzookeeper.root.logger=INFO,CONSOLE -Djava.security.auth.login.config=$ZOOCFGDIR/jaas.conf
+  -Dzookeeper.root.logger=INFO,CONSOLE -Dzookeeper.fips-mode=false -Djava.security.auth.login.config=$ZOOCFGDIR/jaas.conf
   -Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
   -Dzookeeper.sessionRequireClientSASLAuth=true"
 CLIENT_JVMFLAGS="-Dzookeeper.fips-mode=false -Djava.security.auth.login.config=$ZOOCFGDIR/jaas.conf $MORE_CLIENT_FLAGS"
@@ -79,7 +79,7 @@ END
 
 step 'variables' bash -c '. "$0" && echo "$ZOOCFG $ZOO_LOG_DIR $ZOOPIDFILE"' "$bin/zkEnv.sh"
 step 'usage' "$bin/zkServer.sh"
-step 'version' bash -c '"$0" version | grep -o "^Apache ZooKeeper, version 3.9.5"' "$bin/zkServer.sh"
+step 'version' bash -c '"$0" version | grep -o "^Apache ZooKeeper, version 3.9.7"' "$bin/zkServer.sh"
 ZOO_DATADIR_AUTOCREATE_DISABLE=1 step 'start without data' "$bin/zkServer.sh" start
 step 'initialize' "$bin/zkServer-initialize.sh" --myid=1
 step 'initialize again' "$bin/zkServer-initialize.sh" --myid 1

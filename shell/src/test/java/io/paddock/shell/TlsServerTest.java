@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A real ZooKeeper that wants TLS and a certificate of its clients. */
+/** A real ZooKeeper that wants TLS 1.3 and a certificate of its clients. */
 @Tag("long")
 class TlsServerTest {
     private static final long TIMEOUT_S = 120;
@@ -47,6 +47,8 @@ class TlsServerTest {
                 "127.0.0.1",
                 "serverCnxnFactory",
                 "org.apache.zookeeper.server.NettyServerCnxnFactory",
+                "ssl.enabledProtocols",
+                "TLSv1.3",
                 "4lw.commands.whitelist",
                 "*",
                 "ssl.keyStore.location",

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same lines typed into zkCli of ZooKeeper 3.9.5 and into the shell print the same. */
+/** The same lines typed into zkCli of ZooKeeper 3.9.7 and into the shell print the same. */
 @OnAServer
 class ZkCliComparisonTest {
     private static final Path LINES = Path.of("src/test/resources/zkcli/lines");

@@ -117,6 +117,9 @@ public final class ZooKeeperSettings {
         if (version.isBefore("3.5.3") && definition.name().equals(WHITELIST)) {
             return version.isBefore("3.4.10") || !version.isBefore("3.5.0") ? "*" : COMMANDS_OF_3_4;
         }
+        if (!version.isBefore("3.10.0") && definition.name().equals("znode.container.maxNeverUsedIntervalMs")) {
+            return "300000";
+        }
         return definition.trait(Trait.DEFAULT).orElse(definition.defaultValue());
     }
 

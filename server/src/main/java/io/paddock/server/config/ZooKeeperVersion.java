@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** A release of ZooKeeper. */
 public record ZooKeeperVersion(int major, int minor, int patch) {
     /** The release whose behaviour Paddock has. */
-    public static final ZooKeeperVersion REFERENCE = new ZooKeeperVersion(3, 9, 5);
+    public static final ZooKeeperVersion REFERENCE = new ZooKeeperVersion(3, 9, 7);
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
 

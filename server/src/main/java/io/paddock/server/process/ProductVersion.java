@@ -9,11 +9,11 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The version of this server, in the form of ZooKeeper's: {@code 3.9.5-paddock-0.4.0, built on 2026-01-31 12:00 UTC}.
+ * The version of this server, in the form of ZooKeeper's: {@code 3.9.7-paddock-0.4.0, built on 2026-01-31 12:00 UTC}.
  * It begins with the version of ZooKeeper whose protocol this server implements, because clients derive its features from that.
  */
 public final class ProductVersion {
-    private static final String PROTOCOL = "3.9.5";
+    private static final String PROTOCOL = "3.9.7";
 
     private static final String TEXT = ofJar();
 

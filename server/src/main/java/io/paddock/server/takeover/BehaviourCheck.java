@@ -189,6 +189,11 @@ final class BehaviourCheck {
 
     private void compare(SettingsComparison.Source source) throws IOException {
         findings.addAll(new SettingsComparison(config, source).run());
+        MissingFeatures missing = new MissingFeatures(source);
+        findings.addAll(missing.inSettings());
+        if (AccessPlan.acceptsSaslPasswords(config.auth())) {
+            missing.blockedPasswords().ifPresent(findings::add);
+        }
         AccessPlan.usersUnknownToZooKeeper(config.auth()).forEach(text -> add(Level.PREVENTS, text));
     }
 

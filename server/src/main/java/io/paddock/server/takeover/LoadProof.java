@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 record LoadProof(ZooKeeperProfile zooKeeper, Path record, ZooKeeperExport.Size size) {
     /*
-     * A server would offer the tree on a port, without the authentication of the real one. This tool of ZooKeeper 3.4 to 3.9
+     * A server would offer the tree on a port, without the authentication of the real one. This tool of ZooKeeper 3.4 to 3.10
      * builds the same tree with the same code, and prints the number of znodes before it lists them.
      */
     private static final String TOOL = "org.apache.zookeeper.server.SnapshotFormatter";

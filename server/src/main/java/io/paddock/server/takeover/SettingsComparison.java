@@ -162,11 +162,16 @@ final class SettingsComparison {
     }
 
     private void compareRelease(ZooKeeperVersion version) {
-        if (version.isBefore("3.4.6") || !version.isBefore("3.10.0")) {
-            add(Level.CHANGES, "this check knows the behaviour of ZooKeeper 3.4.6 to 3.9, not that of " + version);
+        if (version.isBefore("3.4.6") || !version.isBefore("3.11.0")) {
+            add(Level.CHANGES, "this check knows the behaviour of ZooKeeper 3.4.6 to 3.10, not that of " + version);
         }
         if (config.auth().skipsAcl()) {
             return;
+        }
+        if (version.isBefore("3.9.6")) {
+            add(
+                    Level.CHANGES,
+                    "watch events that a client has missed while it was disconnected need the permission READ, as from ZooKeeper 3.9.6");
         }
         String remedy =
                 ", unlike in ZooKeeper " + version + "; no setting keeps that, so grant it to the clients that need it";
@@ -178,24 +183,25 @@ final class SettingsComparison {
         }
     }
 
-    /** ZooKeeper makes this check by default, except in its FIPS mode, which is the default from 3.9.0. */
+    /** ZooKeeper makes this check by default, except before 3.9.6 in its FIPS mode, which is the default from 3.9.0. */
     private void comparePeerCertificates() {
         String name = "ssl.quorum.clientHostnameVerification";
-        boolean isFips = theirs.written("fips-mode")
-                .map(Boolean::parseBoolean)
-                .orElse(!source.version().isBefore("3.9.0"));
+        boolean skipsCheck = source.version().isBefore("3.9.6")
+                && theirs.written("fips-mode")
+                        .map(Boolean::parseBoolean)
+                        .orElse(!source.version().isBefore("3.9.0"));
         TlsSettings tls = config.peerTls().tls();
         if (config.ensemble().isStandalone() || tls.clientAuth() == TlsSettings.ClientAuth.NONE) {
             return;
         }
         boolean hasTls = theirs.value("sslQuorum").orElse("").equals("true");
-        if (isFips && tls.verifiesClientHost()) {
+        if (skipsCheck && tls.verifiesClientHost()) {
             add(
                     Level.CHANGES,
                     "ZooKeeper ignores " + name + " in its FIPS mode, and Paddock does not: the certificate of each"
                             + " server must name the host from which it connects");
         } else if (hasTls
-                && !isFips
+                && !skipsCheck
                 && tls.verifiesHostnames()
                 && !tls.verifiesClientHost()
                 && theirs.written(name).isEmpty()) {

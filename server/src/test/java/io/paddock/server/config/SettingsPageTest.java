@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each setting of ZooKeeper 3.9.5 is honoured, ignored with a notice, or refused, as docs/settings.md documents. */
+/** Each setting of ZooKeeper 3.9.7 is honoured, ignored with a notice, or refused, as docs/settings.md documents. */
 class SettingsPageTest {
     private static final Path PAGE = Path.of("..", "docs", "settings.md");
     private static final String INTRODUCTION = """

@@ -41,6 +41,9 @@ class SettingsComparisonTest {
         "3.9.5,jute.maxbuffer=8388608,'',CHANGES,may need -Djute.maxbuffer=8388608",
         "3.9.5,zookeeper.tickTime=3000,'',OK,only Paddock reads tickTime",
         "3.9.5,'','',CHANGES,zoo.cfg: admin.enableServer=true",
+        "3.9.5,'','',CHANGES,missed while it was disconnected",
+        "3.10.0,'','',CHANGES,zoo.cfg: znode.container.maxNeverUsedIntervalMs=300000",
+        "3.9.6," + MEMBERS + PEER_TLS + ",'',PREVENTS,clientHostnameVerification=true",
         "3.9.1,'','',CHANGES,exists needs",
         "3.8.4," + MEMBERS + PEER_TLS + ",'',PREVENTS,clientHostnameVerification=true",
         "3.8.4," + MEMBERS + PEER_TLS + " ssl.quorum.clientHostnameVerification=true,'',CHANGES,admin.enableServer",
@@ -68,12 +71,12 @@ class SettingsComparisonTest {
     void thePrintedLinesRemoveEveryDifference() throws Exception {
         List<String> options =
                 List.of("-Djute.maxbuffer=0x400000", "-Dreadonlymode.enabled=true", "-Dzookeeper.skipACL=yes");
-        List<String> lines = compare("3.8.4", "", options).stream()
+        List<String> lines = compare("3.9.7", "", options).stream()
                 .map(finding -> finding.text().replaceFirst(".*add to zoo.cfg: ", ""))
                 .toList();
 
         assertThat(lines).hasSize(5);
-        assertThat(compare("3.8.4", String.join(" ", lines), options)).isEmpty();
+        assertThat(compare("3.9.7", String.join(" ", lines), options)).isEmpty();
     }
 
     private List<Finding> compare(String version, String lines, List<String> options)

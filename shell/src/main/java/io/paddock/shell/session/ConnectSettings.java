@@ -34,6 +34,7 @@ public record ConnectSettings(
     /** The longest answer that the client reads: what Paddock may be set to, and room for very many children. */
     private static final String ANSWER_BYTES_MAX = Integer.toString(128 << 20);
 
+    private static final String TLS_PROTOCOL = "zookeeper.ssl.protocol";
     private static final String TLS_SOCKET = "org.apache.zookeeper.ClientCnxnSocketNetty";
 
     /** Netty would log a stack trace for each attempt that fails. The shell reports the reason itself. */
@@ -108,6 +109,8 @@ public record ConnectSettings(
         }
         if (encryption == Encryption.TLS) {
             NettyLog.LOGGER.setLevel(Level.OFF);
+            // In FIPS mode, the sockets of ZooKeeper 3.9.7 would offer only TLS 1.2. This value offers both.
+            config.setProperty(TLS_PROTOCOL, config.getProperty(TLS_PROTOCOL, "TLSv1.3"));
             config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
             config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, TLS_SOCKET);
         }

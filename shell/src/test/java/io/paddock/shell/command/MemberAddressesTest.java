@@ -58,9 +58,11 @@ class MemberAddressesTest {
 
     @Test
     void serversThatListenOnAllIpv6AddressesAreListedOnceByTheirHosts() {
-        String lines = "server.1=[0:0:0:0:0:0:0:1]:1:2:participant;[::]:2181\n"
-                + "server.2=[2001:db8::2]:1:2:participant;[::]:2181\n"
-                + "server.3=[2001:db8::3]:1:2:participant;[0:0:0:0:0:0:0:0]:2181";
+        String lines = """
+                server.1=[0:0:0:0:0:0:0:1]:1:2:participant;[::]:2181
+                server.2=[2001:db8::2]:1:2:participant;[::]:2181
+                server.3=[2001:db8::3]:1:2:participant;[0:0:0:0:0:0:0:0]:2181
+                """;
 
         MemberAddresses members = MemberAddresses.of(lines, List.of(address("::1", 2181)), false);
 

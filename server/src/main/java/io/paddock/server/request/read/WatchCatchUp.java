@@ -1,5 +1,7 @@
 package io.paddock.server.request.read;
 
+import io.paddock.acl.AccessCheck;
+import io.paddock.acl.Permission;
 import io.paddock.outcome.Change;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.PendingRequest;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Restores the watches of a client after a reconnect (ZooKeeper 3.9.5, opcodes 101 and 105). If a znode has changed
+ * Restores the watches of a client after a reconnect (ZooKeeper 3.9.7, opcodes 101 and 105). If a znode has changed
  * since, the client gets the event at once, otherwise the watch is registered. A client may have very many watches, so
  * this works in portions, each under one hold of the publish lock.
  *
@@ -105,14 +107,15 @@ final class WatchCatchUp {
                 if (!znode.exists()) {
                     addEvent(Change.Kind.DELETED, path);
                 } else if (znode.stat().mzxid() > relativeZxid) {
-                    addEvent(Change.Kind.DATA_CHANGED, path);
+                    addEventIfReadable(Change.Kind.DATA_CHANGED, path, znode);
                 } else {
                     watches.add(path, WatchKind.DATA, client);
                 }
             }
             case CREATION -> {
-                if (znode(path, view).exists()) {
-                    addEvent(Change.Kind.CREATED, path);
+                Znode znode = znode(path, view);
+                if (znode.exists()) {
+                    addEventIfReadable(Change.Kind.CREATED, path, znode);
                 } else {
                     watches.add(path, WatchKind.DATA, client);
                 }
@@ -122,7 +125,7 @@ final class WatchCatchUp {
                 if (!znode.exists()) {
                     addEvent(Change.Kind.DELETED, path);
                 } else if (znode.stat().pzxid() > relativeZxid) {
-                    addEvent(Change.Kind.CHILDREN_CHANGED, path);
+                    addEventIfReadable(Change.Kind.CHILDREN_CHANGED, path, znode);
                 } else {
                     watches.add(path, WatchKind.CHILDREN, client);
                 }
@@ -134,6 +137,13 @@ final class WatchCatchUp {
 
     private static Znode znode(String path, ReadView view) {
         return ReadPaths.znode(view, path).orElseThrow();
+    }
+
+    /** The watch is used up in either case, as by a change while the client is connected. */
+    private void addEventIfReadable(Change.Kind kind, String path, Znode znode) {
+        if (AccessCheck.allows(znode.acl(), Permission.READ, request.identities())) {
+            addEvent(kind, path);
+        }
     }
 
     private void addEvent(Change.Kind kind, String path) {

@@ -100,6 +100,12 @@ public final class AccessPlan {
                 .toList();
     }
 
+    /** Returns whether the JAAS file lets clients authenticate by DIGEST-MD5. */
+    public static boolean acceptsSaslPasswords(AuthSettings auth) throws IOException {
+        Optional<JaasFile> jaas = clientSection(auth);
+        return jaas.isPresent() && jaas.get().method() == JaasFile.Method.DIGEST;
+    }
+
     private static Optional<JaasFile> clientSection(AuthSettings auth) throws IOException {
         return SaslPolicy.configuration(auth.saslContext(), auth.jaasFile())
                 .filter(jaas -> !jaas.section().isEmpty());

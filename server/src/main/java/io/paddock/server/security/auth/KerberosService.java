@@ -114,7 +114,7 @@ final class KerberosService implements SaslMechanism {
         return server;
     }
 
-    /** Refuses a client that has proven one principal and asks to act as another. */
+    /** A client gets the name in its ticket, even if it asks to act as another principal. */
     private void authorize(Callback[] questions) throws UnsupportedCallbackException {
         for (Callback question : questions) {
             if (!(question instanceof AuthorizeCallback authorize)) {

@@ -15,11 +15,51 @@ import java.util.stream.Collectors;
 /** All intended differences from ZooKeeper, from which {@code docs/compatibility.md} is generated. */
 public final class KnownDifferences {
     private static final String INTRODUCTION = """
-            # Compatibility with ZooKeeper 3.9.5
+            # Compatibility with ZooKeeper 3.9.7
 
             Clients, configuration files and monitoring written for ZooKeeper work with Paddock. This page lists every intended difference, grouped by who is affected. Any other difference is a defect.
 
             `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. The page is generated from that list.
+            """;
+
+    private static final String MISSING = """
+
+            ## Missing features
+
+            [`paddock migrate check`](migrate.md#the-check) names those that your configuration uses, and lists those whose use it cannot see. *Rejected* means that the server does not start, and names the setting.
+
+            | feature of ZooKeeper | in Paddock |
+            |---|---|
+            | server ids above 254 | rejected |
+            | several addresses in a `server.N` line (`multiAddress.enabled`) | rejected |
+            | `oraclePath` | ignored: of two voters, neither serves alone |
+            | observer masters (`observerMasterPort`) | ignored: observers get the log from the leader |
+            | local sessions (`localSessionsEnabled`, `localSessionsUpgradingEnabled`) | ignored: opening a session is a write, and every session may create ephemerals |
+            | `leaderServes=no` | ignored: the leader serves clients |
+            | a `reconfig` that moves a member or its client port, or adds a voter that is down | see move-member, client-port-rebind and join-silent above |
+            | plug-in classes in `authProvider.N` (also `KeyAuthenticationProvider`), `ssl.authProvider`, `ssl.context.supplier.class`, `ssl.quorum.context.supplier.class`, `serverCnxnFactory` and `audit.impl.class` | rejected |
+            | a class of your own in `metricsProvider.className` | ignored |
+            | key stores of type `BCFKS` | rejected |
+            | jars in `CLASSPATH`, such as JAAS modules | ignored |
+            | `netty.server.outstandingHandshake.limit` | ignored: use `maxCnxns` and `connection_throttle_*` |
+            | `logback.xml` | ignored: use `log4j2.properties` |
+            | the admin commands `initial_configuration` and `system_properties` | absent, because they show secrets |
+            | JMX beans for connections, and attributes that can be set | absent |
+            | `zkTxnLogToolkit.sh`, `zkSnapShotToolkit.sh`, `zkSnapshotComparer.sh`, `zkSnapshotRecursiveSummaryToolkit.sh` | absent: use [the shell's `log`](past.md) and [backups](backups.md) |
+            | Windows and the `.cmd` scripts | absent |
+            | `ZooKeeperServerEmbedded` and the other server classes | absent; tests can [embed Paddock](testing.md) |
+
+            ## ZooKeeper 3.10
+
+            `ZooKeeper310Test` covers the client of 3.10.0, its [`server.N` lines](ensembles.md#client-ports-in-server-lines), and a migration from it and back. These differences come on top of the others:
+
+            | ZooKeeper 3.10 | Paddock |
+            |---|---|
+            | `reconfig` opens and closes client ports | that needs a restart |
+            | `metricsProvider.httpsPort`, `metricsProvider.ssl.*` | rejected: `admin.needClientAuth` protects the metrics |
+            | the metrics `op_count_*`, and counts of created and deleted TTL znodes | absent |
+            | a container that never had a child is deleted after five minutes | only with `znode.container.maxNeverUsedIntervalMs=300000` |
+            | a znode's version skips -1 after it has overflowed | it does not, as in 3.9 |
             """;
 
     /** The result of decoding a surrogate pair, encoded as three bytes for each surrogate, as UTF-8. */
@@ -89,13 +129,13 @@ public final class KnownDifferences {
         StringBuilder page = new StringBuilder(INTRODUCTION);
         for (KnownDifference.Affected affected : KnownDifference.Affected.values()) {
             page.append("\n## ").append(affected.heading()).append("\n\n");
-            page.append("| name | ZooKeeper 3.9.5 | Paddock | reason |\n|---|---|---|---|\n");
+            page.append("| name | ZooKeeper 3.9.7 | Paddock | reason |\n|---|---|---|---|\n");
             all().stream()
                     .filter(each -> each.affected() == affected)
                     .map(each -> "| " + String.join(" | ", each.id(), each.zookeeper(), each.paddock(), each.reason())
                             + " |\n")
                     .forEach(page::append);
         }
-        return page.toString();
+        return page.append(MISSING).toString();
     }
 }

@@ -127,6 +127,15 @@ final class OperationGenerator {
         return Operation.of(OperationKind.SET_WATCHES2, zxid, paths(), paths(), paths(), paths(), paths());
     }
 
+    /** Returns requests that give a znode some ACL, and then restore watches that have missed its changes. */
+    List<Operation> setWatchesBehindAcl() {
+        String path = "$/guarded" + random.nextInt(4);
+        String paths = "[" + path + "]";
+        return List.of(
+                Operation.of(OperationKind.CREATE, path, "", one(Vocabulary.GOOD_ACLS), "0"),
+                Operation.of(OperationKind.SET_WATCHES, "0", paths, paths, paths));
+    }
+
     private Choice<Operation> writes(Choice<Operation> choice) {
         return choice.add(12, () -> create(OperationKind.CREATE))
                 .add(8, () -> create(OperationKind.CREATE2))

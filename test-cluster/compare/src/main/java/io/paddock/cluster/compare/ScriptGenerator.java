@@ -134,6 +134,7 @@ public final class ScriptGenerator {
                     pipeline(session);
                 }
             }
+            case 12 -> operations.setWatchesBehindAcl().forEach(each -> add(request(session, each), Phase.CONNECTED));
             default -> add(request(session, operations.next()), Phase.CONNECTED);
         }
     }
@@ -145,7 +146,7 @@ public final class ScriptGenerator {
             Operation operation = operations.nextInPipeline();
             several.add(operation);
             if (operation.kind() == OperationKind.SET_ACL) {
-                // ZooKeeper checks later requests in the pipeline against the old or the new ACL, depending on timing.
+                // Before 3.9.7, ZooKeeper checks later requests against the old or the new ACL, depending on timing.
                 break;
             }
         }

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares the answers of the HTTP admin server with those of a real ZooKeeper 3.9.5. */
+/** Compares the answers of the HTTP admin server with those of a real ZooKeeper 3.9.7. */
 final class AdminServerTest {
     private static final Path EXAMPLES = Path.of("..", "..", "examples");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -55,7 +55,7 @@ final class FirstServerTest {
             assertThat(answer(first, "hash")).isEqualTo(EXCUSE);
             assertThat(answer(first, "isro")).isEqualTo("null");
             assertThat(answer(first, "gtmk")).isEqualTo("306");
-            assertThat(answer(first, "envi")).startsWith("Environment:\nzookeeper.version=3.9.5");
+            assertThat(answer(first, "envi")).startsWith("Environment:\nzookeeper.version=3.9.7");
             assertThat(answerToAClient(first)).isEmpty();
 
             ensemble.server(2).start();

@@ -20,7 +20,7 @@ final class FourLetterPortTest {
         FourLetterClient words = ZOOKEEPER.ensemble().server(1).words();
 
         assertThat(words.answer("ruok")).isEqualTo("imok");
-        assertThat(words.answer("srvr")).startsWith("Zookeeper version: 3.9.5").contains("Mode: standalone");
+        assertThat(words.answer("srvr")).startsWith("Zookeeper version: 3.9.7").contains("Mode: standalone");
     }
 
     @Test

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares what an operator sees of an ensemble and of a standalone server with a real ZooKeeper 3.9.5. */
+/** Compares what an operator sees of an ensemble and of a standalone server with a real ZooKeeper 3.9.7. */
 final class MonitoringComparisonTest {
     private static final Path METRICS = Path.of("..", "..", "docs", "metrics.md");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -29,7 +29,7 @@ final class VersionTest {
     void aServerReportsTheVersionAndBuildTimeOfItsJar() throws IOException {
         String answer = PADDOCK.ensemble().server(1).words().answer("srvr");
 
-        assertThat(answer.lines().findFirst()).contains("Zookeeper version: 3.9.5-paddock-" + expected());
+        assertThat(answer.lines().findFirst()).contains("Zookeeper version: 3.9.7-paddock-" + expected());
     }
 
     /** Without Maven, the class path has folders of classes instead of the jar. */

@@ -83,6 +83,8 @@ final class SaslTest {
     private static EnsembleSettings settings(ServerKind kind) {
         return EnsembleSettings.of(kind, 1)
                 .withJvmArgument("-Djava.security.auth.login.config=" + jaasFile())
+                // Otherwise ZooKeeper offers no DIGEST-MD5.
+                .withConfig("fips-mode", "false")
                 .withJvmArgument(
                         "-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider")
                 .withJvmArgument("-Dzookeeper.superUser=super");

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A client sends requests that only servers may make. ZooKeeper executes them regardless of ACLs; this is the known
+ * A client sends requests that only servers may make. ZooKeeper 3.9.5 executes them regardless of ACLs; see the known
  * difference internal-requests.
  */
 final class InternalRequestsTest {

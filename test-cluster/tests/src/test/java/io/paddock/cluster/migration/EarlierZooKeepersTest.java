@@ -3,18 +3,13 @@ package io.paddock.cluster.migration;
 import static io.paddock.cluster.migration.Machine.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.cluster.client.Clients;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ReleasedBuild;
-import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.File;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -24,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Migrations from earlier releases of ZooKeeper and back, whose jars zookeeper-releases.sh provides. */
 final class EarlierZooKeepersTest {
-    private static final Path RELEASES = Path.of("target", "zookeeper-releases").toAbsolutePath();
     /** More than snapCount, so that the sessions and their ephemerals are in a snapshot. */
     private static final int TRANSFERS = Site.SNAP_COUNT + 20;
 
@@ -44,7 +38,7 @@ final class EarlierZooKeepersTest {
     }
 
     private static void migrate(String version, int voters, int observers, String compression) throws Exception {
-        ReleasedBuild release = release(version);
+        ReleasedBuild release = ZooKeeperReleases.of(version);
         EnsembleSettings settings = Site.settings(voters).withObservers(observers);
         if (!compression.isEmpty()) {
             settings = settings.withJvmArgument("-Dzookeeper.snapshot.compression.method=" + compression);
@@ -111,19 +105,5 @@ final class EarlierZooKeepersTest {
         File folder = server.dataFolder().resolve("version-2").toFile();
         Deadline.in(TIMEOUT)
                 .await(name + " is in " + folder, () -> Stream.of(folder.list()).anyMatch(file -> file.matches(name)));
-    }
-
-    /** Returns the release's own jars with the libraries of the current ZooKeeper. */
-    private static ReleasedBuild release(String version) throws InterruptedException {
-        Path folder = RELEASES.resolve(version);
-        Clients.require(
-                "ZooKeeper " + version + " (test-cluster/programs/zookeeper-releases.sh)",
-                List.of("test", "-d", folder.toString()));
-        Stream<String> libraries = Stream.of(ServerKind.ZOOKEEPER.classPath().split(File.pathSeparator, -1))
-                .filter(jar -> !Path.of(jar).getFileName().toString().startsWith("zookeeper-"));
-        return new ReleasedBuild(
-                version,
-                Stream.concat(Stream.of(folder + "/*"), libraries).collect(Collectors.joining(File.pathSeparator)),
-                List.of("-Dzookeeper.jmx.log4j.disable=true"));
     }
 }

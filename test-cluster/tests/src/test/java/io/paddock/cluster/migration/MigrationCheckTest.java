@@ -35,6 +35,7 @@ import javax.security.auth.callback.PasswordCallback;
 import javax.security.sasl.RealmCallback;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
+import org.apache.zookeeper.Version;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ final class MigrationCheckTest {
                 .withConfig(
                         "DigestAuthenticationProvider.superDigest",
                         DigestAuthenticationProvider.generateDigest("admin:secret"))
+                .withConfig("fips-mode", "false")
                 .withConfig("superUsers", "app")
                 .withConfig("allowSaslFailedClients", "yes")
                 .withConfig("zookeeper.skipACL", "yes");
@@ -73,7 +75,7 @@ final class MigrationCheckTest {
             List<String> report = check(file);
 
             assertThat(report)
-                    .contains("OK ZooKeeper has the version 3.9.5")
+                    .contains("OK ZooKeeper has the version " + Version.getVersion())
                     .anyMatch(line -> line.contains("is process " + zooKeeper.pid()));
             assertThat(report)
                     .filteredOn(line -> line.startsWith("PREVENTS"))

@@ -104,6 +104,9 @@ final class ConnectingCertificateTest {
                 .withConfig("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
         if (lines.contains("clientHostnameVerification")) {
             settings = settings.withConfig("fips-mode", "false");
+        } else {
+            // Only ZooKeeper makes this check by default.
+            settings = settings.withConfig("ssl.quorum.clientHostnameVerification", "false");
         }
         for (String prefix : List.of("ssl.", "ssl.quorum.")) {
             settings = settings.withConfig(

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A real ZooKeeper, in the version that this project is compared with. It calls fsync, as it does by default, and logs
+ * A real ZooKeeper, in the version of the published measurements. It calls fsync, as it does by default, and logs
  * only warnings. The servers stop when this process exits, at the latest.
  */
 public final class ZooKeeperServers implements OwnServers {
