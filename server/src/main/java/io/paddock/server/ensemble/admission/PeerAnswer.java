@@ -1,5 +1,8 @@
 package io.paddock.server.ensemble.admission;
 
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /**
  * The message with which a server answers a probe.
  *
@@ -43,9 +46,9 @@ public record PeerAnswer(
     public String encode() {
         Fields fields = new Fields();
         fields.put("clusterId", report.clusterId());
-        fields.put("phase", report.phase());
-        fields.put("service", report.service());
-        fields.put("copy", report.copy());
+        fields.put("phase", wireName(report.phase()));
+        fields.put("service", wireName(report.service()));
+        fields.put("copy", wireName(report.copy()));
         fields.putPosition("last", report.last());
         fields.put("term", report.term());
         fields.put("leads", report.leads());
@@ -70,9 +73,9 @@ public record PeerAnswer(
         Fields fields = Fields.parse(text);
         ServerReport report = new ServerReport(
                 fields.number("clusterId"),
-                Phase.valueOf(fields.string("phase")),
-                ServerReport.Service.valueOf(fields.string("service")),
-                ServerReport.Copy.valueOf(fields.string("copy")),
+                find(Phase.values(), PeerAnswer::wireName, fields.string("phase")),
+                find(ServerReport.Service.values(), PeerAnswer::wireName, fields.string("service")),
+                find(ServerReport.Copy.values(), PeerAnswer::wireName, fields.string("copy")),
                 fields.position("last"),
                 fields.number("term"),
                 fields.isSet("leads"),
@@ -87,5 +90,40 @@ public record PeerAnswer(
                 fields.number("announced"),
                 fields.isSet("allowanceSpent"),
                 fields.string("roster"));
+    }
+
+    private static <E> E find(E[] constants, Function<E, String> nameOf, String name) {
+        return Stream.of(constants)
+                .filter(constant -> nameOf.apply(constant).equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown value " + name + " in the answer to a probe"));
+    }
+
+    private static String wireName(Phase phase) {
+        return switch (phase) {
+            case ASKING -> "ASKING";
+            case WAITING -> "WAITING";
+            case LEARNING -> "LEARNING";
+            case MEMBER -> "MEMBER";
+            case OUTSIDE -> "OUTSIDE";
+            case FENCED -> "FENCED";
+        };
+    }
+
+    private static String wireName(ServerReport.Service service) {
+        return switch (service) {
+            case NOT_YET -> "NOT_YET";
+            case INTERRUPTED -> "INTERRUPTED";
+            case SERVING -> "SERVING";
+        };
+    }
+
+    private static String wireName(ServerReport.Copy copy) {
+        return switch (copy) {
+            case NONE -> "NONE";
+            case STORE -> "STORE";
+            case UNREAD_LOG -> "UNREAD_LOG";
+            case LOG -> "LOG";
+        };
     }
 }

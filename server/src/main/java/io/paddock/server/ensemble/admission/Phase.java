@@ -1,6 +1,6 @@
 package io.paddock.server.ensemble.admission;
 
-/** How far a server takes part in its ensemble. Other servers read these names. */
+/** How far a server takes part in its ensemble. */
 public enum Phase {
     /** It has started, and too few servers have confirmed that its disk is current. */
     ASKING,

@@ -112,7 +112,7 @@ public record ServerReport(
                 && branch.filter(begun -> last.term() <= begun.term()).isPresent();
     }
 
-    /** How far a server serves clients. Other servers read these names. */
+    /** How far a server serves clients. */
     public enum Service {
         /** It has not served since its start. */
         NOT_YET,
@@ -122,7 +122,7 @@ public record ServerReport(
         SERVING
     }
 
-    /** The kind of data that a server has. Other servers read these names. */
+    /** The kind of data that a server has. */
     public enum Copy {
         /** Nothing usable. */
         NONE,
