@@ -1,6 +1,7 @@
 package io.paddock.server;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -9,6 +10,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.paddock.server.admin.OperatorServices;
+import io.paddock.server.ensemble.Membership;
+import io.paddock.server.ensemble.Replication;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -77,6 +81,19 @@ class ServerBoundariesTest {
                     new SourceFiles(resideInAPackage(SERVER + "ensemble")))
             .should()
             .beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule ONLY_THE_WIRING_KEEPS_MEMBERSHIP_AND_REPLICATION = fields().that()
+            .haveRawType(Membership.class)
+            .or()
+            .haveRawType(Replication.class)
+            .should()
+            .beDeclaredInClassesThat()
+            .resideInAPackage("io.paddock.server")
+            .orShould()
+            .beDeclaredInClassesThat()
+            .belongToAnyOf(Replication.class, OperatorServices.class)
+            .because("other classes keep only the parts that they use");
 
     @ArchTest
     static final ArchRule NO_CLASS_OF_A_ZOOKEEPER_SERVER_IS_USED = noClasses()

@@ -22,6 +22,7 @@ import io.paddock.server.request.state.PublishedState;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Periodic work for the whole ensemble: the leader keeps the members and the format up to date, and each server raises its marks and follows its files.
@@ -39,7 +40,7 @@ public final class EnsembleDuties {
     private final boolean isStandalone;
     private final Admission admission;
     private final PublishedState published;
-    private final Replication replication;
+    private final BooleanSupplier leadsNewEnsemble;
     private final Leadership leadership;
     private final RaftNode raft;
 
@@ -69,7 +70,7 @@ public final class EnsembleDuties {
         PeerChannel peers = membership.peers();
         this.admission = membership.admission();
         this.published = published;
-        this.replication = replication;
+        this.leadsNewEnsemble = replication::leadsNewEnsemble;
         this.leadership = replication.leadership();
         this.raft = replication.raft();
 
@@ -145,7 +146,7 @@ public final class EnsembleDuties {
             return;
         }
 
-        formats.run(raft.members().stream().map(RaftMember::id).toList(), replication.leadsNewEnsemble());
+        formats.run(raft.members().stream().map(RaftMember::id).toList(), leadsNewEnsemble.getAsBoolean());
         if (!isStandalone) {
             mirror.run(raft, members);
             listed.run(raft, members);

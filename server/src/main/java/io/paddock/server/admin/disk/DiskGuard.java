@@ -6,6 +6,7 @@ import io.paddock.raft.RaftNode;
 import io.paddock.server.config.StorageSettings;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.Replication;
+import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Stat;
@@ -76,12 +77,14 @@ public final class DiskGuard implements AutoCloseable {
         this.raft = replication.raft();
         this.published = published;
         this.isStoreCorrupt = membership.admission()::hasCorruptStore;
+        Leadership leadership = replication.leadership();
+        PeerChannel peers = membership.peers();
         // A server without a leader takes no writes, and its TLS handshakes would delay those that find one.
         this.voters = new VoterDisks(
                 membership.id(),
-                id -> replication.leadership().standing() == Leadership.Standing.ALONE
+                id -> leadership.standing() == Leadership.Standing.ALONE
                         ? CompletableFuture.failedFuture(new IOException("this server has no leader"))
-                        : membership.peers().status(id).thenApply(DiskGuard::spareBytesIn));
+                        : peers.status(id).thenApply(DiskGuard::spareBytesIn));
         this.reclaimer = new SpaceReclaimer(replication, new Owner(membership.id(), 0), published);
         this.threads = Executors.newFixedThreadPool(2, new NamedThreads("disk-space", fatal));
     }
