@@ -118,6 +118,15 @@ final class GenerationChain {
         return retiredNumber;
     }
 
+    /** Continues a load: pins the generations after {@code number}. Returns false if some of them have been dropped. */
+    synchronized boolean pinAfter(long number) {
+        boolean isComplete = since(number).isPresent();
+        if (isComplete) {
+            pins.merge(number, 1, Integer::sum);
+        }
+        return isComplete;
+    }
+
     /** Moves a pin to a later number. */
     synchronized void repin(long from, long to) {
         removePin(from);

@@ -14,14 +14,21 @@ import java.util.Map;
 final class LoadedRecords implements StateStore.Loaded {
 
     /** Contains nothing. */
-    static final LoadedRecords NOTHING = new LoadedRecords(0);
+    static final LoadedRecords NOTHING = new LoadedRecords(new GenerationChain(), 0);
 
     private final Map<String, CachedZnode> znodes = new HashMap<>();
     private final Map<String, TextSet> children = new HashMap<>();
+    private final GenerationChain chain;
     private long asOf;
 
-    LoadedRecords(long asOf) {
+    LoadedRecords(GenerationChain chain, long asOf) {
+        this.chain = chain;
         this.asOf = asOf;
+    }
+
+    /** Returns false if the records are from another store, such as one that a snapshot has replaced. */
+    boolean isOf(GenerationChain other) {
+        return chain == other;
     }
 
     long asOf() {
@@ -62,7 +69,14 @@ final class LoadedRecords implements StateStore.Loaded {
 
     /** Applies a generation that was retired after the load. */
     void apply(Generation retired) {
-        znodes.replaceAll((path, old) -> after(retired.find(path), old));
+        // A large load meets many generations, so it must not visit all its records for each.
+        if (retired.znodes().size() < znodes.size()) {
+            for (PendingZnode pending : retired.znodes()) {
+                znodes.computeIfPresent(pending.path(), (path, old) -> after(pending, old));
+            }
+        } else {
+            znodes.replaceAll((path, old) -> after(retired.find(path), old));
+        }
         children.forEach((parent, names) -> retired.applyChildChanges(parent, names));
     }
 

@@ -31,36 +31,40 @@ final class Loader {
     private final GenerationChain chain;
     private final LoadedRecords loaded;
     private final long bytesMax;
+    /** The znodes that this load has read, in contrast to an earlier one. */
+    private final List<String> readPaths = new ArrayList<>();
 
     /** The size of the ACLs and names that were read. Those beyond the limit are only counted. */
     private long bytes;
 
-    private Loader(Disk disk, Memory memory, long pin, long bytesMax) {
+    /** @param loaded the records so far, whose generation the caller has pinned */
+    Loader(Disk disk, Memory memory, LoadedRecords loaded, long bytesMax) {
         this.bytesMax = bytesMax;
         this.disk = disk;
         this.cache = memory.cache();
         this.chain = memory.chain();
-        this.loaded = new LoadedRecords(pin);
+        this.loaded = loaded;
     }
 
     /**
      * Loads everything that {@code keys} name, with the znodes. Adds znodes and data to the cache, and reads {@code
-     * ahead} too.
+     * ahead} too. Releases the pin.
      */
-    static StateStore.Loaded load(Disk disk, Memory memory, Set<ColdKey> keys, List<ColdKey> ahead, long bytesMax) {
-        Loader loader = new Loader(disk, memory, memory.chain().pin(), bytesMax);
+    StateStore.Loaded load(Set<ColdKey> keys, List<ColdKey> ahead) {
         try {
-            loader.loadZnodes(keys, Integer.MAX_VALUE, Long.MAX_VALUE);
-            loader.loadChildren(keys);
-            if (loader.bytes > bytesMax) {
-                return new TooLong(loader.bytes);
+            catchUp();
+            loaded.znodes().values().forEach(held -> bytes += held.znode().acl().heapBytes());
+            loadZnodes(keys, Integer.MAX_VALUE, Long.MAX_VALUE);
+            loadChildren(keys);
+            if (bytes > bytesMax) {
+                return new TooLong(bytes);
             }
-            loader.loadZnodes(loader.unknown(ahead), AHEAD_BYTES_MAX, loader.bytes + AHEAD_ACL_BYTES_MAX);
-            loader.fillCache();
+            loadZnodes(unknown(ahead), AHEAD_BYTES_MAX, bytes + AHEAD_ACL_BYTES_MAX);
+            fillCache();
         } finally {
-            loader.chain.unpin(loader.loaded.asOf());
+            chain.unpin(loaded.asOf());
         }
-        return loader.loaded;
+        return loaded;
     }
 
     private record TooLong(long bytesNeeded) implements StateStore.Loaded {}
@@ -68,22 +72,25 @@ final class Loader {
     private List<ColdKey> unknown(List<ColdKey> ahead) {
         List<ColdKey> unknown = new ArrayList<>();
         for (ColdKey key : ahead) {
-            CachedZnode cached = cache.find(key.path());
-            boolean isEnough = cached.hasData()
-                    || key.part() == ColdKey.Part.ZNODE
-                    || !cached.znode().exists();
-            boolean isKnown = CachedZnode.isKnown(cached.znode()) && isEnough;
-            if (!isKnown && !loaded.znodes().containsKey(key.path())) {
+if (!suffices(cache.find(key.path()), key) && !loaded.znodes().containsKey(key.path())) {
                 unknown.add(key);
             }
         }
         return unknown;
     }
 
+    private static boolean suffices(CachedZnode held, ColdKey key) {
+        return CachedZnode.isKnown(held.znode())
+                && (held.hasData() || key.part() != ColdKey.Part.DATA || !held.znode().exists());
+    }
+
     private void loadZnodes(Collection<ColdKey> keys, int dataBytesMax, long stopBytes) {
         Set<String> paths = new LinkedHashSet<>();
         Set<String> withData = new HashSet<>();
         for (ColdKey key : keys) {
+            if (suffices(loaded.znode(key.path()), key)) {
+                continue;
+            }
             paths.add(key.path());
             if (key.part() == ColdKey.Part.DATA) {
                 withData.add(key.path());
@@ -101,13 +108,16 @@ final class Loader {
         for (int i = 0; i < paths.size(); i++) {
             String path = paths.get(i);
             CachedZnode found = znodes.get(i);
-            bytes += found.znode().acl().heapBytes();
+            if (!loaded.znodes().containsKey(path)) {
+                bytes += found.znode().acl().heapBytes();
+            }
             if (bytes > bytesMax) {
                 continue;
             }
             boolean isWanted = withData.contains(path) && found.znode().stat().dataLength() <= dataBytesMax;
             Bytes data = isWanted && !found.hasData() ? disk.data(path) : found.data();
             loaded.putZnode(path, found.znode(), data);
+readPaths.add(path);
         }
     }
 
@@ -170,7 +180,7 @@ final class Loader {
         boolean isDone = false;
         while (!isDone) {
             catchUp();
-            isDone = chain.runIfLast(loaded.asOf(), () -> loaded.znodes().forEach(cache::putLoaded));
+            isDone = chain.runIfLast(loaded.asOf(), () -> readPaths.forEach(path -> cache.putLoaded(path, loaded.znode(path))));
         }
     }
 }

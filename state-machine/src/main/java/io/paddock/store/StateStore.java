@@ -144,6 +144,15 @@ public interface StateStore extends AutoCloseable {
     Loaded load(Set<ColdKey> keys, List<ColdKey> ahead, long bytesMax);
 
     /**
+     * Like {@link #load(Set, List, long)}, but does not read the znodes and data again that an earlier load has, unless
+     * that is out of date.
+     *
+     * @param earlier must not be used afterwards
+     * @param keys include those of the earlier load
+     */
+    Loaded loadMore(Loaded earlier, Set<ColdKey> keys, long bytesMax);
+
+    /**
      * Loads some children of {@code parent}. The time does not depend on the number of its children. Without
      * a lock; reads the disk.
      *

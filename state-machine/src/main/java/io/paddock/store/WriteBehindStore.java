@@ -229,6 +229,9 @@ public final class WriteBehindStore implements StateStore {
     @Override
     public Optional<ReadView> view(Loaded loaded) {
         LoadedRecords records = (LoadedRecords) loaded;
+        if (!records.isOf(chain)) {
+            return Optional.empty();
+        }
         // Read this before the number: if nothing was retired since the load, these generations are complete.
         Live live = chain.live();
         if (chain.retiredNumber() == records.asOf()) {
@@ -245,7 +248,15 @@ public final class WriteBehindStore implements StateStore {
 
     @Override
     public Loaded load(Set<ColdKey> keys, List<ColdKey> ahead, long bytesMax) {
-        return Loader.load(disk, memory, keys, ahead, bytesMax);
+        return new Loader(disk, memory, new LoadedRecords(chain, chain.pin()), bytesMax).load(keys, ahead);
+    }
+
+    @Override
+    public Loaded loadMore(Loaded earlier, Set<ColdKey> keys, long bytesMax) {
+        if (earlier instanceof LoadedRecords records && records.isOf(chain) && chain.pinAfter(records.asOf())) {
+            return new Loader(disk, memory, records, bytesMax).load(keys, List.of());
+        }
+        return load(keys, List.of(), bytesMax);
     }
 
     @Override

@@ -116,7 +116,7 @@ final class ConcurrentReadersTest {
                 publishLock.readLock().unlock();
             }
             if (!isDone) {
-                loaded = Optional.of(store.load(cold));
+                loaded = Optional.of(loaded.isEmpty() ? store.load(cold) : store.loadMore(loaded.get(), cold, Long.MAX_VALUE));
             }
         }
     }

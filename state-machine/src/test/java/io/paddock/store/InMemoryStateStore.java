@@ -213,6 +213,11 @@ public final class InMemoryStateStore implements StateStore {
     }
 
     @Override
+    public Loaded loadMore(Loaded earlier, Set<ColdKey> keys, long bytesMax) {
+        return earlier;
+    }
+
+    @Override
     public LoadedPage loadNames(String parent, String after, int limit) {
         return () -> Optional.of(new NamePage(
                 children(parent).stream()

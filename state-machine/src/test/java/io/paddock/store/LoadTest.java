@@ -42,6 +42,48 @@ final class LoadTest {
     }
 
     @Test
+    void aContinuedLoadDoesNotReadItsRecordsAgain() {
+        publish("/a", "old");
+        writeAll();
+        Set<ColdKey> keys = Set.of(new ColdKey(Part.DATA, "/a"));
+        StateStore.Loaded first = store.load(keys);
+        disk.afterRead = () -> fail("read the disk again");
+
+        StateStore.Loaded second = store.loadMore(first, keys, Long.MAX_VALUE);
+
+        assertThat(store.view(second).orElseThrow().data("/a")).hasValue(bytes("old"));
+    }
+
+    @Test
+    void aContinuedLoadSeesAnyNumberOfGenerationsWrittenInBetween() {
+        Set<ColdKey> keys = Set.of(new ColdKey(Part.DATA, "/a"), new ColdKey(Part.DATA, "/b"));
+        for (int generations = 1; generations <= 3; generations++) {
+            StateStore.Loaded first = store.load(keys);
+            for (int i = 0; i < generations; i++) {
+                publish(i == 0 ? "/a" : "/c", "new" + generations);
+                writeAll();
+            }
+
+            StateStore.Loaded second = store.loadMore(first, keys, Long.MAX_VALUE);
+
+            assertThat(store.view(second).orElseThrow().data("/a")).hasValue(bytes("new" + generations));
+        }
+    }
+
+    @Test
+    void recordsOfAReplacedStoreAreNotUsed(@TempDir Path other) {
+        publish("/a", "old");
+        writeAll();
+        Set<ColdKey> keys = Set.of(new ColdKey(Part.DATA, "/a"));
+        StateStore.Loaded first = store.load(keys);
+
+        try (WriteBehindStore next = WriteBehindStore.open(other.resolve("db"), SETTINGS, cause -> fail(cause))) {
+            assertThat(next.view(first)).isEmpty();
+            assertThat(next.view(next.loadMore(first, keys, Long.MAX_VALUE)).orElseThrow().znode("/a")).hasValue(Znode.ABSENT);
+        }
+    }
+
+    @Test
     void aLoadSeesAChangeThatWasWrittenWhileItReadTheDisk() {
         publish("/a", "old");
         writeAll();

@@ -1,5 +1,6 @@
 package io.paddock.server.request.pipeline;
 
+import java.util.function.Function;
 import io.paddock.budget.HeldMemory;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.request.PendingRequest;
@@ -186,13 +187,26 @@ final class RequestQueue {
     }
 
     private void load(PendingRequest read, UnloadedRecords missing) {
+        List<ColdKey> ahead = ahead();
+        long bytesMax = loadBytesMax();
+        startLoad(read, missing, store -> store.load(missing.keys(), ahead, bytesMax));
+    }
+
+    private void loadMore(PendingRequest read, UnloadedRecords missing, RecordLoader.Found earlier) {
+        long bytesMax = loadBytesMax();
+        startLoad(read, missing, store -> store.loadMore(earlier.loaded(), missing.keys(), bytesMax));
+    }
+
+    private long loadBytesMax() {
+        return Math.max(room, UNRESERVED_BYTES_MAX);
+    }
+
+    private void startLoad(PendingRequest read, UnloadedRecords missing, Function<StateStore, StateStore.Loaded> loading) {
         if (isAwaitingRoom) {
             return;
         }
         isLoading = true;
-        long bytesMax = Math.max(room, UNRESERVED_BYTES_MAX);
-        parts.loader()
-                .load(missing, ahead(), bytesMax, parts.state(), link.loop(), found -> goOn(read, missing, found));
+        parts.loader().load(missing, loading, parts.state(), link.loop(), found -> goOn(read, missing, found));
     }
 
     /**
@@ -222,7 +236,7 @@ final class RequestQueue {
                     remove();
                     answer();
                 } else if (!still.isAwaitingTurn()) {
-                    load(read, still);
+                    loadMore(read, still, found);
                     return;
                 }
             } else {
@@ -247,9 +261,11 @@ final class RequestQueue {
         if (view.isEmpty()) {
             return missing;
         }
-        UnloadedRecords more = reads.answer(read, view.get(), found.count());
+        RecordingView recording = new RecordingView(view.get());
+        UnloadedRecords more = reads.answer(read, recording, found.count());
         boolean isLoaded = more.isNothing() || more.isAwaitingTurn();
-        return isLoaded || isAwaitingRoom ? more : missing.and(more);
+        // The next load may evict what this attempt found in the cache, so it must bring those records too.
+        return isLoaded || isAwaitingRoom ? more : missing.and(more).and(recording.lookups());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.paddock.server.request.read;
 
+import java.util.function.Function;
 import io.paddock.server.request.UnloadedRecords;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.store.ColdKey;
@@ -27,37 +28,34 @@ public final class RecordLoader {
     }
 
     /** The result for an {@link UnloadedRecords}. */
-    public record Found(StateStore.Loaded loaded, OptionalLong count) {}
+    public record Found(OptionalLong count, StateStore.Loaded loaded) {}
 
     /**
      * Loads records and passes the result to {@code loop}.
      *
-     * @param ahead what later reads need, which is loaded with the rest
-     * @param bytesMax the limit for ACLs and names, see {@link StateStore.Loaded#bytesNeeded}
+     * @param loading loads the keys of {@code missing}, in one of the threads
      */
     public void load(
             UnloadedRecords missing,
-            List<ColdKey> ahead,
-            long bytesMax,
+Function<StateStore, StateStore.Loaded> loading,
             PublishedState state,
             Executor loop,
             Consumer<Found> then) {
         ExecutorService chosen = missing.countBelow().isPresent() ? countingThreads : threads;
         chosen.execute(() -> {
-            Found found = state.read(store -> find(missing, ahead, bytesMax, store));
+            Found found = state.read(store -> new Found(count(missing, store), loading.apply(store)));
             loop.execute(() -> then.accept(found));
         });
     }
 
     /** Loads records in the current thread, which must not hold a lock. */
     public static Found find(UnloadedRecords missing, StateStore store) {
-        return find(missing, List.of(), Long.MAX_VALUE, store);
+        return new Found(count(missing, store), store.load(missing.keys()));
     }
 
-    private static Found find(UnloadedRecords missing, List<ColdKey> ahead, long bytesMax, StateStore store) {
-        OptionalLong count = missing.countBelow().isPresent()
+    private static OptionalLong count(UnloadedRecords missing, StateStore store) {
+        return missing.countBelow().isPresent()
                 ? OptionalLong.of(store.countDescendants(missing.countBelow().get()))
                 : OptionalLong.empty();
-        return new Found(store.load(missing.keys(), ahead, bytesMax), count);
     }
 }

@@ -300,6 +300,7 @@ public final class OneServer {
             case GET_DATA -> OpCode.GET_DATA;
             case GET_CHILDREN -> OpCode.GET_CHILDREN;
             case EXISTS -> OpCode.EXISTS;
+            case MULTI_READ, QUERIES -> OpCode.MULTI_READ;
             case SYNC -> OpCode.SYNC;
             case WRITE ->
                 ((Call.Write) call).command() instanceof Command.CloseSession ? OpCode.CLOSE_SESSION : OpCode.SET_DATA;
