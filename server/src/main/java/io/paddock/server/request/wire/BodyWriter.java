@@ -37,18 +37,20 @@ public final class BodyWriter {
     private final int begin;
     private final boolean defersLongParts;
     private final boolean hasLongXids;
+    private final KnownErrors errors;
 
     /** Writes everything to {@code buffer}. */
     BodyWriter(ByteBuf buffer) {
-        this(buffer, new LongParts(), false, false);
+        this(buffer, new LongParts(), false, false, KnownErrors.ZOOKEEPER);
     }
 
     /** Writes everything except for long parts to {@code buffer}, and adds the long parts to {@code longParts}. */
-    BodyWriter(ByteBuf buffer, LongParts longParts, boolean hasLongXids) {
-        this(buffer, longParts, true, hasLongXids);
+    BodyWriter(ByteBuf buffer, LongParts longParts, boolean hasLongXids, KnownErrors errors) {
+        this(buffer, longParts, true, hasLongXids, errors);
     }
 
-    private BodyWriter(ByteBuf buffer, LongParts longParts, boolean defersLongParts, boolean hasLongXids) {
+    private BodyWriter(ByteBuf buffer, LongParts longParts, boolean defersLongParts, boolean hasLongXids, KnownErrors errors) {
+this.errors = errors;
         this.hasLongXids = hasLongXids;
         this.begin = buffer.writerIndex();
         this.defersLongParts = defersLongParts;
@@ -75,7 +77,7 @@ public final class BodyWriter {
     void header(long xid, long zxid, ErrorCode error) {
         xid(xid);
         buffer.writeLong(zxid);
-        buffer.writeInt(error.code());
+        buffer.writeInt(errors.codeOf(error));
     }
 
     /** Writes the bytes that start at {@code from}, without their length. */
@@ -175,13 +177,13 @@ public final class BodyWriter {
 
     /** Writes the header of a part in the reply to a multi. */
     public void part(int type, ErrorCode error) {
-        record(new MultiHeader(type, false, error.code()));
+        record(new MultiHeader(type, false, errors.codeOf(error)));
     }
 
     /** Writes a failed part with its header. */
     public void failedPart(ErrorCode error) {
         part(MULTI_ERROR, error);
-        number(error.code());
+        number(errors.codeOf(error));
     }
 
     /** Writes the end of the reply to a multi. */

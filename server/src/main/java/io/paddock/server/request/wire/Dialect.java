@@ -18,14 +18,19 @@ import java.util.function.Consumer;
  * <p>With the extensions, every client may send their opcodes. But opcode 22 and the paths below {@code /keeper} have a
  * meaning in ZooKeeper too, so they change only for a connection that behaves like ClickHouse 26: it asks for 64-bit
  * xids, or it asks for a new session with the read-only flag and reads the feature flags first.
+ *
+ * <p>ClickHouse gets only the {@link KnownErrors errors that it knows}, also without the extensions. That includes older
+ * releases, whose handshake has no read-only field, and which may read the API version first.
  */
 public final class Dialect {
 
     private static final Call DISCOVERY = new Call.GetData(KeeperExtensions.FLAGS, false);
+    private static final Call OLD_DISCOVERY = new Call.GetData(KeeperExtensions.API_VERSION, false);
 
     private enum Client {
         /** The handshake may be that of ClickHouse, so the first request decides. */
         UNKNOWN,
+        /** ClickHouse with the extensions. */
         CLICKHOUSE,
         OTHER
     }
@@ -36,6 +41,7 @@ public final class Dialect {
     private final Runnable onTooManyParts;
 
     private Client client = Client.OTHER;
+    private boolean mayUseExtensions;
     private boolean hasLongXids;
 
     /**
@@ -55,7 +61,8 @@ public final class Dialect {
     /** Adopts what a handshake asks for, before anything is sent. Returns false if this server does not offer that. */
     public boolean accept(Handshake hello) {
         if (hello.framing() == Handshake.Framing.ZOOKEEPER) {
-            boolean mayBeClickHouse = extensions.isEnabled() && hello.mayReadOnly() && hello.sessionId() == 0;
+            mayUseExtensions = extensions.isEnabled() && hello.mayReadOnly();
+            boolean mayBeClickHouse = hello.sessionId() == 0 && (hello.mayReadOnly() || !hello.hasReadOnly());
             client = mayBeClickHouse ? Client.UNKNOWN : Client.OTHER;
             return true;
         }
@@ -65,11 +72,12 @@ public final class Dialect {
         hasLongXids = true;
         outbox.useLongXids();
         counters.accept(Counter.KEEPER_LONG_XID_CONNECTIONS);
-        recogniseClickHouse();
+        outbox.use(KnownErrors.CLICKHOUSE);
+        useExtensions();
         return true;
     }
 
-    private void recogniseClickHouse() {
+    private void useExtensions() {
         client = Client.CLICKHOUSE;
         counters.accept(Counter.KEEPER_CONNECTIONS);
     }
@@ -86,18 +94,22 @@ public final class Dialect {
 
     /** Decodes the body of a request, like {@link RequestReader#read}. */
     public Call read(OpCode code, ByteBuf body) {
-        if (!extensions.isEnabled()) {
-            return RequestReader.read(code, body);
-        }
-        Call call = readOrRefuse(code, body);
+Call call = extensions.isEnabled() ? readOrRefuse(code, body) : RequestReader.read(code, body);
         if (client == Client.UNKNOWN && code != OpCode.AUTH && code != OpCode.PING) {
-            if (call.equals(DISCOVERY)) {
-                recogniseClickHouse();
-            } else {
-                client = Client.OTHER;
-            }
+recognise(call);
         }
         return client == Client.CLICKHOUSE ? forClickHouse(call) : call;
+    }
+
+    private void recognise(Call first) {
+        if (first.equals(DISCOVERY) || first.equals(OLD_DISCOVERY)) {
+            outbox.use(KnownErrors.CLICKHOUSE);
+        }
+        if (first.equals(DISCOVERY) && mayUseExtensions) {
+            useExtensions();
+        } else {
+            client = Client.OTHER;
+        }
     }
 
     private Call readOrRefuse(OpCode code, ByteBuf body) {

@@ -21,7 +21,9 @@ public record KeeperExtensions(boolean isEnabled, boolean hasTtl, IntSupplier fo
     /** The path that ClickHouse reads first. */
     static final String FLAGS = ROOT + "/feature_flags";
 
-    private static final String API_VERSION = ROOT + "/api_version";
+    /** The path that releases without feature flags read first. */
+    static final String API_VERSION = ROOT + "/api_version";
+
     private static final String ZONE = ROOT + "/availability_zone";
     /** Stands for the flags {@link Flag#FILTERED_LIST} and {@link Flag#MULTI_READ}. */
     private static final Bytes VERSION = Bytes.of("2".getBytes(StandardCharsets.US_ASCII));

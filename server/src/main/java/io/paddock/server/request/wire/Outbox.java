@@ -48,6 +48,9 @@ public final class Outbox {
     @GuardedBy("this")
     private boolean hasLongXids;
 
+    @GuardedBy("this")
+    private KnownErrors errors = KnownErrors.ZOOKEEPER;
+
     /** The memory of the last buffer that was taken, until it is sent. */
     @GuardedBy("this")
     private int sendingBytes;
@@ -95,6 +98,11 @@ public final class Outbox {
     /** Gives all later frames xids of 64 bits. */
     synchronized void useLongXids() {
         hasLongXids = true;
+    }
+
+    /** Limits the errors in all later frames. */
+    synchronized void use(KnownErrors known) {
+        errors = known;
     }
 
     /** Appends a frame. Does nothing once closed. Returns the number of its bytes without the length field. */
@@ -158,7 +166,7 @@ public final class Outbox {
         int begin = waiting.writerIndex();
         long longBytes = longParts.bytes();
         waiting.writeInt(0);
-        frame.writeTo(new BodyWriter(waiting, longParts, hasLongXids));
+        frame.writeTo(new BodyWriter(waiting, longParts, hasLongXids, errors));
         long added = longParts.bytes() - longBytes;
         int length = Math.toIntExact(waiting.writerIndex() - begin - Integer.BYTES + added);
         waiting.setInt(begin, length);

@@ -81,7 +81,7 @@ public final class ReplyWriter {
     public static Outbox.Frame event(Change.Kind kind, String path, long zxid) {
         ByteBuf bytes = Unpooled.buffer(EVENT_BYTES + path.length());
         bytes.writeInt(0);
-        BodyWriter out = new BodyWriter(bytes, new LongParts(), false);
+        BodyWriter out = new BodyWriter(bytes, new LongParts(), false, KnownErrors.ZOOKEEPER);
         out.header(XID_EVENT, zxid, ErrorCode.OK);
         out.record(new WatcherEvent(kind.eventType(), SYNC_CONNECTED, path));
         bytes.setInt(0, bytes.writerIndex() - Integer.BYTES);

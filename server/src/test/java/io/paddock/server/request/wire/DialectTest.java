@@ -1,5 +1,6 @@
 package io.paddock.server.request.wire;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -45,6 +46,9 @@ final class DialectTest {
     private static final ZnodeStat STAT = new ZnodeStat(1, 2, 11, 3, 4, 5, 8, 7, 8, 9, 10);
     private static final String STAT_BYTES = "0000000000000001 0000000000000002 0000000000000003 0000000000000004"
             + " 00000005 00000006 00000007 0000000000000008 00000009 0000000a 000000000000000b";
+    /** The codes of ClickHouse's {@code Coordination::Error}, without Keeper's own. */
+    private static final List<Integer> ERRORS_OF_CLICKHOUSE = List.of(0, -1, -2, -3, -4, -5, -6, -7, -8, -9, -100, -101, -102, -103, -108, -110, -111, -112, -113, -114, -115, -116, -117, -118, -119, -121);
+
     private static final Bytes X = Bytes.of(new byte[] {'x'});
 
     private static final List<Write> WRITES = List.of(
@@ -296,5 +300,44 @@ final class DialectTest {
             assertThat(off.read(OpCode.MULTI, bytes("%08x 00 ffffffff".formatted(code) + A + "00000000" + END)))
                     .isEqualTo(new Call.Write(new Command.Refused(ErrorCode.MARSHALLING_ERROR)));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 00000000, 01, /keeper/feature_flags, true",
+        "false, 00000000, 01, /keeper/feature_flags, true",
+        "true, 00000000, '', /keeper/feature_flags, true",
+        "false, 00000000, '', /keeper/api_version, true",
+        "true, 0000000b00, 01, /a, true",
+        "true, 00000000, 00, /keeper/feature_flags, false",
+        "true, 00000000, 01, /a, false",
+        "false, 00000000, '', /a, false"
+    })
+    void onlyClickHouseGetsSubstitutesForTheErrorsThatItDoesNotKnow(
+            boolean isEnabled, String version, String readOnly, String firstPath, boolean isClickHouse) throws IOException {
+        Dialect dialect = dialect(isEnabled, version + AFTER_FLAGS + readOnly);
+        dialect.read(OpCode.PING, bytes(""));
+        String path = HexFormat.of().formatHex(firstPath.getBytes(StandardCharsets.UTF_8));
+        dialect.read(OpCode.GET_DATA, bytes("%08x %s 00".formatted(firstPath.length(), path)));
+
+        for (ErrorCode error : ErrorCode.values()) {
+            List<Integer> sent = sentCodes(dialect, error);
+            if (isClickHouse && !ERRORS_OF_CLICKHOUSE.contains(error.code())) {
+                // ClickHouse takes 0 and -2 for parts that did not fail, and codes from -101 to -111 for facts about the tree.
+                assertThat(sent).as(error.name()).isSubsetOf(ERRORS_OF_CLICKHOUSE).doesNotContain(0, -2, -101, -103, -108, -110, -111);
+            } else {
+                assertThat(sent).as(error.name()).containsOnly(error.code());
+            }
+        }
+    }
+
+    /** Returns the codes in the header of a reply, in the header of a part, and in the body of a failed part. */
+    private List<Integer> sentCodes(Dialect dialect, ErrorCode error) {
+        outbox.append(ReplyWriter.parts(5, 9, error, out -> out.failedPart(error)));
+        ByteBuf sent = outbox.take();
+        dialect.readXid(sent.skipBytes(Integer.BYTES));
+        List<Integer> codes = List.of(sent.skipBytes(Long.BYTES).readInt(), sent.skipBytes(Integer.BYTES + 1).readInt(), sent.readInt());
+        sent.release();
+        return codes;
     }
 }

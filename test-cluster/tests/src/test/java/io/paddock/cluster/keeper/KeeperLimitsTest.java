@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 final class KeeperLimitsTest {
 
     private static final int NOT_EMPTY = -111;
-    private static final int THROTTLED = -127;
+    private static final int SYSTEM_ERROR = -1;
     /** With their parent, they are the largest subtree that one request deletes. */
     private static final int CHILDREN = 9_999;
 
@@ -157,10 +157,10 @@ final class KeeperLimitsTest {
 
         for (Request part : parts) {
             assertThat(client.errorOf(multiRead(Collections.nCopies(30_000, part))))
-                    .isEqualTo(THROTTLED);
+                    .isEqualTo(SYSTEM_ERROR);
         }
-        assertThat(client.errorOf(listWithStatAndData("/large/many", ALL))).isEqualTo(THROTTLED);
-        assertThat(client.errorOf(listRecursive(LONG_PATH, ANY))).isEqualTo(THROTTLED);
+        assertThat(client.errorOf(listWithStatAndData("/large/many", ALL))).isEqualTo(SYSTEM_ERROR);
+        assertThat(client.errorOf(listRecursive(LONG_PATH, ANY))).isEqualTo(SYSTEM_ERROR);
 
         assertThat(client.bodyOf(listRecursive(LONG_PATH, 10)).texts()).hasSize(10);
         assertThat(client.bodyOf(filteredList("/large/many", PERSISTENT)).texts())
@@ -180,7 +180,7 @@ final class KeeperLimitsTest {
     @Test
     void aRecursiveListingDescendsThirtyTwoLevels() throws Exception {
         assertThat(client.bodyOf(listRecursive("/deep/d", ANY)).texts()).hasSize(32);
-        assertThat(client.errorOf(listRecursive("/deep", ANY))).isEqualTo(THROTTLED);
+        assertThat(client.errorOf(listRecursive("/deep", ANY))).isEqualTo(SYSTEM_ERROR);
     }
 
     @Test

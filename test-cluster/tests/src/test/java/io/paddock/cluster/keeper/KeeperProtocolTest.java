@@ -68,7 +68,7 @@ final class KeeperProtocolTest {
     private static final int NO_AUTH = -102;
     private static final int BAD_VERSION = -103;
     private static final int NODE_EXISTS = -110;
-    private static final int QUOTA_EXCEEDED = -125;
+    private static final int SYSTEM_ERROR = -1;
 
     private static final int READ = 1;
     private static final int CREATE = 4;
@@ -405,7 +405,7 @@ final class KeeperProtocolTest {
             errors.add(client.errorOf(request));
         }
 
-        assertThat(errors).containsExactly(0, 0, 0, QUOTA_EXCEEDED, 0, 0, 0, 0, 0);
+        assertThat(errors).containsExactly(0, 0, 0, SYSTEM_ERROR, 0, 0, 0, 0, 0);
         assertThat(audited("/q/", "/q/f"))
                 .containsExactly(
                         "create /q/a",
