@@ -1,5 +1,8 @@
 package io.paddock.cluster.client;
 
+import org.apache.zookeeper.cli.SetQuotaCommand;
+import org.apache.zookeeper.StatsTrack;
+import io.paddock.cluster.workload.OfficialClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
@@ -19,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real releases of ClickHouse, which test-cluster/programs/clickhouse.sh provides, on three servers with Keeper's extensions. */
+/** Real releases of ClickHouse, which test-cluster/programs/clickhouse.sh provides. */
 final class ClickHouseTest {
 
     private static final Path PROGRAMS = Path.of("target", "clickhouse").toAbsolutePath();
@@ -49,7 +52,6 @@ final class ClickHouseTest {
     @ParameterizedTest(name = "64-bit xids: {0}")
     @ValueSource(booleans = {false, true})
     void aKeeperMapTableTakesLargeInsertsAndSurvivesTheLossOfTheLeader(boolean hasLongXids) throws Exception {
-        Clients.require("chdb (npm)", List.of("node", "-e", "require('" + MODULES.resolve("chdb") + "')"));
         ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
         List<ServerProcess> others = ensemble.servers().stream()
                 .filter(server -> server.id() != leader.id())
@@ -57,7 +59,7 @@ final class ClickHouseTest {
         long connectionsBefore = count(others, "connections");
         long longXidsBefore = count(List.of(leader), "long_xid_connections");
 
-        try (ChildDialogue clickHouse = embedded(leader, hasLongXids)) {
+        try (ChildDialogue clickHouse = embedded(nodes(leader), hasLongXids)) {
             query(clickHouse, "CREATE DATABASE d ENGINE = Atomic");
             query(
                     clickHouse,
@@ -96,8 +98,55 @@ final class ClickHouseTest {
         }
     }
 
-    /** Starts ClickHouse 26 as a library. It connects to {@code first} as long as that runs. */
-    private ChildDialogue embedded(ServerProcess first, boolean hasLongXids) throws IOException {
+    @Test
+    void aTableBeyondTheCacheIsReadAndOneBeyondTheMemoryIsReported() throws Exception {
+        String select = "SELECT count(), sum(length(v)) FROM d.m SETTINGS max_threads = ";
+        try (LocalEnsemble single = LocalEnsemble.start(single(true).withJvmArgument("-Xmx256m"));
+                ChildDialogue clickHouse = embedded(node(single.server(1)), false)) {
+            createTable(clickHouse);
+            for (int row = 0; row < 25_000; row += 200) {
+                query(clickHouse, "INSERT INTO d.m SELECT number, repeat('v', 4096) FROM numbers(" + row + ", 200)");
+            }
+
+            assertThat(query(clickHouse, select + 2)).isEqualTo("25000\t102400000");
+            assertThat(attempt(clickHouse, select + 1)).contains("failed: ", "System error");
+            assertThat(query(clickHouse, select + "1, max_block_size = 5000")).isEqualTo("25000\t102400000");
+            assertThat(count(single.servers(), "connections")).as("sessions").isOne();
+        }
+    }
+
+    @ParameterizedTest(name = "extensions: {0}")
+    @ValueSource(booleans = {false, true})
+    void anInsertBeyondAQuotaIsReported(boolean hasExtensions) throws Exception {
+        try (LocalEnsemble single = LocalEnsemble.start(single(hasExtensions).withConfig("enforceQuota", "true"));
+                ChildDialogue clickHouse = embedded(node(single.server(1)), false);
+                OfficialClient operator = OfficialClient.connect("127.0.0.1:" + single.server(1).address().getPort(), 60_000)) {
+            createTable(clickHouse);
+            StatsTrack quota = new StatsTrack();
+            quota.setByteHardLimit(10_000);
+            SetQuotaCommand.createQuota(operator.zookeeper(), "/maps", quota);
+
+            assertThat(attempt(clickHouse, "INSERT INTO d.m VALUES (1, repeat('v', 20000))")).contains("failed: ", "System error");
+            query(clickHouse, "INSERT INTO d.m VALUES (2, 'v')");
+            assertThat(query(clickHouse, "SELECT k FROM d.m")).isEqualTo("2");
+        }
+    }
+
+    private static EnsembleSettings single(boolean hasExtensions) {
+        return EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .withConfig("paddock.keeperExtensions", Boolean.toString(hasExtensions))
+                .withConfig("jute.maxbuffer", "8388608")
+                .withConfig("maxSessionTimeout", "60000");
+    }
+
+    private static void createTable(ChildDialogue clickHouse) throws IOException, InterruptedException {
+        query(clickHouse, "CREATE DATABASE d ENGINE = Atomic");
+        query(clickHouse, "CREATE TABLE d.m (k UInt64, v String) ENGINE = KeeperMap('/m') PRIMARY KEY k");
+    }
+
+    /** Starts ClickHouse 26 as a library. It connects to the first of the nodes that runs. */
+    private ChildDialogue embedded(String nodes, boolean hasLongXids) throws IOException, InterruptedException {
+        Clients.require("chdb (npm)", List.of("node", "-e", "require('" + MODULES.resolve("chdb") + "')"));
         Path configuration = Files.writeString(folder.resolve("config.xml"), """
                 <clickhouse>
                   <zookeeper>
@@ -110,7 +159,7 @@ final class ClickHouseTest {
                   </zookeeper>
                   <keeper_map_path_prefix>/maps</keeper_map_path_prefix>
                 </clickhouse>
-                """.formatted(nodes(first), hasLongXids));
+                """.formatted(nodes, hasLongXids));
         return ChildDialogue.with(List.of(
                 "node",
                 SCRIPT.toString(),
@@ -123,17 +172,24 @@ final class ClickHouseTest {
         StringBuilder nodes = new StringBuilder();
         Stream.concat(Stream.of(first), ensemble.servers().stream())
                 .distinct()
-                .forEach(server -> nodes.append(
-                        "<node><host>127.0.0.1</host><port>" + server.address().getPort() + "</port></node>"));
+                .forEach(server -> nodes.append(node(server)));
         return nodes.toString();
     }
 
+    private static String node(ServerProcess server) {
+        return "<node><host>127.0.0.1</host><port>" + server.address().getPort() + "</port></node>";
+    }
+
     private static String query(ChildDialogue clickHouse, String query) throws IOException, InterruptedException {
-        clickHouse.send(query);
-        clickHouse.hear(END_MARK + "\n");
-        String result = clickHouse.unread().replace(END_MARK, "").strip();
+String result = attempt(clickHouse, query);
         assertThat(result).as(query).doesNotContain("failed: ");
         return result;
+    }
+
+    private static String attempt(ChildDialogue clickHouse, String query) throws IOException, InterruptedException {
+        clickHouse.send(query);
+        clickHouse.hear(END_MARK + "\n");
+        return clickHouse.unread().replace(END_MARK, "").strip();
     }
 
     private static long count(List<ServerProcess> servers, String name) throws IOException {
