@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Starts one server. Builds what is missing first.
-#   start-server.sh [--daemon [--pid-file=FILE]] [CONFIG]
+#   start-server.sh [--daemon | --systemd] [--pid-file=FILE] [CONFIG]
 #   start-server.sh --prepare | --version
 # CONFIG is a zoo.cfg; without it, one server on 127.0.0.1:2181 with its data under ./data,
 #   and the web console on 127.0.0.1:8080 or the next free port.
 # --daemon: runs in the background; returns once it serves, waits for its peers or fails, and prints its warnings. Its pid is
 #   in dataDir/paddock.pid, its log in dataDir/paddock.log (or in PADDOCK_LOG_DIR).
+# --systemd: for a unit with Type=notify and NotifyAccess=all; runs in the foreground, and logs to its output and that file.
 # --pid-file=FILE: also writes the pid to FILE, for a service manager.
 # --prepare: starts no server, but archives its classes, which makes later starts faster. The first start does so by itself
 #   if it may write to the folder of the installation.
@@ -18,6 +19,7 @@ set -euo pipefail
 . "$PADDOCK_ROOT/bin/paddock-jvm.sh"
 
 is_daemon=
+is_service=
 is_preparation=
 is_version=
 pid_file=
@@ -25,6 +27,7 @@ arguments=()
 for argument in "$@"; do
   case $argument in
     --daemon) is_daemon=yes ;;
+    --systemd) is_service=yes ;;
     --prepare) is_preparation=yes ;;
     --version) is_version=yes ;;
     --pid-file=?*) pid_file=${argument#*=} ;;
@@ -33,13 +36,17 @@ for argument in "$@"; do
     *) arguments+=("$argument") ;;
   esac
 done
-if [ -n "$pid_file" ] && [ -z "$is_daemon" ]; then
-  printf '%s\n' '--pid-file needs --daemon.' >&2
+if [ -n "$pid_file" ] && [ -z "$is_daemon$is_service" ]; then
+  printf '%s\n' '--pid-file needs --daemon or --systemd.' >&2
+  exit 2
+fi
+if [ -n "$is_service" ] && { [ -n "$is_daemon" ] || [ -z "${NOTIFY_SOCKET:-}" ]; }; then
+  printf '%s\n' '--systemd needs a unit with Type=notify, and excludes --daemon.' >&2
   exit 2
 fi
 
 . "$PADDOCK_ROOT/bin/paddock-java-env.sh" "${arguments[0]:-}"
-if [ -n "$is_daemon" ]; then PADDOCK_LOG_DIR=${PADDOCK_LOG_DIR:-${ZOO_LOG_DIR:-}}; fi
+if [ -n "$is_daemon$is_service" ]; then PADDOCK_LOG_DIR=${PADDOCK_LOG_DIR:-${ZOO_LOG_DIR:-}}; fi
 check_environment
 find_java
 if [ -n "$is_version" ]; then
@@ -69,7 +76,7 @@ if running=$(server_process "$data_dir"); then
 fi
 rm -f "$data_dir/paddock.status"
 
-if [ -z "$is_daemon" ]; then
+if [ -z "$is_daemon$is_service" ]; then
   planned_command "$PADDOCK_ROOT/conf/log4j2.properties" "$data_dir" "$log_dir"
   printf '%s\n' "$$" >"$data_dir/paddock.pid"
   exec "${SERVER_COMMAND[@]}" io.paddock.server.Main ${arguments[@]+"${arguments[@]}"} 8>&-
@@ -83,6 +90,30 @@ if ! { exec 7<> <(:); } 2>/dev/null; then
   exec 7<>"$data_dir/paddock.pipe"
   rm "$data_dir/paddock.pipe"
 fi
+
+# Runs next to the server, which has taken over the process id of this script.
+notify_systemd() {
+  while kill -0 "$$" 2>/dev/null; do
+    read_report || continue
+    case $REPORT in
+      'warning: '* | 'console: '*) ;;
+      'failed: '*) return ;;
+      *) systemd-notify --ready; return ;;
+    esac
+  done
+}
+
+if [ -n "$is_service" ]; then
+  # Log4j merges the two files.
+  planned_command "$PADDOCK_ROOT/conf/log4j2.properties,$PADDOCK_ROOT/conf/log4j2-daemon.properties" "$data_dir" "$log_dir"
+  printf '%s\n' "$$" >"$data_dir/paddock.pid"
+  if [ -n "$pid_file" ]; then printf '%s' "$$" >"$pid_file"; fi
+  exec 8>&-
+  # Detached, because Java would not collect its exit status.
+  (notify_systemd &)
+  exec "${SERVER_COMMAND[@]}" -Dpaddock.startPipe=/dev/fd/7 io.paddock.server.Main ${arguments[@]+"${arguments[@]}"}
+fi
+
 planned_command "$PADDOCK_ROOT/conf/log4j2-daemon.properties" "$data_dir" "$log_dir"
 # The server runs on when the terminal is closed: it inherits that this signal is ignored.
 trap '' HUP

@@ -53,6 +53,7 @@ final class DebianRunbookTest {
         Clients.require(
                 "Debian's ZooKeeper (test-cluster/programs/debian-zookeeper.sh)",
                 List.of("test", "-d", PACKAGES.toString()));
+        Clients.require("systemd-notify", List.of("systemd-notify", "--version"));
         port = FreePorts.next();
         succeed("for file in '" + PACKAGES + "'/*.deb '" + CHECKOUT
                 + "'/dist/target/*.deb; do dpkg-deb -x \"$file\" .; done");
@@ -132,7 +133,9 @@ final class DebianRunbookTest {
         Properties unit = new Properties();
         unit.load(new StringReader(Files.readString(root.resolve("lib/systemd/system/paddock.service"))));
         return "set -a; umask " + unit.getProperty("UMask") + "; " + unit.getProperty("Environment")
-                + "; . /etc/default/paddock; " + AS_PADDOCK + unit.getProperty("ExecStart");
+                + "; . /etc/default/paddock; python3 '"
+                + Path.of("src/test/resources/systemd/start.py").toAbsolutePath() + "' journal " + AS_PADDOCK
+                + unit.getProperty("ExecStart");
     }
 
     private long startZooKeeper() throws Exception {

@@ -7,6 +7,8 @@ import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.client.Clients;
 import io.paddock.cluster.ensemble.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -71,27 +73,46 @@ final class DebianPackageTest {
         assumeRoot();
         Path data = root.resolve("var/lib/zookeeper");
         configure(data);
-        for (String folder : List.of("run/paddock", "var/log/paddock")) {
-            succeed(List.of("install", "-d", "-o", USER, root.resolve(folder).toString()));
-        }
 
-        prepareFolders();
-        List<String> start = new ArrayList<>(
-                List.of("setpriv", "--reuid=" + USER, "--regid=nogroup", "--clear-groups", "--no-new-privs"));
-        start.addAll(command("ExecStart"));
-        succeed(start);
+        String started = succeed(start());
 
-        long pid = Long.parseLong(Files.readString(Path.of(setting("PIDFile"))));
+        long pid = Long.parseLong(Files.readString(root.resolve("run/paddock/paddock.pid")));
         ProcessHandle server = ProcessHandle.of(pid).orElseThrow();
         try {
             assertThat(server.info().user()).contains(USER);
             assertThat(data.resolve("paddock.pid")).hasContent(Long.toString(pid));
-            assertThat(root.resolve("var/log/paddock/paddock.log")).isNotEmptyFile();
+            assertThat(started).contains("MainPID=" + pid);
+            List<String> log = Files.readAllLines(root.resolve("var/log/paddock/paddock.log"));
+            assertThat(log).isNotEmpty();
+            assertThat(Files.readAllLines(root.resolve("journal"))).containsOnlyOnce(log.get(0));
             assertThat(succeed(List.of(root + "/usr/share/paddock/bin/zkServer.sh", "status")))
                     .contains("Mode: standalone");
         } finally {
             server.destroyForcibly();
         }
+    }
+
+    @Test
+    void onlyAnInvalidConfigurationEndsTheRestarts() throws Exception {
+        assumeRoot();
+        Path config = root.resolve("etc/paddock/zoo.cfg");
+        int finalStatus = Integer.parseInt(setting("RestartPreventExitStatus"));
+
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String lines = "dataDir=" + root + "/var/lib/failing\nclientPortAddress=127.0.0.1\nclientPort="
+                    + taken.getLocalPort() + "\n";
+            Files.writeString(config, lines);
+            ChildCommand.Result passing = ChildCommand.run(start(), TIMEOUT);
+            Files.writeString(config, lines + "tickTime=soon\n");
+            ChildCommand.Result lasting = ChildCommand.run(start(), TIMEOUT);
+
+            assertThat(passing.output()).contains(":" + taken.getLocalPort());
+            assertThat(passing.status()).isNotIn(0, finalStatus);
+            assertThat(lasting.output()).contains("tickTime");
+            assertThat(lasting.status()).isEqualTo(finalStatus);
+        }
+        assertThat(Files.readAllLines(root.resolve(UNIT)))
+                .contains("Type=notify", "Restart=on-failure", "StartLimitIntervalSec=0");
     }
 
     @Test
@@ -126,6 +147,20 @@ final class DebianPackageTest {
         Files.writeString(
                 root.resolve("etc/paddock/zoo.cfg"),
                 "dataDir=" + data + "\nclientPortAddress=127.0.0.1\nclientPort=" + FreePorts.next() + "\n");
+    }
+
+    /** Does what precedes ExecStart, and returns a command that runs it until the service is ready or has failed. */
+    private static List<String> start() throws Exception {
+        Clients.require("systemd-notify", List.of("systemd-notify", "--version"));
+        for (String folder : List.of("run/paddock", "var/log/paddock")) {
+            succeed(List.of("install", "-d", "-o", USER, root.resolve(folder).toString()));
+        }
+        prepareFolders();
+        List<String> start =
+                new ArrayList<>(List.of("python3", "src/test/resources/systemd/start.py", root + "/journal"));
+        start.addAll(List.of("setpriv", "--reuid=" + USER, "--regid=nogroup", "--clear-groups", "--no-new-privs"));
+        start.addAll(command("ExecStart"));
+        return start;
     }
 
     private static String prepareFolders() throws Exception {
