@@ -45,7 +45,7 @@ heap: ""
 jvmOptions: []
 logLevel: info
 
-# More lines for zoo.cfg, such as maxSessionTimeout: 60000. See docs/settings.md.
+# More lines for zoo.cfg, such as maxSessionTimeout: 60000. See docs/settings.md. They are visible in the pod's specification.
 config:
   tickTime: 2000
   # Clients behind one proxy or node share an address.
@@ -71,6 +71,7 @@ operators:
   # Without any, every client that has all permissions on the whole tree may do so.
   identities: []
   # A secret with the password of the digest user "super", which may do everything.
+  # In a pod, log in with paddock-shell --auth @/conf/super.auth.
   superUser:
     secretName: ""
     key: password

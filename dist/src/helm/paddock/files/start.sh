@@ -19,7 +19,7 @@ super_digest() {
   printf '%b' "$hex" | base64
 }
 
-cat /chart/zoo.cfg >/conf/zoo.cfg
+printf '%s' "$CHART_CONFIG" >/conf/zoo.cfg
 if [ -d /super-user ]; then
   password=$(</super-user/password)
   if [ -z "$password" ]; then
@@ -27,6 +27,7 @@ if [ -d /super-user ]; then
     exit 2
   fi
   printf 'DigestAuthenticationProvider.superDigest=super:%s\n' "$(super_digest "$password")" >>/conf/zoo.cfg
+  printf 'digest:super:%s\n' "$password" >/conf/super.auth
 fi
 if [ -d /tls ]; then
   combine_keys

@@ -33,6 +33,21 @@ http: 8080
 {{- end }}
 {{- end -}}
 
+{{/* The variables with which the shell and zkCli.sh use the pod's TLS. The certificate does not name localhost. */}}
+{{- define "paddock.shellEnv" -}}
+{{- if .Values.tls.secretName }}
+CLIENT_JVMFLAGS: >-
+  -Dzookeeper.ssl.keyStore.location=/conf/keys.pem
+  -Dzookeeper.ssl.trustStore.location=/tls/ca.crt
+  -Dzookeeper.ssl.trustStore.type=PEM
+{{- if not .Values.tls.plainClientPort }}
+  -Dzookeeper.client.secure=true
+  -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
+PADDOCK_SERVERS: $(POD_NAME).{{ include "paddock.name" . }}-servers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:2281
+{{- end }}
+{{- end }}
+{{- end -}}
+
 {{/* Nothing here may depend on replicaCount, because a change of this text restarts the servers. */}}
 {{- define "paddock.zooCfg" -}}
 dataDir=/data

@@ -24,7 +24,7 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       annotations:
-        checksum/config: {{ print (include "paddock.zooCfg" .) (.Files.Get "files/start.sh") .Values.clusterDomain | sha256sum }}
+        checksum/domain: {{ .Values.clusterDomain | sha256sum | quote }}
         {{- if .Values.metrics.annotations }}
         prometheus.io/scrape: "true"
         prometheus.io/port: "7000"
@@ -98,7 +98,13 @@ spec:
         - name: paddock
           image: {{ printf "%s:%s" .Values.image.repository (default .Chart.AppVersion .Values.image.tag) | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          command: [bash, /chart/start.sh]
+          # The script and zoo.cfg are part of the pod, so an upgrade does not change them for pods that it has not replaced.
+          # Kubernetes turns each $$ into $.
+          command:
+            - bash
+            - -c
+            - |
+              {{- .Files.Get "files/start.sh" | trim | replace "$" "$$" | nindent 14 }}
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
             {{- toYaml .Values.securityContext | nindent 12 }}
@@ -107,6 +113,17 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: CHART_CONFIG
+              value: |
+                {{- include "paddock.zooCfg" . | replace "$" "$$" | nindent 16 }}
+            {{- $shell := include "paddock.shellEnv" . | fromYaml }}
+            {{- range .Values.extraEnv }}
+            {{- $shell = omit $shell .name }}
+            {{- end }}
+            {{- range $variable, $value := $shell }}
+            - name: {{ $variable }}
+              value: {{ $value | quote }}
+            {{- end }}
             - name: PADDOCK_LOG_LEVEL
               value: {{ .Values.logLevel }}
             {{- with .Values.heap }}
@@ -162,8 +179,6 @@ spec:
             - name: log
               mountPath: /datalog
             {{- end }}
-            - name: chart
-              mountPath: /chart
             - name: members
               mountPath: /members
             - name: conf
@@ -188,13 +203,10 @@ spec:
             {{- toYaml . | nindent 12 }}
             {{- end }}
       volumes:
-        - name: chart
-          configMap:
-            name: {{ $name }}
         - name: members
           configMap:
             name: {{ $name }}-members
-        # In memory, because it gets a copy of the private key.
+        # In memory, because it gets copies of the private key and the password.
         - name: conf
           emptyDir:
             medium: Memory

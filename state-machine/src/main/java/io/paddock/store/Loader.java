@@ -72,7 +72,7 @@ final class Loader {
     private List<ColdKey> unknown(List<ColdKey> ahead) {
         List<ColdKey> unknown = new ArrayList<>();
         for (ColdKey key : ahead) {
-if (!suffices(cache.find(key.path()), key) && !loaded.znodes().containsKey(key.path())) {
+            if (!suffices(cache.find(key.path()), key) && !loaded.znodes().containsKey(key.path())) {
                 unknown.add(key);
             }
         }
@@ -81,7 +81,9 @@ if (!suffices(cache.find(key.path()), key) && !loaded.znodes().containsKey(key.p
 
     private static boolean suffices(CachedZnode held, ColdKey key) {
         return CachedZnode.isKnown(held.znode())
-                && (held.hasData() || key.part() != ColdKey.Part.DATA || !held.znode().exists());
+                && (held.hasData()
+                        || key.part() != ColdKey.Part.DATA
+                        || !held.znode().exists());
     }
 
     private void loadZnodes(Collection<ColdKey> keys, int dataBytesMax, long stopBytes) {
@@ -117,7 +119,7 @@ if (!suffices(cache.find(key.path()), key) && !loaded.znodes().containsKey(key.p
             boolean isWanted = withData.contains(path) && found.znode().stat().dataLength() <= dataBytesMax;
             Bytes data = isWanted && !found.hasData() ? disk.data(path) : found.data();
             loaded.putZnode(path, found.znode(), data);
-readPaths.add(path);
+            readPaths.add(path);
         }
     }
 
@@ -180,7 +182,8 @@ readPaths.add(path);
         boolean isDone = false;
         while (!isDone) {
             catchUp();
-            isDone = chain.runIfLast(loaded.asOf(), () -> readPaths.forEach(path -> cache.putLoaded(path, loaded.znode(path))));
+            isDone = chain.runIfLast(
+                    loaded.asOf(), () -> readPaths.forEach(path -> cache.putLoaded(path, loaded.znode(path))));
         }
     }
 }

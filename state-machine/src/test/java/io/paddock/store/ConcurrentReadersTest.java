@@ -116,7 +116,8 @@ final class ConcurrentReadersTest {
                 publishLock.readLock().unlock();
             }
             if (!isDone) {
-                loaded = Optional.of(loaded.isEmpty() ? store.load(cold) : store.loadMore(loaded.get(), cold, Long.MAX_VALUE));
+                loaded = Optional.of(
+                        loaded.isEmpty() ? store.load(cold) : store.loadMore(loaded.get(), cold, Long.MAX_VALUE));
             }
         }
     }

@@ -79,7 +79,10 @@ final class LoadTest {
 
         try (WriteBehindStore next = WriteBehindStore.open(other.resolve("db"), SETTINGS, cause -> fail(cause))) {
             assertThat(next.view(first)).isEmpty();
-            assertThat(next.view(next.loadMore(first, keys, Long.MAX_VALUE)).orElseThrow().znode("/a")).hasValue(Znode.ABSENT);
+            assertThat(next.view(next.loadMore(first, keys, Long.MAX_VALUE))
+                            .orElseThrow()
+                            .znode("/a"))
+                    .hasValue(Znode.ABSENT);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.paddock.server.request.pipeline;
 
-import java.util.function.Function;
 import io.paddock.budget.HeldMemory;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.request.PendingRequest;
@@ -19,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -201,7 +201,8 @@ final class RequestQueue {
         return Math.max(room, UNRESERVED_BYTES_MAX);
     }
 
-    private void startLoad(PendingRequest read, UnloadedRecords missing, Function<StateStore, StateStore.Loaded> loading) {
+    private void startLoad(
+            PendingRequest read, UnloadedRecords missing, Function<StateStore, StateStore.Loaded> loading) {
         if (isAwaitingRoom) {
             return;
         }

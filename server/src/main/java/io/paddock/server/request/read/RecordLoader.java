@@ -1,15 +1,13 @@
 package io.paddock.server.request.read;
 
-import java.util.function.Function;
 import io.paddock.server.request.UnloadedRecords;
 import io.paddock.server.request.state.PublishedState;
-import io.paddock.store.ColdKey;
 import io.paddock.store.StateStore;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Loads records that are not in memory, in separate threads, so that no event loop waits for the disk. Thread-safe. */
 public final class RecordLoader {
@@ -37,7 +35,7 @@ public final class RecordLoader {
      */
     public void load(
             UnloadedRecords missing,
-Function<StateStore, StateStore.Loaded> loading,
+            Function<StateStore, StateStore.Loaded> loading,
             PublishedState state,
             Executor loop,
             Consumer<Found> then) {

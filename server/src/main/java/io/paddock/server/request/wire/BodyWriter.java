@@ -49,8 +49,9 @@ public final class BodyWriter {
         this(buffer, longParts, true, hasLongXids, errors);
     }
 
-    private BodyWriter(ByteBuf buffer, LongParts longParts, boolean defersLongParts, boolean hasLongXids, KnownErrors errors) {
-this.errors = errors;
+    private BodyWriter(
+            ByteBuf buffer, LongParts longParts, boolean defersLongParts, boolean hasLongXids, KnownErrors errors) {
+        this.errors = errors;
         this.hasLongXids = hasLongXids;
         this.begin = buffer.writerIndex();
         this.defersLongParts = defersLongParts;

@@ -94,9 +94,9 @@ public final class Dialect {
 
     /** Decodes the body of a request, like {@link RequestReader#read}. */
     public Call read(OpCode code, ByteBuf body) {
-Call call = extensions.isEnabled() ? readOrRefuse(code, body) : RequestReader.read(code, body);
+        Call call = extensions.isEnabled() ? readOrRefuse(code, body) : RequestReader.read(code, body);
         if (client == Client.UNKNOWN && code != OpCode.AUTH && code != OpCode.PING) {
-recognise(call);
+            recognise(call);
         }
         return client == Client.CLICKHOUSE ? forClickHouse(call) : call;
     }

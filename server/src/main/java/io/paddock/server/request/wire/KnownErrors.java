@@ -15,9 +15,23 @@ enum KnownErrors {
 
     private static ErrorCode forClickHouse(ErrorCode error) {
         return switch (error) {
-            case OK, SYSTEM_ERROR, RUNTIME_INCONSISTENCY, MARSHALLING_ERROR, UNIMPLEMENTED, OPERATION_TIMEOUT,
-                    BAD_ARGUMENTS, NO_NODE, NO_AUTH, BAD_VERSION, NO_CHILDREN_FOR_EPHEMERALS, NODE_EXISTS, NOT_EMPTY,
-                    SESSION_EXPIRED, INVALID_ACL, AUTH_FAILED, SESSION_MOVED -> error;
+            case OK,
+                    SYSTEM_ERROR,
+                    RUNTIME_INCONSISTENCY,
+                    MARSHALLING_ERROR,
+                    UNIMPLEMENTED,
+                    OPERATION_TIMEOUT,
+                    BAD_ARGUMENTS,
+                    NO_NODE,
+                    NO_AUTH,
+                    BAD_VERSION,
+                    NO_CHILDREN_FOR_EPHEMERALS,
+                    NODE_EXISTS,
+                    NOT_EMPTY,
+                    SESSION_EXPIRED,
+                    INVALID_ACL,
+                    AUTH_FAILED,
+                    SESSION_MOVED -> error;
             // Older releases lack these, but neither ask for a read-only server nor remove watches.
             case NOT_READ_ONLY, NO_WATCHER -> error;
             // Only recent releases know Keeper's code for a lack of memory. A timeout would claim an unknown outcome.

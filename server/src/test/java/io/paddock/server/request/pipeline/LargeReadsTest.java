@@ -28,7 +28,8 @@ final class LargeReadsTest {
     void theNumberOfLoadsDoesNotGrowWithTheRead(int count, int dataBytes, @TempDir Path directory) throws Exception {
         OneServer server = new OneServer(directory.resolve("store"), CACHE_BYTES);
         try {
-            List<String> paths = IntStream.range(0, count).mapToObj(i -> "/t/" + i).toList();
+            List<String> paths =
+                    IntStream.range(0, count).mapToObj(i -> "/t/" + i).toList();
             OneServer.Client writer = server.client();
             writer.send(OneServer.create("/t"));
             writer.send(paths.stream().map(path -> create(path, dataBytes)).toArray(Call[]::new));
@@ -42,7 +43,9 @@ final class LargeReadsTest {
                 server.runUntil(reader, 1);
 
                 assertThat(reader.frames().get(0).error()).isZero();
-                assertThat(server.loads() - before).as("loads for %s", read.kind()).isLessThanOrEqualTo(LOADS_MAX);
+                assertThat(server.loads() - before)
+                        .as("loads for %s", read.kind())
+                        .isLessThanOrEqualTo(LOADS_MAX);
             }
         } finally {
             server.close();
@@ -56,11 +59,20 @@ final class LargeReadsTest {
 
     private static List<Call> readsOf(List<String> paths) {
         return List.of(
-                new Call.MultiRead(paths.stream().<Call>map(path -> new Call.GetData(path, false)).toList(), false),
                 new Call.MultiRead(
-                        paths.stream().<Call>map(path -> new Call.GetChildren(path, false, false)).toList(), false),
+                        paths.stream()
+                                .<Call>map(path -> new Call.GetData(path, false))
+                                .toList(),
+                        false),
+                new Call.MultiRead(
+                        paths.stream()
+                                .<Call>map(path -> new Call.GetChildren(path, false, false))
+                                .toList(),
+                        false),
                 new Call.Queries(
-                        paths.stream().<Query>map(path -> new Query.Data(path, false)).toList(),
+                        paths.stream()
+                                .<Query>map(path -> new Query.Data(path, false))
+                                .toList(),
                         Collections.nCopies(paths.size(), OpCode.GET_DATA)),
                 new Call.Queries(
                         List.of(new Query.Children("/t", false, Query.Filter.ALL, true, true)),

@@ -1,6 +1,5 @@
 package io.paddock.server.request.wire;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -26,6 +25,7 @@ import io.paddock.session.Owner;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeStat;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -47,7 +47,9 @@ final class DialectTest {
     private static final String STAT_BYTES = "0000000000000001 0000000000000002 0000000000000003 0000000000000004"
             + " 00000005 00000006 00000007 0000000000000008 00000009 0000000a 000000000000000b";
     /** The codes of ClickHouse's {@code Coordination::Error}, without Keeper's own. */
-    private static final List<Integer> ERRORS_OF_CLICKHOUSE = List.of(0, -1, -2, -3, -4, -5, -6, -7, -8, -9, -100, -101, -102, -103, -108, -110, -111, -112, -113, -114, -115, -116, -117, -118, -119, -121);
+    private static final List<Integer> ERRORS_OF_CLICKHOUSE = List.of(
+            0, -1, -2, -3, -4, -5, -6, -7, -8, -9, -100, -101, -102, -103, -108, -110, -111, -112, -113, -114, -115,
+            -116, -117, -118, -119, -121);
 
     private static final Bytes X = Bytes.of(new byte[] {'x'});
 
@@ -314,7 +316,8 @@ final class DialectTest {
         "false, 00000000, '', /a, false"
     })
     void onlyClickHouseGetsSubstitutesForTheErrorsThatItDoesNotKnow(
-            boolean isEnabled, String version, String readOnly, String firstPath, boolean isClickHouse) throws IOException {
+            boolean isEnabled, String version, String readOnly, String firstPath, boolean isClickHouse)
+            throws IOException {
         Dialect dialect = dialect(isEnabled, version + AFTER_FLAGS + readOnly);
         dialect.read(OpCode.PING, bytes(""));
         String path = HexFormat.of().formatHex(firstPath.getBytes(StandardCharsets.UTF_8));
@@ -323,8 +326,12 @@ final class DialectTest {
         for (ErrorCode error : ErrorCode.values()) {
             List<Integer> sent = sentCodes(dialect, error);
             if (isClickHouse && !ERRORS_OF_CLICKHOUSE.contains(error.code())) {
-                // ClickHouse takes 0 and -2 for parts that did not fail, and codes from -101 to -111 for facts about the tree.
-                assertThat(sent).as(error.name()).isSubsetOf(ERRORS_OF_CLICKHOUSE).doesNotContain(0, -2, -101, -103, -108, -110, -111);
+                // ClickHouse takes 0 and -2 for parts that did not fail, and codes from -101 to -111 for facts about
+                // the tree.
+                assertThat(sent)
+                        .as(error.name())
+                        .isSubsetOf(ERRORS_OF_CLICKHOUSE)
+                        .doesNotContain(0, -2, -101, -103, -108, -110, -111);
             } else {
                 assertThat(sent).as(error.name()).containsOnly(error.code());
             }
@@ -336,7 +343,10 @@ final class DialectTest {
         outbox.append(ReplyWriter.parts(5, 9, error, out -> out.failedPart(error)));
         ByteBuf sent = outbox.take();
         dialect.readXid(sent.skipBytes(Integer.BYTES));
-        List<Integer> codes = List.of(sent.skipBytes(Long.BYTES).readInt(), sent.skipBytes(Integer.BYTES + 1).readInt(), sent.readInt());
+        List<Integer> codes = List.of(
+                sent.skipBytes(Long.BYTES).readInt(),
+                sent.skipBytes(Integer.BYTES + 1).readInt(),
+                sent.readInt());
         sent.release();
         return codes;
     }

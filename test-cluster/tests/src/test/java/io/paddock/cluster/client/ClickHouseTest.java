@@ -1,20 +1,20 @@
 package io.paddock.cluster.client;
 
-import org.apache.zookeeper.cli.SetQuotaCommand;
-import org.apache.zookeeper.StatsTrack;
-import io.paddock.cluster.workload.OfficialClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.zookeeper.StatsTrack;
+import org.apache.zookeeper.cli.SetQuotaCommand;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -120,13 +120,15 @@ final class ClickHouseTest {
     void anInsertBeyondAQuotaIsReported(boolean hasExtensions) throws Exception {
         try (LocalEnsemble single = LocalEnsemble.start(single(hasExtensions).withConfig("enforceQuota", "true"));
                 ChildDialogue clickHouse = embedded(node(single.server(1)), false);
-                OfficialClient operator = OfficialClient.connect("127.0.0.1:" + single.server(1).address().getPort(), 60_000)) {
+                OfficialClient operator = OfficialClient.connect(
+                        "127.0.0.1:" + single.server(1).address().getPort(), 60_000)) {
             createTable(clickHouse);
             StatsTrack quota = new StatsTrack();
             quota.setByteHardLimit(10_000);
             SetQuotaCommand.createQuota(operator.zookeeper(), "/maps", quota);
 
-            assertThat(attempt(clickHouse, "INSERT INTO d.m VALUES (1, repeat('v', 20000))")).contains("failed: ", "System error");
+            assertThat(attempt(clickHouse, "INSERT INTO d.m VALUES (1, repeat('v', 20000))"))
+                    .contains("failed: ", "System error");
             query(clickHouse, "INSERT INTO d.m VALUES (2, 'v')");
             assertThat(query(clickHouse, "SELECT k FROM d.m")).isEqualTo("2");
         }
@@ -181,7 +183,7 @@ final class ClickHouseTest {
     }
 
     private static String query(ChildDialogue clickHouse, String query) throws IOException, InterruptedException {
-String result = attempt(clickHouse, query);
+        String result = attempt(clickHouse, query);
         assertThat(result).as(query).doesNotContain("failed: ");
         return result;
     }

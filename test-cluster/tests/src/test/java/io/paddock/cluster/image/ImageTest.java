@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -55,6 +56,22 @@ final class ImageTest {
     @AfterEach
     void removeContainers() {
         containers.forEach(Container::close);
+    }
+
+    @Test
+    void onlyOneLayerHasTheRelease() throws Exception {
+        List<Path> copies = new ArrayList<>();
+        for (String layer : image.layers().split(":", -1)) {
+            Path programs = Path.of(layer, "opt");
+            if (Files.isDirectory(programs)) {
+                try (Stream<Path> files = Files.walk(programs)) {
+                    files.filter(file -> file.getFileName().toString().matches("paddock-server-.*\\.jar"))
+                            .forEach(copies::add);
+                }
+            }
+        }
+
+        assertThat(copies).hasSize(1);
     }
 
     @Test

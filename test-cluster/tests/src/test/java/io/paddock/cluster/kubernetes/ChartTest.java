@@ -2,10 +2,13 @@ package io.paddock.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.client.Clients;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -77,6 +80,39 @@ final class ChartTest {
                 .noneMatch(line -> line.contains("2181") || line.startsWith("runAsUser"));
         assertThat(Programs.run(template("--set=httpApi.enabled=true", "--namespace=2024")))
                 .contains("paddock.httpApi=true", "namespace: \"2024\"");
+    }
+
+    @Test
+    void aSettingChangesNothingThatRunningPodsRead() throws Exception {
+        String shared = "--show-only=templates/configmaps.yaml";
+
+        assertThat(Programs.run(template(shared, "--set=config.tickTime=soon")))
+                .isEqualTo(Programs.run(template(shared)));
+    }
+
+    @Test
+    void theDailyCommandsAreTestedWithEveryValue() throws Exception {
+        ObjectMapper json = new ObjectMapper();
+        List<String> untested =
+                pointers("", json.readTree(CHART.resolve("values.schema.json").toFile()));
+
+        try (Stream<Path> files = Files.list(DailyCommands.VALUES)) {
+            for (Path file : files.toList()) {
+                JsonNode values = json.readTree(file.toFile());
+                untested.removeIf(pointer -> !values.at(pointer).isMissingNode());
+            }
+        }
+
+        // These are for a parent chart.
+        assertThat(untested).isSubsetOf("/global", "/enabled");
+    }
+
+    private static List<String> pointers(String pointer, JsonNode schema) {
+        List<String> all = new ArrayList<>(List.of(pointer));
+        schema.path("properties")
+                .properties()
+                .forEach(value -> all.addAll(pointers(pointer + "/" + value.getKey(), value.getValue())));
+        return all;
     }
 
     private static List<String> template(String... options) {

@@ -25,12 +25,21 @@ final class Image {
         try (InputStream script = Image.class.getResourceAsStream("/kubernetes/container.sh")) {
             Files.copy(script, folder.resolve("container.sh"));
         }
+        Path commands = folder.resolve("bin");
+        Programs.run(List.of("cp", "-r", CONTAINER.toString(), commands.toString()));
+        for (String name : List.of("paddock", "paddock-shell", "zkCli.sh")) {
+            Files.createSymbolicLink(commands.resolve(name), Path.of("commands.sh"));
+        }
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
         Programs.run(command(
                 "build",
                 0,
                 List.of("rw:" + home + ":/opt/paddock", "rw:" + temporary + ":/tmp"),
-                List.of("PADDOCK_HEAP=128m", "/opt/paddock/bin/start-server.sh", "--prepare")));
+                List.of(
+                        "PADDOCK_HEAP=128m",
+                        "bash",
+                        "-ec",
+                        "cd /opt/paddock; bin/start-server.sh --prepare; bin/shell.sh --version")));
     }
 
     /** Returns the Helm chart in the release archive. */
@@ -57,7 +66,7 @@ final class Image {
                 hostname,
                 String.valueOf(user),
                 "ro:" + home + ":/opt/paddock",
-                "ro:" + CONTAINER.toAbsolutePath() + ":/usr/local/bin",
+                "ro:" + folder.resolve("bin") + ":/usr/local/bin",
                 "ro:" + java + ":" + java,
                 "ro:" + folder.resolve("nsswitch.conf") + ":/etc/nsswitch.conf"));
         command.addAll(mounts);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,7 @@ final class Kubelet {
     private final Path folder;
     private final Map<String, Pod> pods = new ConcurrentHashMap<>();
     private final Set<String> held = ConcurrentHashMap.newKeySet();
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private volatile Optional<Writer> witness = Optional.empty();
     private volatile long writesNeeded;
@@ -123,6 +125,24 @@ final class Kubelet {
 
     boolean updatesVolumes() {
         return updatesVolumes;
+    }
+
+    /** Lets the container of one pod of this name fail. */
+    void expectFailure(String pod) {
+        failing.add(pod);
+    }
+
+    boolean awaitsFailure() {
+        return !failing.isEmpty();
+    }
+
+    boolean takeExpectedFailure(String pod) {
+        return failing.remove(pod);
+    }
+
+    /** Returns the running pod for an object of the API server. */
+    Pod podOf(JsonNode object) {
+        return Objects.requireNonNull(pods.get(object.at("/metadata/uid").asText()));
     }
 
     /** Ends all pods without warning. */

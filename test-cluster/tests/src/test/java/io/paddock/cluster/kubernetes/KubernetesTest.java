@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the {@link Scenarios}. The kernel ends all their processes and removes their network when they exit. */
+/** Runs the {@link Scenarios} and the {@link DailyCommands}. The kernel ends all their processes and removes their network when they exit. */
 @Tag("nightly")
 final class KubernetesTest {
     private static final List<String> ISOLATED =
@@ -25,6 +27,17 @@ final class KubernetesTest {
     @Test
     void theChartStartsUpgradesHealsGrowsShrinksAndMovesWithoutLosingTheQuorum(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
+        run(Scenarios.class, folder, "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "tls", "certificate", "plain"})
+    void theDailyCommandsWorkWithTheseValues(String values, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
+            throws Exception {
+        run(DailyCommands.class, folder, values);
+    }
+
+    private static void run(Class<?> program, Path folder, String argument) throws Exception {
         Clients.require("Kubernetes", List.of(Programs.path("kube-apiserver"), "--version"));
         assumeTrue(ChildCommand.run(isolated("test", "-O", "/")).status() == 0, "only root can run the pods");
         Process scenarios = new ProcessBuilder(isolated(
@@ -34,8 +47,9 @@ final class KubernetesTest {
                         "-Xmx256m",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Scenarios.class.getName(),
-                        folder.toString()))
+                        program.getName(),
+                        folder.toString(),
+                        argument))
                 .redirectError(folder.resolve("errors").toFile())
                 .start();
 

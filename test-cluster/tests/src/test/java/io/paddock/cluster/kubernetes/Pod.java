@@ -3,18 +3,24 @@ package io.paddock.cluster.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Runs one pod from its creation to its deletion. Owned by its own thread; other threads call {@link #follow} and {@link #kill}. */
+/** Runs one pod from its creation to its deletion. Owned by its own thread; other threads may call all methods but {@link #run}. */
 final class Pod {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^)]*)\\)");
 
     private final Kubelet node;
     private final ControlPlane api;
@@ -25,6 +31,8 @@ final class Pod {
     private final PodVolumes volumes;
     private volatile JsonNode pod;
     private volatile boolean isKilled;
+    private volatile boolean mustRestart;
+    private volatile List<String> entrance = List.of();
 
     Pod(Kubelet node, ControlPlane api, JsonNode pod, Path folder) {
         this.node = node;
@@ -47,20 +55,36 @@ final class Pod {
         isKilled = true;
     }
 
+    /** Kills the container and starts it again. Returns when the pod is no longer ready. */
+    void restartContainer() throws InterruptedException {
+        mustRestart = true;
+        Deadline.in(Duration.ofMinutes(1)).await(name + " restarts", () -> !mustRestart);
+    }
+
+    /** Runs a script with the user, variables, volumes and network of the container, and returns its result. */
+    ChildCommand.Result exec(String script) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(entrance);
+        command.addAll(List.of("bash", "-ec", script));
+        ChildCommand.Result result = ChildCommand.run(command, Duration.ofMinutes(5));
+        return new ChildCommand.Result(
+                result.status(),
+                result.output().substring(String.join(" ", command).length() + 1));
+    }
+
     private boolean isTerminating() {
         return isKilled || pod.get("metadata").has("deletionTimestamp");
     }
 
-    /** Returns when the pod is deleted. Throws if its container fails, which no scenario needs. */
+    /** Returns when the pod is deleted. Throws if its container fails unexpectedly. */
     void run() throws IOException, InterruptedException {
         while (!isTerminating() && !(node.mayStart(name) && volumes.areAvailable())) {
             Deadline.pause();
         }
-        if (!isTerminating()) {
-            api.send("POST", path + "/binding", """
-                    {"metadata": {"name": "%s", "uid": "%s"}, "target": {"name": "%s"}}""".formatted(name, uid, Kubelet.NODE));
+        if (!isTerminating() && bind()) {
             PodNetwork.Place place = node.network().connect();
-            runContainer(place);
+            do {
+                runContainer(place);
+            } while (mustRestart);
             node.containerHasEnded();
             node.network().disconnect(place);
         }
@@ -68,16 +92,30 @@ final class Pod {
                 {"gracePeriodSeconds": 0, "preconditions": {"uid": "%s"}}""".formatted(uid));
     }
 
+    /** Returns false if the pod is gone. Without a node, it is deleted at once. */
+    private boolean bind() throws InterruptedException {
+        JsonNode status = api.send("POST", path + "/binding", """
+                    {"metadata": {"name": "%s", "uid": "%s"}, "target": {"name": "%s"}}""".formatted(name, uid, Kubelet.NODE));
+        return !status.isMissingNode();
+    }
+
     private void runContainer(PodNetwork.Place place) throws IOException, InterruptedException {
         report(place, false);
+        mustRestart = false;
+        entrance = prepare(place);
         Path log = node.logOf(name);
-        Process process = new ProcessBuilder(command(place))
+        Process process = new ProcessBuilder(command())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
         List<ProcessHandle> children = supervise(process, place);
-        if (isKilled) {
+        if (isKilled || mustRestart) {
             process.destroyForcibly().waitFor();
+        } else if (process.waitFor() != 0 && node.takeExpectedFailure(name)) {
+            // As in CrashLoopBackOff, the pod stays.
+            while (!isTerminating()) {
+                Deadline.pause();
+            }
         } else {
             assertThat(isTerminating())
                     .as(name + " has ended by itself, see " + log)
@@ -97,7 +135,7 @@ final class Pod {
         Probe readiness = new Probe(container, "readinessProbe", place.address());
         boolean isReady = false;
         long refreshedNanos = System.nanoTime();
-        while (process.isAlive() && !isTerminating()) {
+        while (process.isAlive() && !isTerminating() && !mustRestart) {
             (startup.passes() ? liveness : startup).run();
             if (startup.passes()) {
                 readiness.run();
@@ -116,7 +154,7 @@ final class Pod {
             Deadline.pause();
         }
         List<ProcessHandle> children = process.descendants().toList();
-        if (!isKilled) {
+        if (!isKilled && !mustRestart) {
             // As in Kubernetes, the volumes of a terminating pod are not updated.
             process.destroy();
             Deadline.in(Duration.ofSeconds(
@@ -126,22 +164,43 @@ final class Pod {
         return children;
     }
 
-    private List<String> command(PodNetwork.Place place) throws IOException, InterruptedException {
+    /** Mounts the volumes, and returns the command that runs the words after it in this pod. */
+    private List<String> prepare(PodNetwork.Place place) throws IOException, InterruptedException {
         List<String> mounts = new ArrayList<>(volumes.mount());
         mounts.add("ro:" + node.network().hosts() + ":/etc/hosts");
         // No control group limits the memory here.
         List<String> words = new ArrayList<>(List.of("PADDOCK_HEAP=192m"));
-        for (JsonNode variable : container.path("env")) {
-            boolean isName =
-                    variable.at("/valueFrom/fieldRef/fieldPath").asText().equals("metadata.name");
-            words.add(variable.get("name").asText() + "="
-                    + (isName ? name : variable.get("value").asText()));
-        }
-        container.get("command").forEach(word -> words.add(word.asText()));
+        variables().forEach((variable, value) -> words.add(variable + "=" + value));
         List<String> command = new ArrayList<>(List.of("nsenter", "--net=" + place.namespace()));
         command.addAll(node.image()
                 .command(name, pod.at("/spec/securityContext/runAsUser").asInt(), mounts, words));
         return command;
+    }
+
+    private List<String> command() {
+        List<String> command = new ArrayList<>(entrance);
+        container.get("command").forEach(word -> command.add(expand(word.asText(), variables())));
+        return command;
+    }
+
+    private Map<String, String> variables() {
+        Map<String, String> variables = new LinkedHashMap<>();
+        for (JsonNode variable : container.path("env")) {
+            boolean isName =
+                    variable.at("/valueFrom/fieldRef/fieldPath").asText().equals("metadata.name");
+            variables.put(
+                    variable.get("name").asText(),
+                    isName ? name : expand(variable.get("value").asText(), variables));
+        }
+        return variables;
+    }
+
+    /** Like the kubelet, replaces {@code $$} and the references to known variables. */
+    private static String expand(String text, Map<String, String> variables) {
+        return REFERENCE
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) == null ? "$" : variables.getOrDefault(found.group(1), found.group())));
     }
 
     private void report(PodNetwork.Place place, boolean isReady) throws InterruptedException {

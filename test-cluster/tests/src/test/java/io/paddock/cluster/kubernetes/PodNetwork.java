@@ -70,8 +70,9 @@ final class PodNetwork {
                 if (endpoint.has("hostname") && endpoint.at("/conditions/ready").asBoolean()) {
                     String pod = endpoint.get("hostname").asText();
                     String name = pod + "." + serviceOf(slice);
-                    hosts.append("%s %s.%s.svc.cluster.local %s %s\n"
-                            .formatted(endpoint.at("/addresses/0").asText(), name, namespace, name, pod));
+                    hosts.append("%s %s.%s.svc.cluster.local %s.%s.svc.other.test %s %s\n"
+                            .formatted(
+                                    endpoint.at("/addresses/0").asText(), name, namespace, name, namespace, name, pod));
                 }
             }
         }

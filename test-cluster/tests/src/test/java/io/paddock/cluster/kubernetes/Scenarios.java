@@ -158,7 +158,7 @@ final class Scenarios {
     }
 
     private void upgrade(String values) throws IOException, InterruptedException {
-        release.run("helm", "upgrade", Release.NAME, chart(), "--reuse-values", "--set=" + values);
+        release.run("helm", "upgrade", Release.NAME, chart(), "--reset-then-reuse-values", "--set=" + values);
     }
 
     private void resize(int size) throws IOException, InterruptedException {
