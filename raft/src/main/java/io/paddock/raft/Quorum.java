@@ -1,6 +1,6 @@
 package io.paddock.raft;
 
-import java.util.Arrays;
+import io.paddock.quorum.Voters;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -15,65 +15,62 @@ import java.util.function.IntToLongFunction;
  */
 public final class Quorum {
 
-    private final Set<Integer> current;
-    private final Set<Integer> previous;
-    // The same as arrays, because a leader counts several times per write.
-    private final int[] currentIds;
-    private final int[] previousIds;
+    private final Voters current;
+    private final Voters previous;
+    private final boolean isChanging;
 
     /**
      * @param current the voters; without any, no set is a quorum
-     * @param previous the voters before a membership change that is in progress, otherwise empty. A quorum then needs a
-     *     majority of both
+     * @param previous the voters before a membership change that is in progress, otherwise none. A quorum must then be one of both
      */
-    public Quorum(Set<Integer> current, Set<Integer> previous) {
-        this.current = Collections.unmodifiableSet(new TreeSet<>(current));
-        this.previous = Collections.unmodifiableSet(new TreeSet<>(previous));
-        this.currentIds = ids(this.current);
-        this.previousIds = ids(this.previous);
-    }
-
-    private static int[] ids(Set<Integer> voters) {
-        int[] ids = new int[voters.size()];
-        int next = 0;
-        for (int voter : voters) {
-            ids[next++] = voter;
-        }
-        return ids;
+    public Quorum(Voters current, Voters previous) {
+        this.current = current;
+        this.previous = previous;
+        this.isChanging = !previous.ids().isEmpty();
     }
 
     /** Returns the quorum of these voters. */
-    public static Quorum of(Set<Integer> voters) {
-        return new Quorum(voters, Set.of());
+    public static Quorum of(Voters voters) {
+        return new Quorum(voters, Voters.NONE);
+    }
+
+    /** Returns the quorum of voters without groups. */
+    public static Quorum majorityOf(Set<Integer> voters) {
+        return of(Voters.of(voters));
     }
 
     /** Returns the quorum of the members that vote. */
     public static Quorum ofMembers(List<RaftMember> members) {
-        return of(RaftMember.voters(members));
+        return of(RaftMember.votes(members));
     }
 
-    /** Returns the voters, after the membership change if one is in progress, in the order of the ids. */
-    public Set<Integer> current() {
+    /** Returns the voters, after the membership change if one is in progress. */
+    public Voters current() {
         return current;
     }
 
-    /** Returns the voters before the membership change in progress, or none, in the order of the ids. */
-    public Set<Integer> previous() {
+    /** Returns the voters before the membership change in progress, or none. */
+    public Voters previous() {
         return previous;
     }
 
     /** Returns whether a membership change is in progress. */
     public boolean isChanging() {
-        return !previous.isEmpty();
+        return isChanging;
     }
 
-    /** Returns every server whose vote counts, in the order of the ids. */
+    /** Returns whether the voters have groups, before or after a change in progress. */
+    public boolean hasGroups() {
+        return current.hasGroups() || previous.hasGroups();
+    }
+
+    /** Returns every voter, even of weight 0, in the order of the ids. */
     public Set<Integer> voters() {
-        if (previous.isEmpty()) {
-            return current;
+        if (!isChanging) {
+            return current.ids();
         }
-        Set<Integer> all = new TreeSet<>(current);
-        all.addAll(previous);
+        Set<Integer> all = new TreeSet<>(current.ids());
+        all.addAll(previous.ids());
         return Collections.unmodifiableSet(all);
     }
 
@@ -84,15 +81,15 @@ public final class Quorum {
 
     /** Returns whether the voters with this property are a quorum. Allocates nothing. */
     public boolean isMetWhere(IntPredicate property) {
-        return isMajority(currentIds, property) && (!isChanging() || isMajority(previousIds, property));
+        return current.isQuorumWhere(property) && (!isChanging || previous.isQuorumWhere(property));
     }
 
-    private static boolean isMajority(int[] voters, IntPredicate property) {
-        int count = 0;
-        for (int voter : voters) {
-            count += property.test(voter) ? 1 : 0;
-        }
-        return count > voters.length / 2;
+    /**
+     * Returns whether they are a quorum and also most of the voters. This decides who is right, because weight does not protect a server from corruption or a wrong file.
+     */
+    public boolean isMetByMostWhere(IntPredicate property) {
+        return isMetWhere(property)
+                && new Quorum(Voters.of(current.ids()), Voters.of(previous.ids())).isMetWhere(property);
     }
 
     /** Returns whether every quorum includes one of these servers, so that nothing is decided without them. */
@@ -107,24 +104,14 @@ public final class Quorum {
 
     /** Returns the highest value that a quorum has reached, such as a log index, or {@link Long#MIN_VALUE} without voters. */
     public long highestReached(IntToLongFunction valueOfVoter) {
-        long highest = Long.MIN_VALUE;
-        for (int candidate : voters()) {
-            long value = valueOfVoter.applyAsLong(candidate);
-            if (value > highest && isMetWhere(voter -> valueOfVoter.applyAsLong(voter) >= value)) {
-                highest = value;
-            }
-        }
-        return highest;
+        long highest = current.highestReached(valueOfVoter);
+        return isChanging ? Math.min(highest, previous.highestReached(valueOfVoter)) : highest;
     }
 
     /** Returns how many of the running servers may fail, whichever they are. Negative if they are no quorum. */
     public int failuresTolerated(Collection<Integer> running) {
-        int spare = spare(current, running);
-        return previous.isEmpty() ? spare : Math.min(spare, spare(previous, running));
-    }
-
-    private static int spare(Set<Integer> voters, Collection<Integer> running) {
-        return (int) voters.stream().filter(running::contains).count() - voters.size() / 2 - 1;
+        int spare = current.failuresTolerated(running::contains);
+        return isChanging ? Math.min(spare, previous.failuresTolerated(running::contains)) : spare;
     }
 
     @Override
@@ -134,11 +121,13 @@ public final class Quorum {
 
     @Override
     public int hashCode() {
-        return 31 * Arrays.hashCode(currentIds) + Arrays.hashCode(previousIds);
+        return 31 * current.hashCode() + previous.hashCode();
     }
 
     @Override
     public String toString() {
-        return "a majority of " + current + (isChanging() ? " and of " + previous : "");
+        return (hasGroups() ? "a quorum of " : "a majority of ")
+                + current
+                + (isChanging() ? " and of " + previous : "");
     }
 }

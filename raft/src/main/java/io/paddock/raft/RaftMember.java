@@ -1,9 +1,14 @@
 package io.paddock.raft;
 
+import io.paddock.quorum.Vote;
+import io.paddock.quorum.Voters;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A server in the replicated configuration.
@@ -14,8 +19,10 @@ import java.util.stream.Collectors;
  * @param peerPort the second port of server.N; {@link #NO_PORT} if the first is
  * @param observer whether it follows without a vote
  * @param clientAddress host:port for clients, empty if unknown
+ * @param vote its group and weight
  */
-public record RaftMember(int id, String host, int raftPort, int peerPort, boolean observer, String clientAddress) {
+public record RaftMember(
+        int id, String host, int raftPort, int peerPort, boolean observer, String clientAddress, Vote vote) {
 
     /** Both ports of a standalone server, which does not listen for other servers. */
     public static final int NO_PORT = 0;
@@ -23,6 +30,9 @@ public record RaftMember(int id, String host, int raftPort, int peerPort, boolea
     public RaftMember {
         if (id < 0 || id > 255) {
             throw new IllegalArgumentException("expected a server id from 0 to 255 but got " + id);
+        }
+        if (observer && vote.hasGroup()) {
+            throw new IllegalArgumentException("observer " + id + " has a group");
         }
         if (host.isEmpty()) {
             throw new IllegalArgumentException("server " + id + " has no host");
@@ -33,18 +43,35 @@ public record RaftMember(int id, String host, int raftPort, int peerPort, boolea
         }
     }
 
+    /** Creates a member without a group. */
+    public RaftMember(int id, String host, int raftPort, int peerPort, boolean observer, String clientAddress) {
+        this(id, host, raftPort, peerPort, observer, clientAddress, Vote.PLAIN);
+    }
+
     private static void checkPort(int id, int port) {
         if (port < 1 || port > 65535) {
             throw new IllegalArgumentException("server " + id + " has the invalid port " + port);
         }
     }
 
-    /** Returns the ids and votes of the members in a canonical form: {@code 1 2 3:observer}. */
+    /** Returns the ids and votes of the members in a canonical form: {@code 1 2 3:observer}, and then any groups and weights. */
     public static String roster(List<RaftMember> members) {
-        return members.stream()
+        Stream<String> servers = members.stream()
                 .sorted(Comparator.comparingInt(RaftMember::id))
-                .map(member -> member.id() + (member.observer() ? ":observer" : ""))
-                .collect(Collectors.joining(" "));
+                .map(member -> member.id() + (member.observer() ? ":observer" : ""));
+        return Stream.concat(servers, votes(members).lines().stream()).collect(Collectors.joining(" "));
+    }
+
+    /** Returns the members that vote, with their groups and weights. */
+    public static Voters votes(List<RaftMember> members) {
+        Map<Integer, Vote> votes = new TreeMap<>();
+        members.stream().filter(member -> !member.observer()).forEach(member -> votes.put(member.id(), member.vote()));
+        return new Voters(votes);
+    }
+
+    /** Returns a copy with another group and weight. */
+    public RaftMember withVote(Vote other) {
+        return new RaftMember(id, host, raftPort, peerPort, observer, clientAddress, other);
     }
 
     /** Returns the ids of the members that vote. */
@@ -64,7 +91,7 @@ public record RaftMember(int id, String host, int raftPort, int peerPort, boolea
     @Override
     public String toString() {
         return "server " + id + " at " + host + ", ports " + raftPort + " and " + peerPort
-                + (observer ? ", an observer" : "") + ", clients at "
+                + (observer ? ", an observer" : "") + (vote.hasGroup() ? ", " + vote : "") + ", clients at "
                 + (clientAddress.isEmpty() ? "an unknown address" : clientAddress);
     }
 }

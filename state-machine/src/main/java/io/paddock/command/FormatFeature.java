@@ -16,7 +16,8 @@ public enum FormatFeature {
     ROLLBACK_COUNTERS(4, "counters by which servers recognize an older copy of a data directory"),
     FOLLOWER_COMMIT(5, "a follower can apply an entry before its leader does"),
     CONDITIONAL_WRITES(5, "the conditional writes and checks of ClickHouse's requests 501 to 505"),
-    ABSENT_OBSERVERS(5, "`/zookeeper/config` can list an observer that has not run yet");
+    ABSENT_OBSERVERS(5, "`/zookeeper/config` can list an observer that has not run yet"),
+    GROUPS(6, "groups and weights in the membership and in `/zookeeper/config`");
 
     private final int since;
     private final String description;

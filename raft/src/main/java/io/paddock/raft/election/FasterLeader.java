@@ -39,7 +39,7 @@ final class FasterLeader {
         waitMs = nowMs - WAIT_MS_MAX > notBeforeMs ? WAIT_MS_MIN : Math.min(WAIT_MS_MAX, 2 * waitMs);
         notBeforeMs = nowMs + waitMs;
         return faster.stream()
-                .filter(voter -> quorum.voters().contains(voter.id()))
+                .filter(voter -> quorum.current().weightOf(voter.id()) > 0)
                 .max(Comparator.comparingInt(Voter::priority).thenComparingLong(voter -> -voter.fsyncMs()));
     }
 }

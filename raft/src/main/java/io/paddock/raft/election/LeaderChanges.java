@@ -1,5 +1,6 @@
 package io.paddock.raft.election;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.PeerState;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.RaftTimeouts;
@@ -172,13 +173,16 @@ public final class LeaderChanges {
         if (!current.getInfo().isLeaderReady()) {
             return;
         }
+        Voters weights = RatisStatus.quorum(current.getRaftConf()).current();
+        // A voter of weight 0 may have the newest log, so it can be elected. It then yields to any other.
+        int ownPriority = weights.weightOf(RatisTypes.serverId(current.getId())) > 0 ? state.leaderPriority() : -1;
         List<PreferredLeader.Voter> voters = RatisStatus.peers(current).stream()
-                .filter(this::isAnsweringVoter)
+                .filter(peer -> isAnsweringVoter(peer) && weights.weightOf(peer.id()) > 0)
                 .map(peer -> new PreferredLeader.Voter(peer.id(), noteOf(peer).priority(), peer.matchIndex()))
                 .toList();
         long commit = current.getRaftLog().getLastCommittedIndex();
         preferred
-                .look(current.getInfo().getCurrentTerm(), state.leaderPriority(), commit, voters, nowMs)
+                .look(current.getInfo().getCurrentTerm(), ownPriority, commit, voters, nowMs)
                 .ifPresent(target -> {
                     LOG.info("transferring the leadership to server {}, which has a higher priority", target);
                     // The transfer logs its outcome, and is repeated later if necessary.
@@ -213,14 +217,15 @@ public final class LeaderChanges {
                 .orElseGet(() -> CompletableFuture.completedFuture(false));
     }
 
-    /** Returns the voter whose log goes furthest, if this server leads and another voter answers. */
+    /** Returns the voter whose log goes furthest, if this server leads and another voter with weight answers. */
     public Optional<Integer> successor() {
         RaftServer.Division current = division.get();
         if (!current.getInfo().isLeaderReady()) {
             return Optional.empty();
         }
+        Voters weights = RatisStatus.quorum(current.getRaftConf()).current();
         return RatisStatus.peers(current).stream()
-                .filter(this::isAnsweringVoter)
+                .filter(peer -> isAnsweringVoter(peer) && weights.weightOf(peer.id()) > 0)
                 .max(Comparator.comparingLong(PeerState::matchIndex)
                         .thenComparingInt(peer -> noteOf(peer).priority()))
                 .map(PeerState::id);

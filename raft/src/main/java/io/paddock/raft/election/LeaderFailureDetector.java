@@ -115,7 +115,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     @Override
     public boolean isOnlyVoter() {
         Quorum quorum = RatisStatus.quorum(division.getRaftConf());
-        return !quorum.isChanging() && quorum.isMetBy(Set.of(self));
+        return !quorum.isChanging() && quorum.voters().equals(Set.of(self));
     }
 
     @Override

@@ -9,21 +9,18 @@ import io.paddock.raft.RaftRole;
 import io.paddock.raft.RaftStatus;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
 import io.paddock.ratis.proto.RaftProtos.ServerRpcProto;
-import io.paddock.ratis.protocol.RaftPeer;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.server.impl.GroupQuorums;
 import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.server.raftlog.RaftLog;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Reads the status of Ratis. */
 public final class RatisStatus {
@@ -44,12 +41,8 @@ public final class RatisStatus {
     /** Returns the quorum of a configuration, which may be that of a membership change in progress. */
     public static Quorum quorum(RaftConfiguration configuration) {
         return new Quorum(
-                ids(configuration.getCurrentPeers(RaftPeerRole.FOLLOWER)),
-                ids(configuration.getPreviousPeers(RaftPeerRole.FOLLOWER)));
-    }
-
-    private static Set<Integer> ids(Collection<RaftPeer> peers) {
-        return peers.stream().map(peer -> RatisTypes.serverId(peer.getId())).collect(Collectors.toSet());
+                GroupQuorums.votersOf(configuration.getCurrentPeers(RaftPeerRole.FOLLOWER)),
+                GroupQuorums.votersOf(configuration.getPreviousPeers(RaftPeerRole.FOLLOWER)));
     }
 
     /** Returns the membership of a log that ends at {@code last}. The one from the settings does not count. */
@@ -64,10 +57,7 @@ public final class RatisStatus {
         Map<Integer, RaftMember> servers = new TreeMap<>();
         previous.forEach(member -> servers.put(member.id(), member));
         current.forEach(member -> servers.put(member.id(), member));
-        return new LogMembership(
-                List.copyOf(servers.values()),
-                new Quorum(RaftMember.voters(current), RaftMember.voters(previous)),
-                last);
+        return new LogMembership(List.copyOf(servers.values()), quorum(configuration), last);
     }
 
     public static RaftStatus of(RaftServer.Division division, long snapshotIndex, long bytesSinceSnapshot) {

@@ -1,5 +1,6 @@
 package io.paddock.raft.ratis;
 
+import io.paddock.quorum.Vote;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.SubmitOutcome;
@@ -12,6 +13,7 @@ import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.protocol.exceptions.LeaderNotReadyException;
 import io.paddock.ratis.protocol.exceptions.LeaderSteppingDownException;
 import io.paddock.ratis.protocol.exceptions.NotLeaderException;
+import io.paddock.ratis.server.impl.GroupQuorums;
 import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.thirdparty.com.google.protobuf.ByteString;
 import java.util.ArrayList;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Between our values and those of Ratis. A peer of Ratis has room for three addresses; those for clients and administrators are used by Ratis' own
- * clients only, of which there are none, so they carry ours, and the whole line of a server is replicated with the members.
+ * clients only, of which there are none, so they carry ours, and the whole line of a server is replicated with the members. The address for data streams carries the group and the weight.
  */
 public final class RatisTypes {
 
@@ -45,6 +47,7 @@ public final class RatisTypes {
                 .setAddress(address(member.host(), member.raftPort()))
                 .setAdminAddress(address(member.host(), member.peerPort()))
                 .setClientAddress(member.clientAddress())
+                .setDataStreamAddress(member.vote().encode())
                 .setStartupRole(member.observer() ? RaftPeerRole.LISTENER : RaftPeerRole.FOLLOWER)
                 .build();
     }
@@ -68,12 +71,14 @@ public final class RatisTypes {
     }
 
     private static RaftMember member(RaftPeerProto peer, RaftPeerRole role) {
-        return member(serverId(peer.getId()), peer.getAddress(), peer.getAdminAddress(), peer.getClientAddress(), role);
+        return member(serverId(peer.getId()), peer.getAddress(), peer.getAdminAddress(), peer.getClientAddress(), role)
+                .withVote(Vote.decode(peer.getDataStreamAddress()));
     }
 
     public static RaftMember member(RaftPeer peer, RaftPeerRole role) {
         String client = peer.getClientAddress() == null ? "" : peer.getClientAddress();
-        return member(serverId(peer.getId()), peer.getAddress(), peer.getAdminAddress(), client, role);
+        return member(serverId(peer.getId()), peer.getAddress(), peer.getAdminAddress(), client, role)
+                .withVote(GroupQuorums.voteOf(peer));
     }
 
     private static RaftMember member(int id, String raft, String peer, String client, RaftPeerRole role) {

@@ -112,9 +112,7 @@ public final class StoppedLog {
         Map<Integer, RaftMember> servers = new TreeMap<>();
         Stream.concat(previous.stream(), current.stream()).forEach(member -> servers.put(member.id(), member));
         return new LogMembership(
-                List.copyOf(servers.values()),
-                new Quorum(RaftMember.voters(current), RaftMember.voters(previous)),
-                last);
+                List.copyOf(servers.values()), new Quorum(RaftMember.votes(current), RaftMember.votes(previous)), last);
     }
 
     /** Returns how much the log directory has. */

@@ -75,11 +75,13 @@ final class BatchedFollowersTest {
         BatchedFollowers batched = new BatchedFollowers();
         batched.add(TWO);
         batched.add(THREE);
-        assertThat(batched.mayWait(THREE, 1).test(Quorum.of(Set.of(1, 2, 3)))).isTrue();
+        assertThat(batched.mayWait(THREE, 1).test(Quorum.majorityOf(Set.of(1, 2, 3))))
+                .isTrue();
 
         batched.remove(TWO);
 
-        assertThat(batched.mayWait(THREE, 1).test(Quorum.of(Set.of(1, 2, 3)))).isFalse();
+        assertThat(batched.mayWait(THREE, 1).test(Quorum.majorityOf(Set.of(1, 2, 3))))
+                .isFalse();
     }
 
     private static List<Server> waiting(Server... followers) {
@@ -88,7 +90,7 @@ final class BatchedFollowersTest {
         BatchedFollowers batched = new BatchedFollowers();
         List.of(followers).forEach(batched::add);
         return List.of(followers).stream()
-                .filter(one -> batched.mayWait(one, 1).test(Quorum.of(voters)))
+                .filter(one -> batched.mayWait(one, 1).test(Quorum.majorityOf(voters)))
                 .toList();
     }
 }

@@ -12,7 +12,7 @@ final class FollowerReportsTest {
 
     @Test
     void writesWaitForTheNearestMajorityThatAnswers() {
-        Quorum quorum = Quorum.of(Set.of(1, 2, 3));
+        Quorum quorum = Quorum.majorityOf(Set.of(1, 2, 3));
         FollowerReports reports = new FollowerReports();
         reports.put(2, new Report(100, FollowerNote.NONE), 1, quorum);
         reports.put(3, new Report(30_000, FollowerNote.NONE), 1, quorum);

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class FasterLeaderTest {
-    private static final Quorum THREE = Quorum.of(Set.of(1, 2, 3));
+    private static final Quorum THREE = Quorum.majorityOf(Set.of(1, 2, 3));
     private static final Voter FASTEST = new Voter(2, 0, 1);
     private static final Voter PREFERRED = new Voter(3, 1, 9);
 

@@ -37,11 +37,11 @@ final class StalledDiskDetectorTest {
     private static View leader(long flushed, long last, List<PeerState> others) {
         Set<Integer> voters = new HashSet<>(Set.of(1));
         others.stream().filter(peer -> !peer.observer()).forEach(peer -> voters.add(peer.id()));
-        return new View(true, flushed, last, () -> others, () -> Quorum.of(voters));
+        return new View(true, flushed, last, () -> others, () -> Quorum.majorityOf(voters));
     }
 
     private static View follower(long flushed, long committed) {
-        return new View(false, flushed, committed, List::of, () -> Quorum.of(Set.of(1, 2, 3)));
+        return new View(false, flushed, committed, List::of, () -> Quorum.majorityOf(Set.of(1, 2, 3)));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.quorum.Vote;
 import java.util.List;
 
 /**
@@ -11,6 +12,7 @@ import java.util.List;
  * @param role whether it votes
  * @param clientAddress the address for clients, or {@link HostPort#NONE} if the line does not contain it
  * @param secureClientAddress the same for clients with TLS, which ZooKeeper 3.10 adds to the line
+ * @param vote its group and weight, from the {@link GroupLines}
  */
 public record EnsembleMember(
         int id,
@@ -18,7 +20,8 @@ public record EnsembleMember(
         HostPort peerAddress,
         Role role,
         HostPort clientAddress,
-        HostPort secureClientAddress) {
+        HostPort secureClientAddress,
+        Vote vote) {
     /** The lowest id of a server. */
     public static final int ID_MIN = 0;
     /** The highest id of a server. The id is the top byte of session ids, which must not be 255. */
@@ -60,7 +63,7 @@ public record EnsembleMember(
         Role role = parts.size() < 4
                 ? Role.PARTICIPANT
                 : Role.named(parts.get(3)).orElseThrow(() -> new IllegalArgumentException(FORM));
-        return new EnsembleMember(id, raft, peer, role, client(sections, 1), client(sections, 2));
+        return new EnsembleMember(id, raft, peer, role, client(sections, 1), client(sections, 2), Vote.PLAIN);
     }
 
     private static HostPort client(String[] sections, int index) {
@@ -75,14 +78,20 @@ public record EnsembleMember(
         return new HostPort(host, HostPort.port(parts.get(parts.size() - 1)));
     }
 
-    /** Returns a copy with another role. */
-    public EnsembleMember withRole(Role other) {
-        return new EnsembleMember(id, raftAddress, peerAddress, other, clientAddress, secureClientAddress);
+    /** Returns a copy with the role, group and weight of {@code other}. */
+    public EnsembleMember withVoteOf(EnsembleMember other) {
+        return new EnsembleMember(
+                id, raftAddress, peerAddress, other.role, clientAddress, secureClientAddress, other.vote);
+    }
+
+    /** Returns a copy with another group and weight. */
+    public EnsembleMember withVote(Vote other) {
+        return new EnsembleMember(id, raftAddress, peerAddress, role, clientAddress, secureClientAddress, other);
     }
 
     /** Returns a copy with another address for clients with TLS. */
     public EnsembleMember withSecureClientAddress(HostPort other) {
-        return new EnsembleMember(id, raftAddress, peerAddress, role, clientAddress, other);
+        return new EnsembleMember(id, raftAddress, peerAddress, role, clientAddress, other, vote);
     }
 
     /** Returns whether the line has a plain or a secure client port. */

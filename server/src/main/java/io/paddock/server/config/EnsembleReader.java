@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.quorum.Voters;
 import io.paddock.server.config.SettingSource.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Reads the members of the ensemble from {@code server.N} lines, {@code myid} and the dynamic file, with ZooKeeper's
@@ -30,14 +33,16 @@ final class EnsembleReader {
 
     EnsembleSettings read() throws ConfigException {
         Optional<Setting> dynamicFile = source.find("dynamicConfigFile");
-        List<EnsembleMember> members = members(source);
         if (dynamicFile.isPresent()) {
-            if (!members.isEmpty()) {
+            if (!servers(source).isEmpty()) {
                 throw SettingSource.wrong(
                         dynamicFile.get(), "expected server.N lines only in the dynamic file, not also in this file,");
             }
-            members = dynamicMembers(dynamicFile.get());
+            for (Setting line : groupLines(source).values()) {
+                throw SettingSource.wrong(line, "expected groups and weights only in the dynamic file");
+            }
         }
+        List<EnsembleMember> members = dynamicFile.isPresent() ? dynamicMembers(dynamicFile.get()) : members(source);
         Optional<Integer> number = myid.number();
         EnsembleSettings settings = new EnsembleSettings(
                 source.text("paddock.clusterName"),
@@ -76,13 +81,37 @@ final class EnsembleReader {
         return lines;
     }
 
+    /** Returns the servers with their groups and weights. */
     static List<EnsembleMember> members(SettingSource source) throws ConfigException {
-        for (String prefix : List.of("group", "weight")) {
-            for (Setting setting : source.withPrefix(prefix).values()) {
-                throw SettingSource.wrong(
-                        setting, "hierarchical quorums are not supported: expected this setting to be absent");
+        Map<String, Setting> lines = groupLines(source);
+        SortedMap<String, String> values = new TreeMap<>();
+        lines.forEach((key, line) -> values.put(key, line.plain()));
+        try {
+            return GroupLines.apply(servers(source), values);
+        } catch (GroupLines.WrongLineException wrong) {
+            throw SettingSource.wrong(lines.get(wrong.key()), wrong.getMessage(), wrong);
+        }
+    }
+
+    /** ZooKeeper 3.9.5 takes each key that begins with either word, such as {@code groups.1}, but no system property. */
+    static Map<String, Setting> groupLines(SettingSource source) throws ConfigException {
+        Map<String, Setting> lines = new TreeMap<>();
+        for (String word : List.of("group", "weight")) {
+            for (Setting line : source.withPrefix(word).values()) {
+                if (line.origin().startsWith("-D")) {
+                    throw SettingSource.wrong(line, "expected this setting in the file with the server.N lines");
+                }
+                String key = word + "." + line.key().substring(line.key().lastIndexOf('.') + 1);
+                if (lines.put(key, line) != null) {
+                    throw SettingSource.wrong(line, "expected only one line " + key);
+                }
             }
         }
+        return lines;
+    }
+
+    /** Returns the servers without groups. */
+    static List<EnsembleMember> servers(SettingSource source) throws ConfigException {
         List<EnsembleMember> members = new ArrayList<>();
         Map<Integer, Setting> lines = new HashMap<>();
         for (Map.Entry<String, Setting> line : memberLines(source).entrySet()) {
@@ -182,7 +211,21 @@ final class EnsembleReader {
                         settings.serverId(),
                         settings.members().stream().map(EnsembleMember::id).toList()));
         checkRole(self);
-        warnOfSize(participants);
+        Voters voters = GroupLines.votersOf(settings.members());
+        if (voters.hasGroups()) {
+            warnOfWeights(voters);
+        } else {
+            warnOfSize(participants);
+        }
+    }
+
+    private void warnOfWeights(Voters voters) {
+        List<Integer> needed = voters.indispensable(voter -> true);
+        if (!needed.isEmpty()) {
+            source.add(Notice.warning(
+                    "with these groups and weights, the ensemble does not survive the failure of any of the servers "
+                            + needed));
+        }
     }
 
     private void checkRole(EnsembleMember self) throws ConfigException {

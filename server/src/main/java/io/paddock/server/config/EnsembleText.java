@@ -5,10 +5,13 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The contents of {@code /zookeeper/config} in ZooKeeper 3.9.5's format: a line for each server, and then the version.
+ * The contents of {@code /zookeeper/config} in ZooKeeper 3.9.5's format: a line for each server, any groups and weights, and then the version.
  *
  * @param members the servers by id
  * @param version the version, or 0 if the text has none
@@ -34,6 +37,7 @@ public record EnsembleText(List<EnsembleMember> members, long version) {
     public static EnsembleText parse(String text) {
         List<EnsembleMember> members = new ArrayList<>();
         Set<Integer> ids = new HashSet<>();
+        SortedMap<String, String> groups = new TreeMap<>();
         long version = 0;
         for (String line : text.lines().toList()) {
             int equals = line.indexOf('=');
@@ -45,17 +49,21 @@ public record EnsembleText(List<EnsembleMember> members, long version) {
                     throw new IllegalArgumentException("server." + id + " is given twice");
                 }
                 members.add(EnsembleMember.parse(id, line.substring(equals + 1)));
+            } else if (GroupLines.isKey(line) && equals > 0) {
+                groups.put(line.substring(0, equals), line.substring(equals + 1));
             } else {
                 throw new IllegalArgumentException("expected server.N=... or version=... but got " + line);
             }
         }
-        return new EnsembleText(members, version);
+        return new EnsembleText(GroupLines.apply(members, groups), version);
     }
 
-    /** Returns the lines of the servers, each with a line end, without the version. */
+    /** Returns the lines of the servers and groups, each with a line end, without the version. */
     public String lines() {
-        return members.stream()
-                .map(member -> SERVER + member.id() + "=" + member.text() + "\n")
+        return Stream.concat(
+                        members.stream().map(member -> SERVER + member.id() + "=" + member.text()),
+                        GroupLines.votersOf(members).lines().stream())
+                .map(line -> line + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.quorum.Vote;
 import io.paddock.textfile.ExactLines;
 import io.paddock.textfile.InvalidTextException;
 import io.paddock.textfile.TextFile;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Replaces the {@code server.N} lines in the contents of a {@code zoo.cfg}, and keeps every other byte. A pure function. */
+/** Replaces the {@code server.N}, {@code group.G} and {@code weight.N} lines in the contents of a {@code zoo.cfg}, and keeps every other byte. A pure function. */
 public final class MemberLinesEditor {
 
     private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*\\\\\\R\\z");
@@ -27,17 +28,22 @@ public final class MemberLinesEditor {
         String name = file.path().toString();
         ExactLines exact = exactLines(name, content);
         List<String> lines = new ArrayList<>(exact.lines());
-        List<EnsembleMember> added = new ArrayList<>(members);
+        List<EnsembleMember> servers =
+                members.stream().map(member -> member.withVote(Vote.PLAIN)).toList();
+        List<EnsembleMember> added = new ArrayList<>(servers);
+        List<String> groups = new ArrayList<>(GroupLines.votersOf(members).lines());
         int end = lines.size();
         for (SettingLines.Line line : SettingLines.read(name, TextFile.decodeLeniently(content))) {
-            for (EnsembleMember old : EnsembleReader.members(new SettingSource(name, List.of(line)))) {
-                end = line.number();
-                while (end < lines.size()
-                        && CONTINUED.matcher(lines.get(end - 1)).find()) {
-                    end++;
+            SettingSource setting = new SettingSource(name, List.of(line));
+            for (SettingSource.Setting old : EnsembleReader.groupLines(setting).values()) {
+                if (!groups.remove(old.key() + "=" + old.plain())) {
+                    Collections.fill(lines.subList(line.number() - 1, endOf(line, lines)), "");
                 }
+            }
+            for (EnsembleMember old : EnsembleReader.servers(setting)) {
+                end = endOf(line, lines);
                 added.removeIf(member -> member.id() == old.id());
-                if (!members.contains(old)) {
+                if (!servers.contains(old)) {
                     replace(
                             lines.subList(line.number() - 1, end),
                             members.stream()
@@ -48,15 +54,27 @@ public final class MemberLinesEditor {
         }
         String lineEnd = find(END, exact.lines().get(0)).orElse("\n");
         StringBuilder text = new StringBuilder(String.join("", lines.subList(0, end)));
-        if (!added.isEmpty() && !text.isEmpty() && !END.matcher(text).find()) {
+        if (added.size() + groups.size() > 0
+                && !text.isEmpty()
+                && !END.matcher(text).find()) {
             text.append(lineEnd);
         }
         added.forEach(member -> text.append(textOf(member)).append(lineEnd));
+        groups.forEach(group -> text.append(group).append(lineEnd));
         byte[] edited = exact.encode(text + String.join("", lines.subList(end, lines.size())));
         if (!file.membersIn(TextFile.decodeLeniently(edited)).equals(members)) {
             throw new ConfigException(name + ": the edited file would list other servers");
         }
         return edited;
+    }
+
+    /** Returns the number of the last line of a setting, which backslashes may continue. */
+    private static int endOf(SettingLines.Line setting, List<String> lines) {
+        int end = setting.number();
+        while (end < lines.size() && CONTINUED.matcher(lines.get(end - 1)).find()) {
+            end++;
+        }
+        return end;
     }
 
     private static ExactLines exactLines(String name, byte[] content) throws ConfigException {

@@ -76,7 +76,15 @@ public final class EnsembleDuties {
 
         ListedServers servers = membership.listed();
         this.absent = new AbsentObservers(servers, () -> published.machine().format(), config, peers, worker);
-        this.members = new MembersLeader(self, settings.syncLimitMs(), raft, peers, config, servers, absent);
+        this.members = new MembersLeader(
+                self,
+                settings.syncLimitMs(),
+                raft,
+                peers,
+                config,
+                servers,
+                absent,
+                () -> published.machine().format());
         this.mirror = new EnsembleMirror(config, servers, absent, replication.batcher(), membership.owner());
         this.listed = new ListedMembers(self, servers, config, mirror, peers, worker);
         this.listedFile = membership.listedFile();

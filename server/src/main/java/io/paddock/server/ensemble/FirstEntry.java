@@ -4,7 +4,9 @@ import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.EntryCodec;
+import io.paddock.command.FormatFeature;
 import io.paddock.machine.CoordinationMachine;
+import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.peer.PeerChannel;
@@ -35,7 +37,13 @@ record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
      */
     void submit(int self, CoordinationMachine state) {
         List<byte[]> batches = new ArrayList<>();
-        if (state.position().zxid() == 0 && state.format() < EnsembleFormat.CURRENT && othersKnowFormat(self)) {
+        // Only founders can have groups before their format. It keeps out releases that would count majorities.
+        boolean needsFormat =
+                RaftMember.votes(raft.members()).hasGroups() && !FormatFeature.GROUPS.isIn(state.format());
+        if (needsFormat
+                || (state.position().zxid() == 0
+                        && state.format() < EnsembleFormat.CURRENT
+                        && othersKnowFormat(self))) {
             for (int format = EnsembleFormat.FIRST + 1; format <= EnsembleFormat.CURRENT; format++) {
                 batches.add(ControlCodec.encode(new ControlRecord.RequestFormat(format)));
                 batches.add(ControlCodec.encode(new ControlRecord.SetFormat(format)));

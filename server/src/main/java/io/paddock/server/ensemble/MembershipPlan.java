@@ -189,7 +189,7 @@ public final class MembershipPlan {
                 raft.bindHost(),
                 self.peerPort(),
                 others,
-                RaftMember.voters(raft.members()),
+                RaftMember.votes(raft.members()),
                 isReconfigurable(config.ensemble()),
                 isReconfigurable(config.ensemble()) ? "" : RaftMember.roster(raft.members()),
                 Math.max(PeerSettings.FRAME_BYTES_MAX, entryBytesMax(config)),

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.Quorum;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -22,7 +23,7 @@ record StopCheck(int self, Map<Integer, PeerStatus> others) {
      *
      * @param voters as this server knows them, for a leader of an earlier release that does not report them
      */
-    Optional<String> obstacle(Set<Integer> voters) {
+    Optional<String> obstacle(Voters voters) {
         Optional<PeerStatus> leader = leader();
         if (leader.isEmpty()) {
             return Optional.of("no other server leads");
@@ -31,18 +32,26 @@ record StopCheck(int self, Map<Integer, PeerStatus> others) {
             return Optional.of("the leader is changing the members");
         }
         PeerReport report = leader.get().report().orElseThrow();
-        return shortage(report.voters().isEmpty() ? voters : report.voters(), report.term());
+        Voters ofLeader = leader.get()
+                .answer()
+                .map(answer -> answer.report().membership().quorum().current())
+                .orElseGet(() -> Voters.of(report.voters()));
+        return shortage(ofLeader.ids().isEmpty() ? voters : ofLeader, report.term());
     }
 
     private Optional<PeerStatus> leader() {
         return others.values().stream().filter(PeerStatus::leads).max(Comparator.comparingLong(PeerStatus::term));
     }
 
-    /** Returns which servers are missing, unless a majority of the voters is ready in this term and remains. */
-    Optional<String> shortage(Set<Integer> voters, long term) {
-        Set<Integer> missing = new TreeSet<>(voters);
+    /** Returns which servers are missing, unless a quorum is ready in this term and remains. */
+    Optional<String> shortage(Voters voters, long term) {
+        if (voters.hasGroups() && voters.indispensable(voter -> true).contains(self)) {
+            return Optional.of("every quorum needs the weight of this server");
+        }
+        Set<Integer> missing = new TreeSet<>(voters.ids());
         missing.removeIf(voter -> voter == self || remains(voter, term));
-        return !voters.contains(self) || Quorum.of(voters).isMetWhere(voter -> voter != self && remains(voter, term))
+        return !voters.ids().contains(self)
+                        || Quorum.of(voters).isMetWhere(voter -> voter != self && remains(voter, term))
                 ? Optional.empty()
                 : Optional.of(
                         missing.isEmpty()
@@ -51,9 +60,9 @@ record StopCheck(int self, Map<Integer, PeerStatus> others) {
     }
 
     /** Returns the best next leader: a voter that remains, and that is not waiting to stop if possible. */
-    Optional<Integer> heir(Set<Integer> voters, long term) {
-        return voters.stream()
-                .filter(voter -> remains(voter, term))
+    Optional<Integer> heir(Voters voters, long term) {
+        return voters.ids().stream()
+                .filter(voter -> voters.weightOf(voter) > 0 && remains(voter, term))
                 .min(Comparator.comparing((Integer voter) -> others.get(voter).intent())
                         .thenComparing(Comparator.naturalOrder()));
     }
@@ -67,7 +76,7 @@ record StopCheck(int self, Map<Integer, PeerStatus> others) {
     }
 
     /** Returns whether the voters that run Raft are too few for a quorum even with this server. */
-    boolean lacksQuorumAnyway(Set<Integer> voters) {
+    boolean lacksQuorumAnyway(Voters voters) {
         return !Quorum.of(voters)
                 .isMetWhere(voter -> voter == self
                         || (others.containsKey(voter)

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.peer.PeerChannel;
@@ -80,8 +81,8 @@ final class StopWait {
 
     /** Returns why this server must stay. */
     private Optional<String> tryToLeave() {
-        Set<Integer> voters = RaftMember.voters(raft.members());
-        if (!raft.isRunning() || voters.equals(Set.of(self))) {
+        Voters voters = RaftMember.votes(raft.members());
+        if (!raft.isRunning() || voters.ids().equals(Set.of(self))) {
             return Optional.empty();
         }
         StopCheck check = ask(peers.others());
@@ -101,13 +102,13 @@ final class StopWait {
     }
 
     /** A server that is being removed may still count for the change, as long as its newest members are not committed. */
-    private boolean isUseless(StopCheck check, Set<Integer> voters) {
+    private boolean isUseless(StopCheck check, Voters voters) {
         return check.lacksQuorumAnyway(voters)
-                || (!voters.contains(self) && raft.settledMembers().isPresent());
+                || (!voters.ids().contains(self) && raft.settledMembers().isPresent());
     }
 
     /** A leader that stays can apply the next list of servers, which one that is stopping may never get. */
-    private String giveUpLeadership(StopCheck check, Set<Integer> voters) {
+    private String giveUpLeadership(StopCheck check, Voters voters) {
         Optional<String> shortage = check.shortage(voters, raft.term());
         Optional<Integer> heir = check.heir(voters, raft.term())
                 .filter(server ->

@@ -59,6 +59,8 @@ final class ContainerSettings {
         }
         putSwitches();
         putServers();
+        putNumbered("ZOOKEEPER_GROUPS", "group.");
+        putNumbered("ZOOKEEPER_WEIGHTS", "weight.");
         putExtras();
         // The choice has considered the extras, and the server must use the directories that the entry point prepares.
         putDirectories(directories);
@@ -168,6 +170,14 @@ final class ContainerSettings {
                         + "': expected HOST:PORT:PORT for each server, with semicolons in between.");
             }
             put("ZOOKEEPER_SERVERS", "server." + (i + 1), servers.get(i));
+        }
+    }
+
+    /** The variable has the values for the numbers from 1 on, with semicolons in between. */
+    private void putNumbered(String variable, String prefix) throws ConfigException {
+        List<String> values = environment.items(variable, ";");
+        for (int i = 0; i < values.size(); i++) {
+            put(variable, prefix + (i + 1), values.get(i));
         }
     }
 

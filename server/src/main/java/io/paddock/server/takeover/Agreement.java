@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The rules by which the servers choose one state: Paxos for a single value, in which only the server with the newest history
  * proposes. A server adopts a state by storing it, so a majority has the chosen one. A pure function of the stances, which
- * may be out of date.
+ * may be out of date. With groups, a majority here means a quorum by their rule, which is ZooKeeper's too.
  *
  * <p>A server whose own copy leads to another tree objects instead of adopting. If a majority has that tree, it continues
  * alone, as Paxos allows any majority to. An objector gives in only when all voters have shown that no tree has a majority.
@@ -63,8 +63,8 @@ final class Agreement {
                 .filter(stance -> known.stream().noneMatch(other -> outdates(other, stance)))
                 .toList();
         List<Stance> voters = valid.stream()
-                .filter(stance ->
-                        stance.voters().equals(own.voters()) && own.voters().contains(stance.server()))
+                .filter(stance -> stance.voters().equals(own.voters())
+                        && own.voters().ids().contains(stance.server()))
                 .toList();
         Optional<Stance> chosen = valid.stream()
                 .filter(Stance::isDecided)
@@ -117,7 +117,7 @@ final class Agreement {
         if (source.isPresent()) {
             boolean isOpen =
                     voters.stream().filter(other -> other.seal().isPresent()).count()
-                            < own.voters().size();
+                            < own.voters().ids().size();
             return own.contradicts(source.get()) && isOpen
                     ? new Step(Action.WAIT, own)
                     : new Step(Action.ADOPT, source.get());

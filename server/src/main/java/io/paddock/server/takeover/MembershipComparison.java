@@ -1,7 +1,9 @@
 package io.paddock.server.takeover;
 
+import io.paddock.quorum.Vote;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.config.GroupLines;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Role;
 import io.paddock.server.config.ServerConfig;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -104,12 +107,38 @@ record MembershipComparison(ServerConfig config) {
                     "server " + voter + " has the voters " + voters(theirs) + ", and this file has " + voters(ours)
                             + ": use the same server.N lines on every machine");
         }
+        if (!hasSameGroups(lines)) {
+            return new Finding(
+                    Level.PREVENTS,
+                    "server " + voter
+                            + " has other groups or weights than this file: use the same group.N and weight.N lines on every machine");
+        }
         return theirs.equals(ours)
                 ? new Finding(Level.OK, "server " + voter + " has the same members")
                 : new Finding(
                         Level.CHANGES,
                         "server " + voter + " lists the servers " + theirs.keySet() + ", and this file lists "
                                 + ours.keySet() + ": an observer serves only if the voters list it");
+    }
+
+    private boolean hasSameGroups(String lines) {
+        SortedMap<String, String> groups = new TreeMap<>();
+        lines.lines()
+                .filter(GroupLines::isKey)
+                .map(line -> line.split("=", 2))
+                .forEach(halves -> groups.put(halves[0], halves[halves.length - 1]));
+        List<EnsembleMember> members = config.ensemble().members();
+        try {
+            return GroupLines.apply(
+                            members.stream()
+                                    .map(member -> member.withVote(Vote.PLAIN))
+                                    .toList(),
+                            groups)
+                    .equals(members);
+        } catch (GroupLines.WrongLineException unfit) {
+            LOG.debug("the line {} of another server does not fit the servers in this file", unfit.key(), unfit);
+            return false;
+        }
     }
 
     private static List<Integer> voters(Map<Integer, Role> members) {

@@ -202,11 +202,11 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     private String obstacle() {
         for (Stance other : stances.values()) {
             if (!other.voters().equals(own.voters())) {
-                return "Server " + other.server() + " lists the voters " + new TreeSet<>(other.voters())
-                        + ", but this server lists " + new TreeSet<>(own.voters()) + ".";
+                return "Server " + other.server() + " lists the voters " + other.voters() + ", but this server lists "
+                        + own.voters() + ".";
             }
         }
-        Set<Integer> missing = new TreeSet<>(own.voters());
+        Set<Integer> missing = new TreeSet<>(own.voters().ids());
         missing.remove(own.server());
         missing.removeAll(stances.keySet());
         for (Stance other : stances.values()) {
@@ -224,7 +224,8 @@ final class Negotiation implements EarlyPeerChannel.Answers {
         return "ZooKeeper has stopped at " + ZooKeeperFolders.text(own.zxid()) + ". "
                 + (hasMajority
                         ? "Agreeing on the newest history."
-                        : "Waiting for a majority; servers " + missing + " have not switched.")
+                        : "Waiting for a " + (own.voters().hasGroups() ? "quorum" : "majority") + "; servers " + missing
+                                + " have not switched.")
                 + tlsFailures.entrySet().stream()
                         .map(failure -> " TLS with server " + failure.getKey() + " fails: " + failure.getValue() + ".")
                         .collect(Collectors.joining());

@@ -1,14 +1,12 @@
 package io.paddock.server.takeover;
 
+import io.paddock.quorum.Voters;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The part of one server in the {@link Agreement}. A server has a stance only after it has fenced its ZooKeeper, and writes
@@ -23,7 +21,7 @@ import java.util.stream.Stream;
  */
 record Stance(
         int server,
-        Set<Integer> voters,
+        Voters voters,
         long epoch,
         long zxid,
         Ballot promised,
@@ -35,11 +33,7 @@ record Stance(
     private static final int FIELDS_WITHOUT_SEAL = 10;
     private static final int FIELDS_WITH_SEAL = 14;
 
-    Stance {
-        voters = Set.copyOf(voters);
-    }
-
-    static Stance first(int server, Set<Integer> voters, long epoch, long zxid) {
+    static Stance first(int server, Voters voters, long epoch, long zxid) {
         return new Stance(server, voters, epoch, zxid, Ballot.NONE, Ballot.NONE, Optional.empty(), false);
     }
 
@@ -72,11 +66,11 @@ record Stance(
 
     /** Returns one line of numbers, see docs/formats.md. */
     String text() {
-        String voterList = new TreeSet<>(voters).stream().map(String::valueOf).collect(Collectors.joining(","));
+
         List<Object> fields = new ArrayList<>(List.of(
                 VERSION,
                 server,
-                voterList,
+                voters.encode(),
                 epoch,
                 zxid,
                 promised.number(),
@@ -98,7 +92,7 @@ record Stance(
             Stance stance = parse(List.of(fields).subList(1, fields.length).iterator());
             return Optional.of(stance)
                     .filter(parsed -> parsed.seal.isPresent() || !(parsed.isDecided || parsed.hasAdopted()));
-        } catch (NumberFormatException wrong) {
+        } catch (IllegalArgumentException wrong) {
             return Optional.empty();
         }
     }
@@ -106,8 +100,7 @@ record Stance(
     private static Stance parse(Iterator<String> fields) {
         LongSupplier number = () -> Long.parseLong(fields.next());
         int server = Integer.parseInt(fields.next());
-        Set<Integer> voters =
-                Stream.of(fields.next().split(",")).map(Integer::valueOf).collect(Collectors.toSet());
+        Voters voters = Voters.decode(fields.next());
         long epoch = number.getAsLong();
         long zxid = number.getAsLong();
         Ballot promised = new Ballot(number.getAsLong(), Integer.parseInt(fields.next()));

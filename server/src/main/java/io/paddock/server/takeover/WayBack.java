@@ -1,6 +1,7 @@
 package io.paddock.server.takeover;
 
 import io.paddock.budget.MemoryBudget;
+import io.paddock.quorum.Voters;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.FatalHandler;
@@ -190,6 +191,13 @@ final class WayBack {
                             + ". No other voter has it, so --without-data would leave ZooKeeper empty: recover this server first (docs/troubleshooting.md#recover)",
                     loss);
         }
+        Voters voters = RaftMember.votes(raft.members());
+        if (voters.isQuorumWhere(voter -> voter == raft.serverId())) {
+            throw new IOException(
+                    problem
+                            + ". Its weight makes it a quorum alone, so its empty ZooKeeper could lead: recover this server first (docs/troubleshooting.md#recover)",
+                    loss);
+        }
         if (!mayLeaveEmpty) {
             throw new IOException(
                     problem + ". Let the other servers go back first, and then use --without-data here", loss);
@@ -286,11 +294,12 @@ final class WayBack {
     }
 
     private void requireSameVoters(LogEnd end, RaftSettings raft) throws IOException {
-        Set<Integer> voters = RaftMember.voters(end.members());
-        if (!voters.isEmpty() && !voters.equals(RaftMember.voters(raft.members()))) {
-            throw new IOException("the ensemble has the voters " + voters + ", but the configuration lists "
-                    + RaftMember.voters(raft.members())
-                    + ". ZooKeeper needs the same ones: correct the server.N lines");
+        Voters voters = RaftMember.votes(end.members());
+        Voters listed = RaftMember.votes(raft.members());
+        if (!voters.ids().isEmpty() && !voters.equals(listed)) {
+            throw new IOException("the ensemble has the voters " + voters + ", but the configuration lists " + listed
+                    + ". ZooKeeper needs the same ones: correct the server.N lines"
+                    + (voters.hasGroups() || listed.hasGroups() ? ", groups and weights" : ""));
         }
     }
 

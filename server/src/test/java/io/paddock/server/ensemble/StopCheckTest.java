@@ -2,6 +2,7 @@ package io.paddock.server.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.quorum.Voters;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Presence;
@@ -55,12 +56,23 @@ class StopCheckTest {
         assertThat(check(others).lacksQuorumAnyway(voters(others))).isEqualTo(isLost);
     }
 
-    private static Set<Integer> voters(String others) {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1@1*1,2@1*10,3@1*1 | leader silent   |
+            1@1*1,2@1*1,3@1*10 | leader silent   | servers [3] are not ready, or stop first
+            1@1*10,2@1*1,3@1*1 | leader follower | every quorum needs the weight of this server
+            """)
+    void weightsDecideWhetherAServerIsNeeded(String voters, String others, String shortage) {
+        assertThat(check(others).shortage(Voters.decode(voters), TERM).orElse(null))
+                .isEqualTo(shortage);
+    }
+
+    private static Voters voters(String others) {
         Set<Integer> voters = new TreeSet<>(others.contains("without1") ? Set.of() : Set.of(1));
         for (int i = 0; i < others.split(" ", -1).length; i++) {
             voters.add(i + 2);
         }
-        return voters;
+        return Voters.of(voters);
     }
 
     private static StopCheck check(String others) {
@@ -68,7 +80,7 @@ class StopCheckTest {
         String[] words = others.split(" ", -1);
         for (int i = 0; i < words.length; i++) {
             if (!words[i].equals("silent")) {
-                answers.put(i + 2, status(words[i], voters(others)));
+                answers.put(i + 2, status(words[i], voters(others).ids()));
             }
         }
         return new StopCheck(1, answers);

@@ -2,6 +2,9 @@ package io.paddock.server.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.quorum.Vote;
+import io.paddock.quorum.Voters;
+import io.paddock.raft.Quorum;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -18,11 +22,11 @@ import org.junit.jupiter.api.Test;
 class AgreementTest {
     private static final int SEEDS = 2_000;
     private static final int RANDOM_STEPS = 300;
-    private static final Set<Integer> THREE = Set.of(1, 2, 3);
+    private static final Voters THREE = Voters.of(Set.of(1, 2, 3));
 
     private static final class Run {
         private final Random random;
-        private final Set<Integer> voters;
+        private final Voters voters;
         private final Map<Integer, List<Stance>> histories = new TreeMap<>();
         private final Map<Integer, Map<Integer, Stance>> views = new TreeMap<>();
         /** The digest that the copy of a server leads to. Without one, it fetches each proposal. */
@@ -30,7 +34,13 @@ class AgreementTest {
 
         private Run(long seed) {
             random = new Random(seed);
-            voters = seed % 2 == 0 ? THREE : Set.of(1, 2, 3, 4, 5);
+            Map<Integer, Vote> votes = new TreeMap<>();
+            for (int id = 1; id <= (seed % 2 == 0 ? 3 : 5); id++) {
+                votes.put(
+                        id,
+                        seed % 5 < 3 ? Vote.PLAIN : new Vote(random.nextInt(3), random.nextInt(4) + (id == 2 ? 1 : 0)));
+            }
+            voters = new Voters(votes);
         }
 
         /** Stands for a ZooKeeper that has stopped. No server has a transaction of epoch 2. */
@@ -45,8 +55,8 @@ class AgreementTest {
         }
 
         private void disturb() {
-            int server = 1 + random.nextInt(voters.size());
-            int other = 1 + random.nextInt(voters.size());
+            int server = 1 + random.nextInt(voters.ids().size());
+            int other = 1 + random.nextInt(voters.ids().size());
             fence(server);
             List<Stance> sent = histories.getOrDefault(other, List.of());
             if (random.nextInt(8) == 0) {
@@ -107,9 +117,13 @@ class AgreementTest {
             for (int left = run.random.nextInt(RANDOM_STEPS / (1 + (int) (seed % 7))); left > 0; left--) {
                 run.disturb();
             }
-            List<Integer> all = new ArrayList<>(new TreeSet<>(run.voters));
+            List<Integer> all = new ArrayList<>(new TreeSet<>(run.voters.ids()));
             Collections.shuffle(all, run.random);
-            List<Integer> majority = all.subList(0, all.size() / 2 + 1);
+            List<Integer> majority = IntStream.rangeClosed(1, all.size())
+                    .mapToObj(size -> all.subList(0, size))
+                    .filter(Quorum.of(run.voters)::isMetBy)
+                    .findFirst()
+                    .orElseThrow();
 
             run.connect(majority);
             assertThat(majority)
@@ -124,12 +138,14 @@ class AgreementTest {
                     .allMatch(stance -> stance.isDecided() && stance.seal().equals(Optional.of(chosen)));
             assertThat(last.stream().filter(Stance::hasAdopted))
                     .as("seed %d", seed)
-                    .hasSizeGreaterThanOrEqualTo(majority.size());
+                    .extracting(Stance::server)
+                    .matches(servers -> run.voters.isQuorumWhere(servers::contains));
             assertThat(last.stream()
                             .filter(stance -> stance.epoch() < chosen.epoch()
                                     || (stance.epoch() == chosen.epoch() && stance.zxid() <= chosen.zxid())))
                     .as("seed %d", seed)
-                    .hasSizeGreaterThanOrEqualTo(majority.size());
+                    .extracting(Stance::server)
+                    .matches(servers -> run.voters.isQuorumWhere(servers::contains));
         }
     }
 
@@ -138,7 +154,7 @@ class AgreementTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             Run run = new Run(seed);
             boolean isLevel = seed % 3 > 0;
-            List<Integer> all = List.copyOf(new TreeSet<>(run.voters));
+            List<Integer> all = List.copyOf(new TreeSet<>(run.voters.ids()));
             for (int server : all) {
                 run.trees.put(server, run.random.nextInt(3));
                 if (isLevel) {
@@ -156,7 +172,7 @@ class AgreementTest {
                     .as("seed %d", seed)
                     .allMatch(stance -> stance.isDecided() && stance.seal().equals(Optional.of(chosen)));
             for (int tree : run.trees.values()) {
-                if (isLevel && Collections.frequency(run.trees.values(), tree) > all.size() / 2) {
+                if (isLevel && run.voters.isQuorumWhere(server -> run.trees.get(server) == tree)) {
                     assertThat(chosen.digest()).as("seed %d", seed).isEqualTo(tree);
                 }
             }
@@ -189,7 +205,9 @@ class AgreementTest {
     void observersAndServersWithOtherVotersMakeNoMajority() {
         Stance own = Stance.first(3, THREE, 1, 9);
 
-        assertThat(Agreement.next(own, List.of(Stance.first(4, THREE, 1, 1), Stance.first(2, Set.of(2, 3), 1, 1)))
+        assertThat(Agreement.next(
+                                own,
+                                List.of(Stance.first(4, THREE, 1, 1), Stance.first(2, Voters.of(Set.of(2, 3)), 1, 1)))
                         .action())
                 .isEqualTo(Agreement.Action.WAIT);
     }
@@ -204,6 +222,8 @@ class AgreementTest {
         assertThat(first.text()).isEqualTo("1 2 1,2,3 4 17 0 -1 0 -1 0");
         assertThat(decided.text()).isEqualTo("1 2 1,2,3 4 17 5 3 5 3 1 4 18 1000 -7");
         assertThat(Stance.parse(decided.text())).contains(decided);
+        assertThat(Stance.parse("1 2 1@7*10,2@7*0 4 17 0 -1 0 -1 0"))
+                .contains(Stance.first(2, new Voters(Map.of(1, new Vote(7, 10), 2, new Vote(7, 0))), 4, 17));
         assertThat(List.of("", "2 2 1 4 17 0 -1 0 -1 0", "1 2 x 4 17 0 -1 0 -1 0", "1 2 1 4 17 0 -1 0 -1 1"))
                 .allMatch(text -> Stance.parse(text).isEmpty());
     }

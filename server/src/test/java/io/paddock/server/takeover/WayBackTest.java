@@ -3,6 +3,7 @@ package io.paddock.server.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.server.config.ConfigLoader;
@@ -34,7 +35,7 @@ class WayBackTest {
         ServerConfig config = ConfigLoader.load(new String[0], settings).config();
         TakeoverFiles files = new TakeoverFiles(DataDirectory.of(config));
         files.begin();
-        files.store(Stance.first(1, Set.of(1), 4, 4L << 32).deciding(new Seal(4, 4L << 32, 0, 7)));
+        files.store(Stance.first(1, Voters.of(Set.of(1)), 4, 4L << 32).deciding(new Seal(4, 4L << 32, 0, 7)));
         new Fence(ZooKeeperFolders.of(files.data())).raise();
         Files.writeString(acceptedEpoch(), "4");
         return config;

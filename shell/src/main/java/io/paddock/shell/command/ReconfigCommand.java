@@ -79,11 +79,11 @@ final class ReconfigCommand implements ShellCommand {
         return text.map(it -> it.toLowerCase(Locale.ROOT)).orElse(null);
     }
 
-    /** Returns the lines of a configuration file that define servers, as a list for the server. */
+    /** Returns the lines of a configuration file that define servers, groups and weights, as a list for the server. */
     private static String read(Invocation call, String file) {
         TreeMap<String, String> servers = new TreeMap<>();
         for (PropertiesFile.Property line : PropertiesFile.parse(file, InputFiles.read(Path.of(file)))) {
-            if (line.key().startsWith("server.")) {
+            if (line.key().matches("(server|group|weight)\\..*")) {
                 servers.put(line.key(), line.value().strip());
             } else if (!line.key().equals("version")) {
                 throw call.usage("Error processing " + line.where() + ": '" + line.key() + "' is not a server");

@@ -32,6 +32,11 @@ final class Adversary {
     /** The file with the sums of the search so far. */
     static final String TOTALS = "totals";
 
+    /** The system property that says how many of seven runs have groups. */
+    static final String GROUPS = "paddock.adversary.groups";
+
+    static final int RUNS_WITH_GROUPS = Integer.getInteger(GROUPS, 2);
+
     private static final int RUNS_MAX = 20;
     private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -86,9 +91,10 @@ final class Adversary {
         return hasFound;
     }
 
-    /** Three of five runs have disasters. */
+    /** Three of five runs have disasters, and two of seven have groups. */
     private static Plan randomPlan(long seed) {
-        return Math.floorMod(seed, 5) < 3 ? Plan.withDisasters(seed) : Plan.of(seed);
+        Plan plan = Math.floorMod(seed, 5) < 3 ? Plan.withDisasters(seed) : Plan.of(seed);
+        return Math.floorMod(seed, 7) < RUNS_WITH_GROUPS ? plan.withGroups() : plan;
     }
 
     private void print(long seed, Run run, Run.Result result) throws IOException {

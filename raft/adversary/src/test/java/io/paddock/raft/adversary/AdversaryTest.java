@@ -90,7 +90,11 @@ class AdversaryTest {
                 directory,
                 RaftWeaving.class,
                 Adversary.class,
-                List.of("-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+                List.of(
+                        "-Xmx1g",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-D" + Adversary.GROUPS + "=" + Adversary.RUNS_WITH_GROUPS),
                 arguments);
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         // A simulation that hangs must not look like a search without violations.

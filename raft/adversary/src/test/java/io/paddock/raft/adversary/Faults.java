@@ -394,6 +394,10 @@ final class Faults {
         }
         Server wiped = victim == leader ? next(victim) : victim;
         Server other = next(wiped) == leader ? next(leader) : next(wiped);
+        if (leader.ledger().electorates().wasEverMajority(Set.of(wiped.id()))) {
+            // Only an operator can replace a server that is a quorum alone.
+            return;
+        }
         hasWiped = true;
         isBusy = true;
         servers.stream().filter(server -> server != wiped).forEach(server -> cut(leader, server));

@@ -1,5 +1,6 @@
 package io.paddock.raft.adversary;
 
+import io.paddock.quorum.Vote;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
@@ -165,8 +166,9 @@ final class Liveness {
                         || (reports.containsKey(server.id())
                                 && (random.nextInt(4) > 0
                                         || reports.get(server.id()).hasLog())))
-                .map(server ->
-                        server.id() == source ? Reconfiguration.withRole(server.member(), false) : server.member())
+                .map(server -> server.id() == source
+                        ? Reconfiguration.withRole(server.member(), false)
+                        : server.member().withVote(Vote.PLAIN))
                 .toList();
         servers.forEach(server -> server.list(members));
         give(servers.get(source - 1), new RecoveryOrder(source, best.clusterId(), members, best.last()));
@@ -202,7 +204,7 @@ final class Liveness {
                 .map(reports::get)
                 .max(ServerReport.BY_COPY)
                 .filter(best -> leader().isEmpty() && best.membership().quorum().isChanging())
-                .filter(best -> best.membership().quorum().previous().stream()
+                .filter(best -> best.membership().quorum().previous().ids().stream()
                         .anyMatch(id -> reports.containsKey(id)
                                 && best.last().isBefore(reports.get(id).last())))
                 .ifPresent(best -> ledger.reachesLimit("a removed voter has the newest log"));

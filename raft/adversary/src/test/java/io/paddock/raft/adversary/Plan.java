@@ -2,6 +2,7 @@ package io.paddock.raft.adversary;
 
 import static java.util.Collections.nCopies;
 
+import io.paddock.quorum.Vote;
 import io.paddock.raft.LogLimits;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftTimeouts;
@@ -143,6 +144,29 @@ record Plan(
                 .mapToObj(id ->
                         new RaftMember(id, "127.0.0." + id, 2888, 3888, id > lastVoter, "127.0.0." + id + ":2181"))
                 .toList();
+    }
+
+    /** Returns a copy whose founders have groups and weights. Each membership change then draws new ones, or none. */
+    Plan withGroups() {
+        Random random = new Random(seed * 0x9e3779b97f4a7c15L + 1);
+        return new Plan(
+                seed,
+                Groups.draw(members, random),
+                outsiders.stream()
+                        .map(member -> member.withVote(new Vote(0, 0)))
+                        .toList(),
+                strangers,
+                timeouts,
+                limits,
+                interference,
+                entryBytesMax,
+                hasTrueClocks,
+                faults,
+                kinds);
+    }
+
+    boolean hasGroups() {
+        return RaftMember.votes(members).hasGroups();
     }
 
     boolean hasDisasters() {

@@ -1,5 +1,6 @@
 package io.paddock.raft.adversary;
 
+import io.paddock.quorum.Vote;
 import io.paddock.raft.MembersOutcome;
 import io.paddock.raft.RaftMember;
 import java.util.ArrayList;
@@ -16,7 +17,8 @@ record Reconfiguration(Server leader, List<Server> all, Random random) implement
     public void run() {
         Optional<List<RaftMember>> settled = leader.raft().settledMembers();
         if (settled.isPresent() && leader.raft().isLeaderReady()) {
-            List<RaftMember> wanted = wanted(settled.get());
+            List<RaftMember> wanted =
+                    leader.plan().hasGroups() ? wantedWithGroups(settled.get()) : wanted(settled.get());
             if (wanted.stream().filter(member -> !member.observer()).count()
                     >= leader.plan().votersMin()) {
                 Electorates electorates = leader.ledger().electorates();
@@ -32,6 +34,17 @@ record Reconfiguration(Server leader, List<Server> all, Random random) implement
                         });
             }
         }
+    }
+
+    /** With groups, one step changes only the weights, or any number of servers too. */
+    private List<RaftMember> wantedWithGroups(List<RaftMember> members) {
+        List<RaftMember> wanted = members;
+        for (int changes = random.nextInt(4); changes > 0 && !wanted.isEmpty(); changes--) {
+            wanted = wanted(wanted);
+        }
+        return random.nextInt(4) > 0
+                ? Groups.draw(wanted, random)
+                : wanted.stream().map(member -> member.withVote(Vote.PLAIN)).toList();
     }
 
     private List<RaftMember> wanted(List<RaftMember> members) {
@@ -60,7 +73,8 @@ record Reconfiguration(Server leader, List<Server> all, Random random) implement
 
     private static List<String> ids(List<RaftMember> members) {
         return members.stream()
-                .map(member -> member.id() + (member.observer() ? " (observer)" : ""))
+                .map(member -> member.id()
+                        + (member.observer() ? " (observer)" : member.vote().encode()))
                 .toList();
     }
 }

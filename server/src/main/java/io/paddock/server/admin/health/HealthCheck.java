@@ -1,5 +1,6 @@
 package io.paddock.server.admin.health;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.Quorum;
 import io.paddock.server.admin.health.Problem.Severity;
 import io.paddock.server.admin.status.MemberFigures.Member;
@@ -8,6 +9,8 @@ import io.paddock.server.ensemble.protocol.Stat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -28,23 +31,27 @@ final class HealthCheck {
     /** @param format the format that the ensemble writes */
     static Health of(List<Member> members, AdmissionCheck admission, int format, Instant now) {
         List<ServerView> servers = members.stream().map(ServerView::new).toList();
-        Quorum quorum = Quorum.of(ids(servers, server -> server.member().isVoter()));
+        Quorum quorum = Quorum.of(new Voters(
+                members.stream().filter(Member::isVoter).collect(Collectors.toMap(Member::id, Member::vote))));
         int voters = quorum.voters().size();
         Set<Integer> voting = ids(servers, server -> server.canVote() && admission.counts(server.id()));
-        int spare =
-                quorum.failuresTolerated(ids(servers, server -> server.isServing() && voting.contains(server.id())));
+        Set<Integer> reliable = ids(servers, server -> server.isServing() && voting.contains(server.id()));
+        int spare = quorum.failuresTolerated(reliable);
         boolean isServing = quorum.isMetBy(ids(servers, ServerView::isServing));
 
         List<Problem> problems = new ArrayList<>();
         if (!isServing) {
-            problems.add(noLeader(voters, voting.size(), quorum.failuresTolerated(voting)));
+            problems.add(noLeader(quorum, voting));
         }
         servers.forEach(server -> problems.addAll(ServerCheck.of(server, isServing, now)));
         problems.removeIf(admission::explains);
         problems.addAll(admission.problems(now));
         upgrade(servers, format).ifPresent(problems::add);
         backups(servers).ifPresent(problems::add);
-        return new Health(isServing, Math.max(0, spare), summary(isServing, voters, spare), problems);
+        String summary = isServing && quorum.hasGroups() && voters > 1 && spare >= 0
+                ? summaryOfGroups(quorum.current(), reliable, spare)
+                : summary(isServing, voters, spare);
+        return new Health(isServing, Math.max(0, spare), summary, problems);
     }
 
     private static Set<Integer> ids(List<ServerView> servers, Predicate<ServerView> property) {
@@ -63,19 +70,50 @@ final class HealthCheck {
                 : "The ensemble serves clients, but cannot lose another server.";
     }
 
-    private static Problem noLeader(int voters, int voting, int spare) {
-        int needed = voting - spare;
+    /** With groups, it matters which servers fail. */
+    private static String summaryOfGroups(Voters voters, Set<Integer> running, int spare) {
+        List<Integer> needed = voters.indispensable(running::contains);
+        List<Integer> others = voters.ids().stream()
+                .filter(id -> running.contains(id) && !needed.contains(id))
+                .toList();
+        SortedMap<Long, List<Integer>> groups = voters.byGroup();
+        groups.values()
+                .removeIf(group -> Collections.disjoint(group, running)
+                        || !voters.isQuorumWhere(id -> running.contains(id) && !group.contains(id)));
+        String servers = spare > 0 || others.isEmpty()
+                ? summary(true, voters.ids().size(), spare)
+                : "The ensemble serves clients, and can lose server " + anyOf(others) + ", but not server "
+                        + anyOf(needed) + ".";
+        return groups.isEmpty()
+                ? servers
+                : servers + " It can lose all of group " + anyOf(groups.keySet()) + " instead.";
+    }
+
+    private static String anyOf(Collection<? extends Number> ids) {
+        return ids.stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "))
+                .replaceFirst(", (\\d+)$", " or $1");
+    }
+
+    private static Problem noLeader(Quorum quorum, Set<Integer> voting) {
+        int spare = quorum.failuresTolerated(voting);
+        String needed = quorum.hasGroups()
+                ? "more than half of the weight in more than half of the groups: at least "
+                        + Amounts.count(-spare, "more server")
+                : String.valueOf(voting.size() - spare);
         return spare < 0
                 ? ofEnsemble(
                         Severity.CRITICAL,
                         "no-majority",
-                        "This server reaches " + voting + " of " + voters
-                                + " voting servers, itself included, and writes need " + needed + ".",
+                        "This server reaches " + voting.size() + " of "
+                                + quorum.voters().size() + " voting servers, itself included, and writes need " + needed
+                                + ".",
                         "Start the missing servers, or repair the network. If they are lost for good, see docs/troubleshooting.md.")
                 : ofEnsemble(
                         Severity.CRITICAL,
                         "no-leader",
-                        "A majority of the servers runs, but has no leader.",
+                        (quorum.hasGroups() ? "A quorum" : "A majority") + " of the servers runs, but has no leader.",
                         "An election takes seconds. If this lasts, read the logs, and check both ports between the servers.");
     }
 

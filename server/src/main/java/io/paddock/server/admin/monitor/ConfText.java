@@ -1,7 +1,7 @@
 package io.paddock.server.admin.monitor;
 
-import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.config.EnsembleText;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Role;
 import io.paddock.server.config.ServerConfig;
@@ -48,11 +48,7 @@ final class ConfText {
                                 + line("peerType", self.role() == Role.OBSERVER ? 1 : 0)));
         if (status.mode() != ServerMode.READ_ONLY) {
             text.append("membership: \n");
-            for (EnsembleMember member : status.members()) {
-                text.append(line("server." + member.id(), member.text()));
-            }
-            // No line end here, as ZooKeeper has none.
-            text.append("version=").append(Long.toHexString(status.membersVersion()));
+            text.append(new EnsembleText(status.members(), status.membersVersion()).text());
         }
         return text.toString();
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.admin.status;
 
+import io.paddock.quorum.Vote;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.config.EnsembleMember;
@@ -53,7 +54,7 @@ public final class MemberFigures {
     public record Member(
             int id,
             String address,
-            boolean isVoter,
+            boolean isVoter, Vote vote,
             Optional<ServerStats> stats,
             OptionalLong lag,
             Optional<PeerStatus> status) {
@@ -62,7 +63,7 @@ public final class MemberFigures {
             return earlier.stream()
                     .filter(before -> address.isEmpty() && before.id == id)
                     .findFirst()
-                    .map(before -> new Member(id, before.address, isVoter, stats, lag, status))
+                    .map(before -> new Member(id, before.address, isVoter, vote, stats, lag, status))
                     .orElse(this);
         }
 
@@ -71,7 +72,7 @@ public final class MemberFigures {
                     .flatMap(other -> other.stats().stream())
                     .flatMapToLong(other -> other.lagOf(id).stream())
                     .reduce((first, second) -> second);
-            return stats.isEmpty() ? this : new Member(id, address, isVoter, stats, reported, status);
+            return stats.isEmpty() ? this : new Member(id, address, isVoter, vote, stats, reported, status);
         }
     }
 
@@ -98,7 +99,7 @@ public final class MemberFigures {
             List<CompletableFuture<Member>> asked = new ArrayList<>();
             if (status.members().isEmpty()) {
                 asked.add(CompletableFuture.completedFuture(new Member(
-                        self, ownAddress(), true, Optional.of(own.collect()), OptionalLong.empty(), Optional.empty())));
+                        self, ownAddress(), true, Vote.PLAIN, Optional.of(own.collect()), OptionalLong.empty(), Optional.empty())));
             }
             status.members().forEach(member -> asked.add(ask(member)));
             List<Member> all = asked.stream().map(CompletableFuture::join).toList();
@@ -151,7 +152,7 @@ public final class MemberFigures {
         return new Member(
                 member.id(),
                 address.isNone() ? "" : address.toString(),
-                member.role() == Role.PARTICIPANT,
+                member.role() == Role.PARTICIPANT, member.vote(),
                 stats,
                 OptionalLong.empty(),
                 answer);

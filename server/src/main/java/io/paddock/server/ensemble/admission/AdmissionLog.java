@@ -111,9 +111,7 @@ final class AdmissionLog {
                             + " its data, run 'paddock recover' (docs/troubleshooting.md)",
                     notice);
         } else if (phase == Phase.ASKING) {
-            LOG.warn(
-                    "this server does not begin a new ensemble yet, because paddock.newEnsembleNeedsAll is set and {}",
-                    notice);
+            LOG.warn("this server does not begin a new ensemble yet, because {}", notice);
         }
     }
 

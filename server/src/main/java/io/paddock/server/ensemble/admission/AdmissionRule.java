@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.admission;
 
+import io.paddock.quorum.Vote;
 import io.paddock.raft.LogContent;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
@@ -330,6 +331,8 @@ public final class AdmissionRule {
         }
         List<RaftMember> itself = settings.listed().stream()
                 .filter(line -> line.id() == settings.self())
+                // Groups come with a membership change, which checks the format.
+                .map(line -> line.withVote(Vote.PLAIN))
                 .toList();
         return Optional.of(beginAgain(record.edited(draft -> {
             draft.membership = LogMembership.of(itself, own.last());

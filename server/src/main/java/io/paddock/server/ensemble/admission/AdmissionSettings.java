@@ -34,7 +34,7 @@ public record AdmissionSettings(int self, List<RaftMember> listed, Set<Option> o
 
     /** See {@link ProbeReply#roster}. */
     String roster() {
-        return has(Option.RECONFIG) ? "" : RaftMember.roster(listed);
+        return has(Option.RECONFIG) && !RaftMember.votes(listed).hasGroups() ? "" : RaftMember.roster(listed);
     }
 
     /** A switch. */

@@ -56,21 +56,52 @@ record Bootstrap(AdmissionSettings settings, Survey survey) {
         Set<Integer> sure = listedIds();
         sure.removeAll(unsure());
         Quorum voters = Quorum.ofMembers(settings.listed());
-        return Quorum.of(listedIds()).isMetBy(sure) || (voters.voters().size() > 1 && voters.isMetBy(sure));
+        boolean hasSeveral = voters.voters().size() > 1;
+        if (hasSeveral && voters.hasGroups()) {
+            return voters.isMetBy(sure);
+        }
+        return Quorum.majorityOf(listedIds()).isMetBy(sure) || (hasSeveral && voters.isMetBy(sure));
     }
 
-    /** Returns why {@code paddock.newEnsembleNeedsAll} prevents the bootstrap. */
+    /** Returns why even a quorum does not bootstrap. */
     Optional<String> obstacle() {
+        return missingConsent()
+                .map(cause -> "paddock.newEnsembleNeedsAll is set and " + cause)
+                .or(this::otherGroups);
+    }
+
+    /** Quorums by different groups or weights need not overlap, even among the same servers. */
+    private Optional<String> otherGroups() {
+        Quorum listed = Quorum.ofMembers(settings.listed());
+        Optional<String> ofFounder = survey.reports()
+                .map(ServerReport::membership)
+                .filter(membership -> !membership.isEmpty())
+                .map(LogMembership::quorum)
+                .filter(other -> (other.hasGroups() || listed.hasGroups()) && !other.equals(listed))
+                .map(other -> "another server has begun one that needs " + other + " instead of " + listed)
+                .findFirst();
+        return listed.hasGroups() ? ofFounder.or(this::otherRoster) : ofFounder;
+    }
+
+    private Optional<String> missingConsent() {
         if (!settings.has(Option.BOOTSTRAP_NEEDS_ALL) || !survey.known().isEmpty()) {
             return Optional.empty();
         }
         if (!unsure().isEmpty()) {
             return Optional.of("servers " + unsure() + " do not answer or are still starting");
         }
+        return otherRoster();
+    }
+
+    private Optional<String> otherRoster() {
         String roster = settings.roster();
         return survey.peersWhere(reply -> !reply.roster().equals(roster)).stream()
                 .map(peer -> "the configuration of server " + peer + " lists "
-                        + survey.peers().get(peer).roster() + " instead of " + roster)
+                        + describe(survey.peers().get(peer).roster()) + " instead of " + describe(roster))
                 .findFirst();
+    }
+
+    private static String describe(String roster) {
+        return roster.isEmpty() ? "servers without groups for reconfig" : roster;
     }
 }

@@ -53,12 +53,21 @@ record Disputes(ServerRecord record, Survey survey) {
         Quorum own = survey.own().membership().quorum();
         return accusers().stream()
                 .filter(peer -> survey.report(peer).isServing() && isVoter(peer))
-                .filter(peer -> !survey.own().membership().includes(peer))
+                .filter(peer -> !survey.own().membership().includes(peer) || hasOtherWeights(survey.report(peer)))
                 .filter(peer ->
                         !survey.report(peer).membership().quorum().previous().equals(own.current()))
                 .map(peer -> "it has started from an old copy of its data, and server " + peer
                         + " serves the same ensemble with other voters")
                 .findFirst();
+    }
+
+    /** After a change of weights, the old and the new quorum can be disjoint although the members are the same. */
+    private boolean hasOtherWeights(ServerReport peer) {
+        Quorum own = survey.own().membership().quorum();
+        Quorum other = peer.membership().quorum();
+        return (own.hasGroups() || other.hasGroups())
+                && !other.current().equals(own.current())
+                && !other.current().equals(own.previous());
     }
 
     private Optional<String> lostInRollback() {

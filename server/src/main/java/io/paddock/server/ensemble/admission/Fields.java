@@ -1,5 +1,7 @@
 package io.paddock.server.ensemble.admission;
 
+import io.paddock.quorum.Vote;
+import io.paddock.quorum.Voters;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.Quorum;
@@ -132,12 +134,13 @@ final class Fields {
         servers.forEach(server -> put(
                 "member." + server.id(),
                 String.join(
-                        ",",
-                        server.host(),
-                        String.valueOf(server.raftPort()),
-                        String.valueOf(server.peerPort()),
-                        server.observer() ? "observer" : "participant",
-                        server.clientAddress())));
+                                ",",
+                                server.host(),
+                                String.valueOf(server.raftPort()),
+                                String.valueOf(server.peerPort()),
+                                server.observer() ? "observer" : "participant",
+                                server.clientAddress())
+                        + (server.vote().hasGroup() ? "," + server.vote().encode() : "")));
     }
 
     List<RaftMember> servers() {
@@ -153,20 +156,24 @@ final class Fields {
                     Integer.parseInt(parts[1]),
                     Integer.parseInt(parts[2]),
                     parts[3].equals("observer"),
-                    parts[4]));
+                    parts[4],
+                    parts.length > 5 ? Vote.decode(parts[5]) : Vote.PLAIN));
         });
         return servers;
     }
 
     void putMembership(LogMembership membership) {
         putServers(membership.servers());
-        putIds("voters", membership.quorum().current());
-        putIds("previousVoters", membership.quorum().previous());
+        put("voters", membership.quorum().current().encode());
+        put("previousVoters", membership.quorum().previous().encode());
         putPosition("membership", membership.at());
     }
 
     LogMembership membership() {
-        return new LogMembership(servers(), new Quorum(ids("voters"), ids("previousVoters")), position("membership"));
+        return new LogMembership(
+                servers(),
+                new Quorum(Voters.decode(string("voters")), Voters.decode(string("previousVoters"))),
+                position("membership"));
     }
 
     void putRollback(Rollback rollback) {

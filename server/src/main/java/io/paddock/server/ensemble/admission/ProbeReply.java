@@ -8,7 +8,7 @@ package io.paddock.server.ensemble.admission;
  * @param hasConfirmed whether it has recorded this start of the asking server
  * @param isRolledBack whether it knows of less than the asking server had seen of it before the probe
  * @param isAllowanceSpent whether the asking server is one of its {@link ServerRecord#spentAllowances}
- * @param roster its {@code server.N} lines as in {@link io.paddock.raft.RaftMember#roster}; empty with reconfig
+ * @param roster its {@code server.N} lines as in {@link io.paddock.raft.RaftMember#roster}; empty with reconfig, unless they have groups
  */
 public record ProbeReply(
         ServerReport report,

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.peer;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.ensemble.admission.PeerNetwork;
@@ -7,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The other servers that this one knows, from its {@code server.N} lines and from Raft. Both may change while it runs.
@@ -16,7 +16,7 @@ import java.util.Set;
 final class AddressBook {
     private final PeerSettings settings;
     private Map<Integer, PeerAddress> listed;
-    private Set<Integer> listedVoters;
+    private Voters listedVoters;
     private String roster;
     /** Empty until Raft has reported any. */
     private List<RaftMember> members = List.of();
@@ -39,7 +39,7 @@ final class AddressBook {
         lines.forEach(line -> others.put(line.id(), new PeerAddress(line.host(), line.peerPort())));
         others.remove(settings.serverId());
         listed = Map.copyOf(others);
-        listedVoters = RaftMember.voters(lines);
+        listedVoters = RaftMember.votes(lines);
         roster = RaftMember.roster(lines);
         merge();
     }
@@ -88,8 +88,8 @@ final class AddressBook {
     }
 
     /** Returns the voters of Raft, or at first those of the configuration. */
-    synchronized Set<Integer> voters() {
-        return members.isEmpty() ? listedVoters : RaftMember.voters(members);
+    synchronized Voters voters() {
+        return members.isEmpty() ? listedVoters : RaftMember.votes(members);
     }
 
     /** See {@link PeerSettings#roster}. */

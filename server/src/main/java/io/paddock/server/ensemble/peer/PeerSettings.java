@@ -1,12 +1,12 @@
 package io.paddock.server.ensemble.peer;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerProof;
 import io.paddock.raft.PeerTls;
 import io.paddock.raft.RaftMember;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * How a server speaks with the others.
@@ -31,7 +31,7 @@ public record PeerSettings(
         String bindHost,
         int port,
         Map<Integer, PeerAddress> others,
-        Set<Integer> voters,
+        Voters voters,
         boolean reconfigurable,
         String roster,
         int frameBytesMax,
@@ -46,7 +46,7 @@ public record PeerSettings(
 
     public PeerSettings {
         others = Map.copyOf(others);
-        voters = Set.copyOf(voters);
+
         if (others.containsKey(serverId)) {
             throw new IllegalArgumentException("server " + serverId + " is listed as its own peer");
         }

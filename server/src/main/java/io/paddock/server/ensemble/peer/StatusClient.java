@@ -1,12 +1,12 @@
 package io.paddock.server.ensemble.peer;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.Quorum;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.PeerStatusCodec;
 import io.paddock.server.process.EventLoops;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -22,7 +22,7 @@ public final class StatusClient implements AutoCloseable {
     private final PeerTransport transport;
 
     /** A refusal only fails its call, as for a server that has served. */
-    private final Acceptance acceptance = new Acceptance(() -> Quorum.of(Set.of()), () -> true, (reason, cause) -> {
+    private final Acceptance acceptance = new Acceptance(() -> Quorum.of(Voters.NONE), () -> true, (reason, cause) -> {
         throw new IllegalStateException(reason, cause);
     });
 

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.protocol;
 
+import io.paddock.quorum.Vote;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.Quorum;
@@ -70,13 +71,13 @@ public record EarlierAnswers(
         Map<Integer, RaftMember> servers = new TreeMap<>();
         Stream.concat(listed.stream(), guess.stream())
                 .filter(server -> voters.contains(server.id()) || server.observer() || server.id() == self)
-                .forEach(server -> servers.put(server.id(), server));
+                .forEach(server -> servers.put(server.id(), server.withVote(Vote.PLAIN)));
         if (standing == MembershipStatus.STRANGER) {
             voters.remove(self);
             servers.remove(self);
         }
         long committed = status.presence().map(Presence::committedIndex).orElse(-1L);
         LogPosition at = status.leads() ? new LogPosition(report.term(), committed) : LogPosition.START;
-        return new LogMembership(List.copyOf(servers.values()), Quorum.of(voters), at);
+        return new LogMembership(List.copyOf(servers.values()), Quorum.majorityOf(voters), at);
     }
 }

@@ -146,7 +146,7 @@ public final class DynamicFile {
                 .filter(line -> line.id() == member.id())
                 .filter(line -> line.id() == settings.serverId() || isCurrentInZooCfg(line, published))
                 .findFirst()
-                .map(line -> line.withRole(member.role()))
+                .map(line -> line.withVoteOf(member))
                 .orElse(published);
     }
 

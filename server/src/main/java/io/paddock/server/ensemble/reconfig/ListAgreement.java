@@ -39,7 +39,7 @@ record ListAgreement(List<RaftMember> members, List<RaftMember> listed, Map<Inte
     }
 
     private boolean agreesByMajority(List<RaftMember> servers) {
-        return Quorum.ofMembers(servers).isMetWhere(this::agrees);
+        return Quorum.ofMembers(servers).isMetByMostWhere(this::agrees);
     }
 
     private String describe(int server) {

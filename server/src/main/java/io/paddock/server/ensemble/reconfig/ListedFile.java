@@ -91,7 +91,7 @@ public final class ListedFile {
                 .filter(known -> known.id() == line.id())
                 .filter(known -> known.id() == settings.serverId() || isMember.test(known.id()))
                 .findFirst();
-        return inUse.map(known -> known.withRole(line.role())).orElse(line);
+        return inUse.map(known -> known.withVoteOf(line)).orElse(line);
     }
 
     private void warn(String cause) {

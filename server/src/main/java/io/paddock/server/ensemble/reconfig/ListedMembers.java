@@ -97,7 +97,8 @@ public final class ListedMembers {
             // The znode will be written soon, and the next change has to start from it.
             return;
         }
-        Optional<String> hindrance = hindrance(members, RaftMembers.raft(listed));
+        Optional<String> hindrance =
+                changes.formatObstacle(listed).or(() -> hindrance(members, RaftMembers.raft(listed)));
         if (hindrance.isPresent()) {
             warn("the configuration lists servers " + roster + ", but the members are " + RaftMember.roster(members)
                     + ": " + hindrance.get());
@@ -152,7 +153,7 @@ public final class ListedMembers {
         Map<Integer, EnsembleMember> known =
                 stored.members().stream().collect(Collectors.toMap(EnsembleMember::id, Function.identity()));
         return listed.stream()
-                .map(line -> known.containsKey(line.id()) ? known.get(line.id()).withRole(line.role()) : line)
+                .map(line -> known.containsKey(line.id()) ? known.get(line.id()).withVoteOf(line) : line)
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.reconfig;
 
+import io.paddock.quorum.Vote;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.RaftMember;
@@ -70,7 +71,9 @@ public final class ListedServers {
     /** Replaces the current lines, and adds them to those on disk. */
     synchronized void add(List<EnsembleMember> listed) throws IOException {
         Map<Integer, List<EnsembleMember>> lines = new TreeMap<>(state.known());
-        for (EnsembleMember line : listed) {
+        for (EnsembleMember server : listed) {
+            // The file is about addresses, and has no groups.
+            EnsembleMember line = server.withVote(Vote.PLAIN);
             List<EnsembleMember> known = new ArrayList<>(lines.getOrDefault(line.id(), List.of()));
             known.remove(line);
             known.add(line);
@@ -184,7 +187,8 @@ public final class ListedServers {
                 address.raftPort(),
                 address.peerPort(),
                 remembered.observer(),
-                clientAddress(known, remembered.clientAddress()));
+                clientAddress(known, remembered.clientAddress()),
+                remembered.vote());
     }
 
     private static boolean isAnyHost(RaftMember member) {

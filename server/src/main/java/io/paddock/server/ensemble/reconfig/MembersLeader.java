@@ -1,6 +1,8 @@
 package io.paddock.server.ensemble.reconfig;
 
+import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
+import io.paddock.quorum.Voters;
 import io.paddock.raft.MembersOutcome;
 import io.paddock.raft.PeerState;
 import io.paddock.raft.Quorum;
@@ -8,6 +10,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleText;
+import io.paddock.server.config.GroupLines;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
@@ -15,6 +18,7 @@ import io.paddock.server.ensemble.protocol.Presence;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +54,7 @@ public final class MembersLeader {
     private final ConfigNode config;
     private final ListedServers listed;
     private final AbsentObservers absent;
+    private final IntSupplier format;
     private final AtomicBoolean isBusy = new AtomicBoolean();
 
     /**
@@ -56,6 +62,7 @@ public final class MembersLeader {
      *
      * @param silenceMs a voter that was silent for longer does not count
      * @param listed the current addresses of the members
+     * @param format returns the format of the ensemble
      */
     public MembersLeader(
             int self,
@@ -64,7 +71,9 @@ public final class MembersLeader {
             PeerChannel peers,
             ConfigNode config,
             ListedServers listed,
-            AbsentObservers absent) {
+            AbsentObservers absent,
+            IntSupplier format) {
+        this.format = format;
         this.absent = absent;
         this.listed = listed;
         this.self = self;
@@ -72,6 +81,14 @@ public final class MembersLeader {
         this.raft = raft;
         this.peers = peers;
         this.config = config;
+    }
+
+    /** Returns why the ensemble cannot have these members yet. A server of an earlier release would count majorities. */
+    Optional<String> formatObstacle(List<EnsembleMember> wanted) {
+        return GroupLines.votersOf(wanted).hasGroups() && !FormatFeature.GROUPS.isIn(format.getAsInt())
+                ? Optional.of("groups and weights need format " + FormatFeature.GROUPS.since()
+                        + "; upgrade all servers, and run the shell's 'upgrade finalize'")
+                : Optional.empty();
     }
 
     /** Returns whether a change is in progress on this server. */
@@ -160,11 +177,11 @@ public final class MembersLeader {
     }
 
     /**
-     * Returns the voters that have stopped or are about to, if the change takes a vote away. Raft notices a stop only
+     * Returns the voters that have stopped or are about to, if the change may take a vote away. Raft notices a stop only
      * after a while. Servers that wait to stop do not leave while {@link #isBusy}.
      */
     private Set<Integer> goneVoters(List<RaftMember> now, List<RaftMember> wanted) {
-        if (RaftMember.voters(wanted).containsAll(RaftMember.voters(now))) {
+        if (RaftMember.voters(wanted).containsAll(RaftMember.voters(now)) && !MembersPath.hasGroups(now, wanted)) {
             return Set.of();
         }
         List<RaftMember> voters = now.stream()
@@ -276,7 +293,8 @@ public final class MembersLeader {
                             old.raftPort(),
                             old.peerPort(),
                             member.observer(),
-                            member.clientAddress());
+                            member.clientAddress(),
+                            member.vote());
                 })
                 .toList();
     }
@@ -303,10 +321,8 @@ public final class MembersLeader {
                 .filter(member -> member.id() != self && !member.observer())
                 .map(RaftMember::id)
                 .collect(Collectors.toSet());
-        heirs.retainAll(wanted.stream()
-                .filter(member -> !member.observer())
-                .map(RaftMember::id)
-                .toList());
+        Voters weights = RaftMember.votes(wanted);
+        heirs.removeIf(heir -> weights.weightOf(heir) == 0);
         OptionalInt heir = raft.status().peers().stream()
                 .filter(peer -> heirs.contains(peer.id()) && peer.silentMs() <= silenceMs)
                 .sorted((a, b) -> Long.compare(b.matchIndex(), a.matchIndex()))

@@ -29,7 +29,8 @@ public final class RaftMembers {
                 member.raftAddress().port(),
                 member.peerAddress().port(),
                 member.role() == Role.OBSERVER,
-                member.clientAddress().isNone() ? "" : member.clientAddress().toString());
+                member.clientAddress().isNone() ? "" : member.clientAddress().toString(),
+                member.vote());
     }
 
     static List<RaftMember> raft(List<EnsembleMember> members) {
@@ -44,12 +45,16 @@ public final class RaftMembers {
                 new HostPort(member.host(), member.peerPort()),
                 member.observer() ? Role.OBSERVER : Role.PARTICIPANT,
                 member.clientAddress().isEmpty() ? HostPort.NONE : HostPort.parse(member.clientAddress()),
-                HostPort.NONE);
+                HostPort.NONE,
+                member.vote());
     }
 
     /** Returns whether both are the same for Raft, which ignores client addresses. */
     static boolean isSame(RaftMember one, RaftMember other) {
-        return one.id() == other.id() && one.observer() == other.observer() && one.isAtSameAddressesAs(other);
+        return one.id() == other.id()
+                && one.observer() == other.observer()
+                && one.vote().equals(other.vote())
+                && one.isAtSameAddressesAs(other);
     }
 
     /** Returns whether two lists, sorted by id, are the same for Raft. */

@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.reconfig;
 
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.config.GroupLines;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Role;
 import io.paddock.server.request.wire.Call;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -86,15 +88,27 @@ record ReconfigPlan(ErrorCode error, List<EnsembleMember> members) {
                     e instanceof IOException ? ErrorCode.BAD_ARGUMENTS : ErrorCode.MARSHALLING_ERROR, e.getMessage());
         }
         Map<Integer, EnsembleMember> members = new TreeMap<>();
+        SortedMap<String, String> groups = new TreeMap<>();
         for (String key : lines.stringPropertyNames()) {
             if (key.startsWith(SERVER)) {
                 EnsembleMember member = member(number(key.substring(SERVER.length())), lines.getProperty(key));
                 members.put(member.id(), member);
+            } else if (GroupLines.isKey(key)) {
+                groups.put(key, lines.getProperty(key));
             } else if (key.equals("version")) {
                 checkVersion(lines.getProperty(key));
             } else {
                 throw new WrongException(ErrorCode.BAD_ARGUMENTS, "unrecognised parameter " + key);
             }
+        }
+        try {
+            GroupLines.apply(List.copyOf(members.values()), groups).forEach(member -> members.put(member.id(), member));
+        } catch (GroupLines.WrongLineException wrong) {
+            throw new WrongException(
+                    wrong.getCause() instanceof NumberFormatException
+                            ? ErrorCode.MARSHALLING_ERROR
+                            : ErrorCode.BAD_ARGUMENTS,
+                    wrong.getMessage());
         }
         checkSense(List.copyOf(members.values()), standaloneEnabled);
         return members;
@@ -122,6 +136,9 @@ record ReconfigPlan(ErrorCode error, List<EnsembleMember> members) {
 
     private static Map<Integer, EnsembleMember> changed(List<EnsembleMember> now, Call.Reconfig wanted)
             throws WrongException {
+        if (GroupLines.votersOf(now).hasGroups()) {
+            throw new WrongException(ErrorCode.BAD_ARGUMENTS, "an ensemble with groups needs the whole membership");
+        }
         Map<Integer, EnsembleMember> members = new TreeMap<>();
         now.forEach(member -> members.put(member.id(), member));
         for (String leaving : items(wanted.leaving(), ",")) {

@@ -59,6 +59,9 @@ record Decision(Optional<RecoveryOrder> order, List<String> lines) {
         List<String> lines = new ArrayList<>();
         lines.add("The ensemble would continue from the copy of server " + source.id() + ", with " + names(ids)
                 + " and a new cluster ID.");
+        if (cluster.membership().quorum().hasGroups()) {
+            lines.add("It would have no groups or weights, until the files or a reconfig set them again.");
+        }
         lines.add("Lost: all writes after " + source.end() + ", even if they were acknowledged.");
         List<Integer> newer = cluster.ids(
                 copy -> source.report().last().isBefore(copy.report().last()));

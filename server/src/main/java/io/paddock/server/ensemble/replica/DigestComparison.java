@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.replica;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.Quorum;
 import io.paddock.server.request.state.DigestHistory.Sample;
 import java.util.Comparator;
@@ -45,7 +46,7 @@ final class DigestComparison {
      * @return a mismatch in which a majority agrees, if there is one, otherwise any mismatch; the newest entry takes
      *     precedence
      */
-    static Optional<Mismatch> compare(Map<Integer, List<Sample>> reports, Set<Integer> voters) {
+    static Optional<Mismatch> compare(Map<Integer, List<Sample>> reports, Voters voters) {
         SortedMap<Long, SortedMap<Integer, Sample>> byIndex = new TreeMap<>(Comparator.reverseOrder());
         reports.forEach((server, samples) ->
                 samples.forEach(sample -> byIndex.computeIfAbsent(sample.index(), index -> new TreeMap<>())
@@ -68,7 +69,7 @@ final class DigestComparison {
 
     private static Optional<Sample> majority(SortedMap<Integer, Sample> samples, Quorum quorum) {
         return samples.values().stream()
-                .filter(sample -> quorum.isMetWhere(voter -> sample.equals(samples.get(voter))))
+                .filter(sample -> quorum.isMetByMostWhere(voter -> sample.equals(samples.get(voter))))
                 .findFirst();
     }
 

@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -147,11 +146,8 @@ public final class DivergenceDetector {
         // Read this server's digests last. If it follows, it has then applied the entries that the others reported.
         List<Sample> own = digests.get();
         reports.put(self, own);
-        Set<Integer> voters = servers.stream()
-                .filter(member -> !member.observer())
-                .map(RaftMember::id)
-                .collect(Collectors.toSet());
-        Optional<DigestComparison.Mismatch> mismatch = DigestComparison.compare(reports, voters);
+
+        Optional<DigestComparison.Mismatch> mismatch = DigestComparison.compare(reports, RaftMember.votes(servers));
         if (mismatch.isPresent()) {
             report(mismatch.get());
         } else {

@@ -76,6 +76,8 @@ final class EnsembleSchemas {
                 field("id", INT),
                 field("address", TEXT),
                 field("voter", FLAG),
+                optional("group", LONG),
+                optional("weight", INT),
                 field("answers", FLAG),
                 optional("role", oneOf("leader", "follower", "observer", "standalone", "read-only", "none")),
                 optional("version", TEXT),

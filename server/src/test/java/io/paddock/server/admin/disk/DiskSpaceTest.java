@@ -47,7 +47,7 @@ class DiskSpaceTest {
     void aFullObserverBlocksNothingAndAsksTheVotersAgainAsTheLogGrows() {
         AtomicLong spare = new AtomicLong(8000);
         VoterDisks observer = new VoterDisks(4, id -> CompletableFuture.completedFuture(id == 1 ? 8000 : spare.get()));
-        Quorum quorum = Quorum.of(Set.of(1, 2, 3));
+        Quorum quorum = Quorum.majorityOf(Set.of(1, 2, 3));
         assertThat(observer.blocking(quorum, -1, 0, 0)).isEmpty();
 
         spare.set(-1);
@@ -62,7 +62,7 @@ class DiskSpaceTest {
     void theFullestDiskOfAnyVoterSetsThePaceOfMeasurements(long freeMib, long otherSpareMib, long pauseMs) {
         VoterDisks voters = new VoterDisks(
                 1, id -> CompletableFuture.completedFuture(id == 2 ? otherSpareMib << 20 : Long.MAX_VALUE));
-        assertThat(voters.blocking(Quorum.of(Set.of(1, 2, 3)), 1, 0, 0)).isEmpty();
+        assertThat(voters.blocking(Quorum.majorityOf(Set.of(1, 2, 3)), 1, 0, 0)).isEmpty();
 
         assertThat(space(100_000, freeMib, 0, -1).pauseMs(voters.leastSpareBytes()))
                 .isEqualTo(pauseMs);

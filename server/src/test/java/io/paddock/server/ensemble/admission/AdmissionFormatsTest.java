@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.LogContent;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
@@ -34,8 +35,8 @@ final class AdmissionFormatsTest {
             new RaftMember(1, "zk1", 2888, 3888, false, "0.0.0.0:2181"),
             new RaftMember(2, "::1", 2889, 3889, false, ""),
             new RaftMember(3, "zk3", 2890, 3890, true, ""));
-    private static final LogMembership MEMBERSHIP =
-            new LogMembership(MEMBERS, new Quorum(Set.of(1, 2), Set.of(1)), new LogPosition(4, 40));
+    private static final LogMembership MEMBERSHIP = new LogMembership(
+            MEMBERS, new Quorum(Voters.of(Set.of(1, 2)), Voters.of(Set.of(1))), new LogPosition(4, 40));
     private static final Optional<Rollback> ROLLBACK = Optional.of(new Rollback(new LogPosition(3, 30), 5_000));
     private static final Optional<Branch> BRANCH = Optional.of(new Branch(0xa1, new LogPosition(2, 20), 6));
     private static final ServerRecord RECORD = new ServerRecord(

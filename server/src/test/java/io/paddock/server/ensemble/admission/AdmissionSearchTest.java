@@ -43,6 +43,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Searches small ensembles exhaustively for violations of the properties in docs/admission.md. */
 final class AdmissionSearchTest {
+    private static final String FIRST_ALONE = "1@1*10 2@1*1 3@1*1";
+    private static final String SECOND_ALONE = "1@1*1 2@1*10 3@1*1";
+    private static final String THIRD_WEIGHTLESS = "1@1*1 2@1*1 3@2*0";
+
     /** A search, and exactly the limits that its runs can exceed. */
     record Scope(String name, Supplier<Search.Result> search, Set<Limit> limits) {
         @Override
@@ -52,14 +56,14 @@ final class AdmissionSearchTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"smallLosses", "smallChanges", "smallDecisions"})
+    @MethodSource({"smallLosses", "smallChanges", "smallDecisions", "smallGroups"})
     void thePropertiesHoldInSmallScopes(Scope scope) {
         assertThat(scope.search().get().limits()).isEqualTo(scope.limits());
     }
 
     @Tag("long")
     @ParameterizedTest
-    @MethodSource({"largeLosses", "largeChanges", "largeDecisions"})
+    @MethodSource({"largeLosses", "largeChanges", "largeDecisions", "largeGroups"})
     void thePropertiesHoldInLargeScopes(Scope scope) {
         assertThat(scope.search().get().limits()).isEqualTo(scope.limits());
     }
@@ -360,5 +364,59 @@ final class AdmissionSearchTest {
                                 .reconfig("1 3 4", 4)
                                 .retire(2)
                                 .search(wipe().at(1), partition().at(1))));
+    }
+
+    static List<Scope> smallGroups() {
+        return List.of(
+                scope(
+                        "a loss beside a quorum of one",
+                        () -> serving(FIRST_ALONE).search(anyLoss().at(1, 2), write())),
+                scope(
+                        "a copy from before new weights",
+                        () -> serving(FIRST_ALONE, RECONFIG)
+                                .then(backUp(), 1)
+                                .reconfig(SECOND_ALONE)
+                                .search(restore()),
+                        OLD_COPY_WITHOUT_WITNESS));
+    }
+
+    static List<Scope> largeGroups() {
+        return List.of(
+                scope(
+                        "founders with weights",
+                        () -> new Scenario("1@1*10 2@1*1").search(crash(), anyLoss()),
+                        WIPED_WITHOUT_WITNESS),
+                scope(
+                        "a loss with weight 0",
+                        () -> serving(THIRD_WEIGHTLESS)
+                                .search(anyLoss().at(2, 3), write(), election().at(3))),
+                scope(
+                        "a quorum of one is wiped",
+                        () -> serving(FIRST_ALONE)
+                                .then(wipe(), 1)
+                                .search(consent(ALLOW_WIPED).at(1), partition().at(1)),
+                        WIPED_WITHOUT_WITNESS),
+                scope(
+                        "the weight moves",
+                        () -> serving(FIRST_ALONE, RECONFIG)
+                                .search(
+                                        reconfig(SECOND_ALONE),
+                                        wipe().or(crash()).or(election()))),
+                scope(
+                        "groups begin",
+                        () -> three().search(
+                                        reconfig(SECOND_ALONE),
+                                        wipe().or(crash()).or(election()))),
+                scope(
+                        "groups end",
+                        () -> serving(THIRD_WEIGHTLESS, RECONFIG).search(reconfig("1 2 3"), wipe().or(crash()))),
+                scope(
+                        "old copies with weight 0",
+                        () -> copiedInTurn(THIRD_WEIGHTLESS)
+                                .search(restore().at(1), restore().at(2))),
+                scope(
+                        "three groups",
+                        () -> serving("1@1*1 2@2*2 3@2*1 4@3*1")
+                                .search(wipe().at(2), write().at(1), partition().at(2))));
     }
 }

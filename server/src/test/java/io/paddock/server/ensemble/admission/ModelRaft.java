@@ -149,7 +149,7 @@ record ModelRaft(ModelWorld world) {
         Map<Integer, RaftMember> both = new TreeMap<>();
         old.servers().stream().filter(member -> !member.observer()).forEach(member -> both.put(member.id(), member));
         members.forEach(member -> both.put(member.id(), member));
-        Quorum joint = new Quorum(RaftMember.voters(members), old.quorum().current());
+        Quorum joint = new Quorum(RaftMember.votes(members), old.quorum().current());
         append(id, new LogMembership(List.copyOf(both.values()), joint, LogPosition.START));
     }
 
@@ -229,8 +229,8 @@ record ModelRaft(ModelWorld world) {
             append(leader.id, membership, clusterId);
         } else if (membership.quorum().isChanging()) {
             List<RaftMember> staying = membership.servers().stream()
-                    .filter(member ->
-                            member.observer() || membership.quorum().current().contains(member.id()))
+                    .filter(member -> member.observer()
+                            || membership.quorum().current().ids().contains(member.id()))
                     .toList();
             append(leader.id, LogMembership.of(staying, LogPosition.START));
         } else if (!membership.hasVoter(leader.id)) {

@@ -64,7 +64,7 @@ record Oracle(ModelWorld world) {
     /** Returns the acknowledged writes that one of their voters still has. */
     private ModelLog surviving(long clusterId) {
         ModelLog writes = acknowledged(clusterId);
-        return writes.first(writes.membership().quorum().current().stream()
+        return writes.first(writes.membership().quorum().current().ids().stream()
                 .mapToInt(voter -> held(world.server(voter), writes))
                 .reduce(0, Math::max));
     }
@@ -204,8 +204,11 @@ record Oracle(ModelWorld world) {
                 && known.stream()
                         .allMatch(voter ->
                                 voter == before.id || question.replies().containsKey(voter))
-                && !known.containsAll(
-                        acknowledged(before.clusterId()).membership().quorum().current())) {
+                && !known.containsAll(acknowledged(before.clusterId())
+                        .membership()
+                        .quorum()
+                        .current()
+                        .ids())) {
             exceed(Limit.ROLLBACK_BY_FORMER_VOTERS);
         }
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.admission;
 
+import io.paddock.quorum.Vote;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
 import io.paddock.server.ensemble.admission.ModelServer.Status;
@@ -33,7 +34,7 @@ final class Scenario {
                 .start(lines(roster).stream().mapToInt(RaftMember::id).toArray());
     }
 
-    /** Reads lines such as {@code 1 2 3:observer} or {@code 1:standalone}. */
+    /** Reads lines such as {@code 1 2 3:observer}, {@code 1@GROUP*WEIGHT} or {@code 1:standalone}. */
     static List<RaftMember> lines(String roster) {
         return Arrays.stream(roster.split(" ", -1))
                 .map(word -> {
@@ -45,7 +46,8 @@ final class Scenario {
                             hasPorts ? 2888 : RaftMember.NO_PORT,
                             hasPorts ? 3888 : RaftMember.NO_PORT,
                             word.endsWith(":observer"),
-                            "");
+                            "",
+                            word.contains("@") ? Vote.decode(word.substring(1)) : Vote.PLAIN);
                 })
                 .toList();
     }

@@ -17,8 +17,8 @@ class AcceptanceTest {
     private final RefusedException sameId =
             new RefusedException(RefusedException.sameId(1, new PeerAddress("zk1", 3888)));
     private boolean hasServed;
-    private final Acceptance acceptance =
-            new Acceptance(() -> Quorum.of(Set.of(1, 2, 3)), () -> hasServed, (reason, cause) -> halts.add(reason));
+    private final Acceptance acceptance = new Acceptance(
+            () -> Quorum.majorityOf(Set.of(1, 2, 3)), () -> hasServed, (reason, cause) -> halts.add(reason));
 
     @Test
     void aServerExitsOnceAMajorityHasRefusedItsRelease() {

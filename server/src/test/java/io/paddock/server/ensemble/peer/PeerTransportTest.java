@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.paddock.cluster.ensemble.FreePorts;
+import io.paddock.quorum.Voters;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerProof;
 import io.paddock.raft.PeerTls;
@@ -133,7 +134,7 @@ class PeerTransportTest {
                 "127.0.0.1",
                 port,
                 Map.of(),
-                Set.of(1),
+                Voters.of(Set.of(1)),
                 false,
                 "",
                 PeerSettings.FRAME_BYTES_MAX,

@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.peer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.paddock.cluster.ensemble.FreePorts;
+import io.paddock.quorum.Voters;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerProof;
 import io.paddock.raft.RaftMember;
@@ -111,7 +112,7 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
                 "127.0.0.1",
                 all.get(id).port(),
                 others,
-                voters,
+                Voters.of(voters),
                 false,
                 "",
                 PeerSettings.FRAME_BYTES_MAX,

@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.Quorum;
@@ -186,7 +187,7 @@ final class ProposalTest {
 
     /** {@code voters=12 before=123} is a log that ends during the removal of server 3. */
     private static LogMembership membership(String server, List<RaftMember> lines, LogPosition last) {
-        Quorum quorum = new Quorum(ids(server, "voters="), ids(server, "before="));
+        Quorum quorum = new Quorum(Voters.of(ids(server, "voters=")), Voters.of(ids(server, "before=")));
         return quorum.voters().isEmpty()
                 ? LogMembership.of(lines, last)
                 : new LogMembership(

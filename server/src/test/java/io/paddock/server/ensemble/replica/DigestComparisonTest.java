@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.quorum.Voters;
 import io.paddock.server.request.state.DigestHistory.Sample;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class DigestComparisonTest {
 
-    private static final Set<Integer> THREE = Set.of(1, 2, 3);
+    private static final Voters THREE = Voters.of(Set.of(1, 2, 3));
 
     private static Sample sample(long index, long digest) {
         return new Sample(index, 1, digest);

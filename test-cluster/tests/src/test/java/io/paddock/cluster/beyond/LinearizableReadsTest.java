@@ -111,12 +111,12 @@ final class LinearizableReadsTest {
     void aClientCanReadTheFeaturesOfTheServerButNoListingShowsThem() throws Exception {
         try (OfficialClient client = OfficialClient.connect(ensemble.server(1).connectString(), TIMEOUT_MS)) {
             soon().await(
-                            "the new ensemble writes format 5",
-                            () -> features(client).contains("\nformat=5\n"));
+                            "the new ensemble writes format 6",
+                            () -> features(client).contains("\nformat=6\n"));
             String text = features(client);
 
             assertThat(text)
-                    .contains("\nformat=5\nformat.supported=5\nlinearizable.reads=true\nlinearizable.sync=true\n")
+                    .contains("\nformat=6\nformat.supported=6\nlinearizable.reads=true\nlinearizable.sync=true\n")
                     .endsWith("\nserver.id=1\nttl=false\nznode.kinds=500\n")
                     .contains("\nproduct=paddock\nquotas.enforced=false\nrelease=");
             assertThat(client.zookeeper().exists(FEATURES, false).getDataLength())

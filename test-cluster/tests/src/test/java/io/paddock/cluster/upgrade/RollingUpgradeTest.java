@@ -57,14 +57,14 @@ final class RollingUpgradeTest {
         upgradeFrom(new Earlier(
                 ReleasedBuild.FIRST,
                 1,
-                "version 5, this software knows 1",
-                "supports only format 1 and this ensemble writes format 5"));
+                "version 6, this software knows 1",
+                "supports only format 1 and this ensemble writes format 6"));
     }
 
     @Test
     @Tag("nightly")
     void serversOfTheSecondReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
-        upgradeFrom(new Earlier(ReleasedBuild.SECOND, 3, "the ensemble writes format 5", "ensemble writes format 5"));
+        upgradeFrom(new Earlier(ReleasedBuild.SECOND, 3, "the ensemble writes format 6", "ensemble writes format 6"));
     }
 
     @Test
@@ -137,11 +137,11 @@ final class RollingUpgradeTest {
                         .isInstanceOf(KeeperException.UnimplementedException.class);
             }
 
-            zookeeper.setData("/zookeeper/paddock/format", "5".getBytes(StandardCharsets.US_ASCII), -1);
+            zookeeper.setData("/zookeeper/paddock/format", "6".getBytes(StandardCharsets.US_ASCII), -1);
             soon().await(
-                            "every server writes format 5",
+                            "every server writes format 6",
                             () -> ensemble.servers().stream()
-                                    .allMatch(server -> format(server).equals("5")));
+                                    .allMatch(server -> format(server).equals("6")));
         }
     }
 

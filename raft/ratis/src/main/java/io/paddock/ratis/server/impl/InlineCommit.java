@@ -70,11 +70,12 @@ public final class InlineCommit {
         return log instanceof SegmentedRaftLog files && files.fileLogWorker.queue.isEmpty();
     }
 
-    /** False if no follower is beyond the commit index: its next answer also considers the leader's flushed entries. */
+    /** False if the leader needs a follower and none is beyond the commit index: its next answer also considers the leader's flushed entries. */
     private static boolean mayDecide(LeaderStateImpl leader) {
         long committed = leader.raftLog.getLastCommittedIndex();
-        return leader.getLogAppenders()
-                .anyMatch(appender -> appender.getFollower().getMatchIndex() > committed);
+        return GroupQuorums.outweighsOthers(leader.server.getRaftConf(), leader.server.getId())
+                || leader.getLogAppenders()
+                        .anyMatch(appender -> appender.getFollower().getMatchIndex() > committed);
     }
 
     /** Commits as far as possible. Does nothing and returns false if the entries may include a change of members. Waits for the server's lock. */
