@@ -3,6 +3,7 @@ package io.paddock.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import io.paddock.quorum.Vote;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,8 @@ class EnsembleMemberTest {
                 new HostPort(peer.host(), peer.port() + 1),
                 List.of(Role.values()).get(random.nextInt(Role.values().length)),
                 random.nextBoolean() ? address(random) : HostPort.NONE,
-                random.nextBoolean() ? address(random) : HostPort.NONE);
+                random.nextBoolean() ? address(random) : HostPort.NONE,
+                Vote.PLAIN);
     }
 
     private static HostPort address(Random random) {
@@ -54,6 +56,7 @@ class EnsembleMemberTest {
                         new HostPort("h", 2),
                         Role.OBSERVER,
                         new HostPort(HostPort.ANY_HOST, 2181),
-                        HostPort.NONE));
+                        HostPort.NONE,
+                        Vote.PLAIN));
     }
 }

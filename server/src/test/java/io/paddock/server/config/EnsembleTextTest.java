@@ -29,7 +29,7 @@ class EnsembleTextTest {
 
     @Test
     void aLineThatIsNeitherServerNorVersionIsRefused() {
-        assertThatThrownBy(() -> EnsembleText.parse("group.1=1:2")).hasMessageContaining("group.1=1:2");
+        assertThatThrownBy(() -> EnsembleText.parse("site.1=1:2")).hasMessageContaining("site.1=1:2");
     }
 
     @Test

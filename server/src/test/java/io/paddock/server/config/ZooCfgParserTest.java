@@ -344,7 +344,7 @@ class ZooCfgParserTest {
                 "DigestAuthenticationProvider.digestAlg=SHA7|conf/zoo.cfg:3: DigestAuthenticationProvider.digestAlg: expected a digest algorithm that Java supports but found 'SHA7'",
                 "paddock.cacheBytesMax=1x|conf/zoo.cfg:3: paddock.cacheBytesMax: expected bytes from 1048576 to 9223372036854775807, as a number with or without K, M or G but found '1x'",
                 "connection_throttle_drop_increase=x|conf/zoo.cfg:3: connection_throttle_drop_increase: expected a number from 0 to 1 but found 'x'",
-                "group.1=1:2|conf/zoo.cfg:3: group.1: hierarchical quorums are not supported: expected this setting to be absent but found '1:2'",
+                "group.1=1:2|conf/zoo.cfg:3: group.1: there is no line server.1: expected only the servers [] but found '1:2'",
                 "dynamicConfigFile=/none|conf/zoo.cfg:3: dynamicConfigFile: expected the name of a file that exists but found '/none'",
                 "server.x=h:1:2|conf/zoo.cfg:3: server.x: expected a number after server. but found 'h:1:2'",
                 "server.300=h:1:2|conf/zoo.cfg:3: server.300=h:1:2: server id 300 is not between 0 and 254",

@@ -224,6 +224,10 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         if (!lost.isEmpty()) {
             causes.add("servers " + lost + " have lost their data too");
         }
+        if (voters().size() > 1 && survey.membership().quorum().isMetBy(Set.of(survey.self()))) {
+            causes.add(
+                    "its weight makes it a quorum alone, so only this server may have had the last writes; paddock.allowWipedServer=true accepts their loss");
+        }
         if (causes.isEmpty()) {
             causes.add("it knows no other voter");
         }

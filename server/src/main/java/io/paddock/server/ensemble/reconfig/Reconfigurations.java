@@ -96,7 +96,12 @@ public final class Reconfigurations implements EnsembleChanger {
         }
         boolean mayChange = AccessCheck.allows(content.acl(), Permission.WRITE, identities);
         Optional<String> tooNew = members.formatObstacle(plan.members());
-if (tooNew.isPresent()) { if (mayChange) { LOG.warn("rejecting a reconfig: {}", tooNew.get()); } return refused(ErrorCode.BAD_ARGUMENTS); }
+        if (tooNew.isPresent()) {
+            if (mayChange) {
+                LOG.warn("rejecting a reconfig: {}", tooNew.get());
+            }
+            return refused(ErrorCode.BAD_ARGUMENTS);
+        }
         ChangeAnswer answer = askUntilFinal(new ChangeRequest(mayChange, version, plan.members()));
         return switch (answer) {
             case AGAIN -> Optional.empty();

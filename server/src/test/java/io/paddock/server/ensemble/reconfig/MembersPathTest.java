@@ -2,11 +2,14 @@ package io.paddock.server.ensemble.reconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.quorum.Voters;
 import io.paddock.raft.RaftMember;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MembersPathTest {
 
@@ -78,5 +81,28 @@ class MembersPathTest {
 
     private static RaftMember member(int id) {
         return new RaftMember(Math.abs(id), "host" + Math.abs(id), 2888, 3888, id < 0, "");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1@1*1,2@1*1 | 1@1*1,2@1*5       | 1@1*1,2@1*5
+            1,2         | 1@1*1,3@2*1,4@3*1 | 1@1*1,3@2*1,4@3*1
+            1@1*9,2@1*1 | 3@2*1,4@2*1       | 1@2*0,3@2*1,4@2*1 3@2*1,4@2*1
+            1@1*9,2@1*1 | 2,3               | 1,2,3 2,3
+            """)
+    void withGroupsOnlyALeaderThatLeavesNeedsASecondStep(String from, String to, String stops) {
+        MembersPath path = MembersPath.of(grouped(from), grouped(to), 1, Set.of());
+
+        assertThat(path.stops())
+                .allMatch(stop -> MembersPath.isBetween(grouped(from), grouped(to), stop))
+                .map(stop -> RaftMember.votes(stop).encode())
+                .containsExactly(stops.split(" ", -1));
+    }
+
+    private static List<RaftMember> grouped(String encoded) {
+        Voters voters = Voters.decode(encoded);
+        return voters.ids().stream()
+                .map(id -> new RaftMember(id, "zk" + id, 1, 2, false, "", voters.voteOf(id)))
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.reconfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.quorum.Vote;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.HostPort;
@@ -23,7 +24,8 @@ class MembersPortsTest {
                 new HostPort("h", peerPort),
                 Role.PARTICIPANT,
                 HostPort.NONE,
-                HostPort.NONE);
+                HostPort.NONE,
+                Vote.PLAIN);
 
         assertThatThrownBy(() -> RaftMembers.raft(member))
                 .isInstanceOf(IllegalArgumentException.class)

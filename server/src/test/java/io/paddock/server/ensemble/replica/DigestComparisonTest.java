@@ -84,4 +84,19 @@ class DigestComparisonTest {
         assertThat(DigestComparison.compare(reports, THREE).orElseThrow().wrong())
                 .containsExactly(4, 5, 6);
     }
+
+    @Test
+    void weightAloneDoesNotDecideWhoIsWrong() {
+        List<Sample> common = List.of(new Sample(10, 1, 5));
+        Map<Integer, List<Sample>> reports = Map.of(1, List.of(new Sample(10, 1, 6)), 2, common, 3, common);
+
+        assertThat(DigestComparison.compare(reports, Voters.decode("1@1*10,2@1*1,3@1*1"))
+                        .orElseThrow()
+                        .wrong())
+                .isEmpty();
+        assertThat(DigestComparison.compare(reports, Voters.decode("1@1*1,2@1*10,3@1*1"))
+                        .orElseThrow()
+                        .wrong())
+                .containsExactly(1);
+    }
 }

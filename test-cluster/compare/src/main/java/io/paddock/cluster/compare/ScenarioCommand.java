@@ -63,7 +63,7 @@ final class ScenarioCommand {
     /** Returns the exit status. */
     int run(String command, PrintStream out) throws InterruptedException {
         if (options.faults.wantsList) {
-            Scenario.NAMED.forEach(each -> out.printf(Locale.ROOT, "%-18s %s%n", each.name(), each.description()));
+            Scenario.known().forEach(each -> out.printf(Locale.ROOT, "%-18s %s%n", each.name(), each.description()));
             return 0;
         }
         if (!System.getProperty("os.name").equals("Linux")) {

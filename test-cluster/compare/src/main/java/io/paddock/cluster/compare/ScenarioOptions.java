@@ -59,7 +59,7 @@ final class ScenarioOptions {
     List<Scenario> scenarios(long firstSeed) {
         for (String name : names) {
             if (!name.equals("all")
-                    && Scenario.NAMED.stream().noneMatch(each -> each.name().equals(name))) {
+                    && Scenario.known().noneMatch(each -> each.name().equals(name))) {
                 throw new IllegalArgumentException("unknown scenario " + name + "; --list shows the names");
             }
         }
@@ -67,8 +67,9 @@ final class ScenarioOptions {
         int count = within(
                 "--schedules", schedules.orElse(isDefault ? DEFAULT_SCHEDULES : 0), names.isEmpty() ? 1 : 0, 1_000);
         return Stream.concat(
-                        Scenario.NAMED.stream()
-                                .filter(each -> isDefault || names.contains("all") || names.contains(each.name())),
+                        Scenario.known()
+                                .filter(each -> ((isDefault || names.contains("all")) && Scenario.NAMED.contains(each))
+                                        || names.contains(each.name())),
                         LongStream.range(0, count).mapToObj(i -> Scenario.ofSchedule(firstSeed + i)))
                 .toList();
     }

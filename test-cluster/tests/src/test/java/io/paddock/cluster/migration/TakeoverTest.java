@@ -68,6 +68,29 @@ final class TakeoverTest {
         });
     }
 
+    @Test
+    @Tag("nightly")
+    void groupsAndWeightsDecideTheCutoverAndSurviveTheRollback() throws Exception {
+        Site.run(Site.settings(3).withConfig("group.1", "1:2:3").withConfig("weight.1", "10"), site -> {
+            List<Machine> machines = site.machines();
+            site.startZooKeepers(machines);
+            try (Applications applications = new Applications(site)) {
+                site.prepare();
+                site.switchOver(machines.subList(0, 1));
+                site.switchOver(machines.subList(1, 3));
+                applications.check("switched");
+                assertThat(machines.get(2).paddock().words().answer("conf")).contains("group.1=1:2:3\nweight.1=10\n");
+
+                for (int i = 2; i >= 0; i--) {
+                    machines.get(i).goBack();
+                }
+                site.startZooKeepers(machines.subList(0, 1));
+                site.startZooKeepers(machines.subList(1, 3));
+                applications.check("back");
+            }
+        });
+    }
+
     private static void switchToPaddock(Site site, Applications applications) throws Exception {
         Machine first = site.machines().get(0);
         first.migrate("check");

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 
 /**
@@ -14,8 +15,9 @@ import org.apache.zookeeper.KeeperException;
  * @param description the situation, and what must hold in it
  * @param schedule the seed of random faults; empty for a named scenario
  * @param steps causes the faults
+ * @param groups its own ensemble, if it needs one
  */
-public record Scenario(String name, String description, OptionalLong schedule, Steps steps) {
+public record Scenario(String name, String description, OptionalLong schedule, Steps steps, Optional<Groups> groups) {
     private static final String STALLED_DISK = "stalled-disk";
 
     /** The named scenarios, in the order in which they run. */
@@ -78,8 +80,28 @@ public record Scenario(String name, String description, OptionalLong schedule, S
                     "An operator removes the leader just as it is cut off, and adds it again later.",
                     ServerScenarios::changeMembership));
 
+    /** The scenarios that run only if the user names them, because they start ensembles of their own. */
+    public static final List<Scenario> ON_REQUEST = List.of(
+            new Scenario(
+                    "weights",
+                    "Of three servers, the one with weight 10 is cut off. It must serve, and the other two must not.",
+                    OptionalLong.empty(),
+                    scene -> ServerScenarios.cutOffQuorum(scene, List.of(1)),
+                    Optional.of(Groups.HEAVY_FIRST)),
+            new Scenario(
+                    "groups",
+                    "Of nine servers in three groups, two in each of two groups are cut off. They must serve, and the other five must not.",
+                    OptionalLong.empty(),
+                    scene -> ServerScenarios.cutOffQuorum(scene, List.of(1, 2, 4, 5)),
+                    Optional.of(Groups.THREE_OF_THREE)));
+
+    /** Returns each scenario that a user can name. */
+    public static Stream<Scenario> known() {
+        return Stream.concat(NAMED.stream(), ON_REQUEST.stream());
+    }
+
     private static Scenario of(String name, String description, Steps steps) {
-        return new Scenario(name, description, OptionalLong.empty(), steps);
+        return new Scenario(name, description, OptionalLong.empty(), steps, Optional.empty());
     }
 
     /** Returns the random faults of a seed. */
@@ -88,7 +110,8 @@ public record Scenario(String name, String description, OptionalLong schedule, S
                 "schedule-" + seed,
                 "Random faults from the seed " + seed + ", several of them at once.",
                 OptionalLong.of(seed),
-                scene -> scene.runSchedule(seed));
+                scene -> scene.runSchedule(seed),
+                Optional.empty());
     }
 
     /** Returns why this machine cannot run the scenario. */

@@ -21,6 +21,7 @@ final class ScenarioRunner implements AutoCloseable {
     private final Product product;
     private final Conditions conditions;
     private Optional<Testbed> current = Optional.empty();
+    private Optional<Groups> groups = Optional.empty();
 
     ScenarioRunner(Product product, Conditions conditions) {
         this.product = product;
@@ -34,13 +35,20 @@ final class ScenarioRunner implements AutoCloseable {
 
     private Testbed testbed() throws IOException, InterruptedException, KeeperException {
         if (current.isEmpty()) {
-            current = Optional.of(
-                    Testbed.start(conditions.settings(product.kind()), product.build(), conditions.recoverySeconds()));
+            current = Optional.of(Testbed.start(
+                    groups.map(own -> own.settings(conditions, product.kind()))
+                            .orElseGet(() -> conditions.settings(product.kind())),
+                    product.build(),
+                    conditions.recoverySeconds()));
         }
         return current.get();
     }
 
     Outcome run(Scenario scenario) throws IOException, InterruptedException {
+        if (!scenario.groups().equals(groups)) {
+            close();
+            groups = scenario.groups();
+        }
         Journal journal = new Journal();
         Side side = new Side(product.name(), Map.of());
         try {

@@ -193,7 +193,7 @@ final class Scene implements AutoCloseable {
         return next;
     }
 
-    private int awaitLeaderAmong(List<Integer> ids) throws InterruptedException {
+    int awaitLeaderAmong(List<Integer> ids) throws InterruptedException {
         List<Integer> found = new ArrayList<>();
         await(
                 "one of the servers " + ids + " leads",

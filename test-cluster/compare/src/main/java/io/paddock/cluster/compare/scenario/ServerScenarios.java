@@ -48,6 +48,27 @@ final class ServerScenarios {
         scene.check(!client.isAcknowledged(write), "the minority acknowledged a write");
     }
 
+    /** Separates servers that are a quorum by their groups and weights from the more numerous rest. */
+    static void cutOffQuorum(Scene scene, List<Integer> quorum)
+            throws IOException, InterruptedException, KeeperException {
+        List<Integer> rest = new ArrayList<>(scene.servers().ids());
+        rest.removeAll(quorum);
+        Probe client = scene.probe(rest.contains(scene.leader()) ? scene.leader() : rest.get(0));
+        scene.block(Network.between(quorum, rest), "the network splits into " + quorum + " and " + rest);
+        int write = client.sendCreate("/without-quorum");
+        scene.holdFault();
+        int leader = scene.awaitLeaderAmong(quorum);
+        scene.probe(leader).create("/with-quorum");
+        scene.journal().step("server " + leader + " leads and acknowledges a write");
+        scene.await(
+                "none of the servers " + rest + " leads", () -> rest.stream().noneMatch(scene::leads));
+        scene.check(!client.isAcknowledged(write), "servers without a quorum acknowledged a write");
+        scene.recover();
+        if (!scene.probe(rest.get(0)).exists("/with-quorum")) {
+            scene.journal().lostWrite("/with-quorum");
+        }
+    }
+
     static void cutOneWay(Scene scene) throws IOException, InterruptedException {
         scene.block(
                 scene.followers().stream()
