@@ -17,7 +17,7 @@ public record Vote(long group, int weight) {
         }
     }
 
-    /** @throws IllegalArgumentException unless the string is a result of {@link #encode} */
+    /** Reads a result of {@link #encode}, or throws {@link IllegalArgumentException}. */
     public static Vote decode(String encoded) {
         if (encoded.isEmpty()) {
             return PLAIN;

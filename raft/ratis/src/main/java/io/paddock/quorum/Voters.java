@@ -42,7 +42,7 @@ public final class Voters {
         return new Voters(ids.stream().collect(Collectors.toMap(id -> id, id -> Vote.PLAIN)));
     }
 
-    /** @throws IllegalArgumentException unless the string is a result of {@link #encode} */
+    /** Reads a result of {@link #encode}, or throws {@link IllegalArgumentException}. */
     public static Voters decode(String encoded) {
         Map<Integer, Vote> votes = new TreeMap<>();
         for (String voter : encoded.split(",", -1)) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads the members of the ensemble from {@code server.N} lines, {@code myid} and the dynamic file, with ZooKeeper's
@@ -64,8 +65,8 @@ final class EnsembleReader {
         return settings;
     }
 
-    private MemberFile ownFile() {
-        boolean hasProperty = memberLines(source).values().stream()
+    private MemberFile ownFile() throws ConfigException {
+        boolean hasProperty = Stream.concat(memberLines(source).values().stream(), groupLines(source).values().stream())
                 .anyMatch(line -> line.origin().startsWith("-D"));
         return hasProperty ? MemberFile.NONE : new MemberFile(Path.of(source.file()), false);
     }
@@ -93,14 +94,12 @@ final class EnsembleReader {
         }
     }
 
-    /** ZooKeeper 3.9.5 takes each key that begins with either word, such as {@code groups.1}, but no system property. */
+    /** ZooKeeper 3.9.5 takes each key that begins with either word, such as {@code groups.1}. */
     static Map<String, Setting> groupLines(SettingSource source) throws ConfigException {
         Map<String, Setting> lines = new TreeMap<>();
         for (String word : List.of("group", "weight")) {
             for (Setting line : source.withPrefix(word).values()) {
-                if (line.origin().startsWith("-D")) {
-                    throw SettingSource.wrong(line, "expected this setting in the file with the server.N lines");
-                }
+
                 String key = word + "." + line.key().substring(line.key().lastIndexOf('.') + 1);
                 if (lines.put(key, line) != null) {
                     throw SettingSource.wrong(line, "expected only one line " + key);

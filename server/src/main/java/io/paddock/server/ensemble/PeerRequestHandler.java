@@ -178,7 +178,7 @@ public final class PeerRequestHandler implements PeerHandler {
                 damage.isPresent(),
                 own.hasLog(),
                 role.isPresent() ? own.term() : 0,
-                role.isPresent() ? own.membership().quorum().current() : Set.of(),
+                role.isPresent() ? own.membership().quorum().current().ids() : Set.of(),
                 ClusterId.isNamed(own.clusterId()) ? own.clusterId() : ClusterId.NONE);
     }
 

@@ -39,7 +39,7 @@ record MembershipComparison(ServerConfig config) {
         }
         List<Finding> findings = new ArrayList<>();
         for (EnsembleMember voter : others) {
-            ask(voter).ifPresent(lines -> findings.add(compare(voter.id(), lines)));
+            ask(voter.id(), clientAddress(voter)).ifPresent(lines -> findings.add(compare(voter.id(), lines)));
         }
         if (findings.isEmpty()) {
             findings.add(new Finding(
@@ -47,16 +47,19 @@ record MembershipComparison(ServerConfig config) {
                     "cannot read /zookeeper/config from another voter: make sure that every"
                             + " machine has the same server.N lines, including those of observers"));
         }
+        // With weights that ZooKeeper does not use, this server could switch alone while the others go on serving.
+        ask(ensemble.serverId(), config.clientPort().listen())
+                .filter(lines -> !hasSameGroups(lines))
+                .ifPresent(lines -> findings.add(otherGroups("the running ZooKeeper")));
         return findings;
     }
 
-    private Optional<String> ask(EnsembleMember voter) {
-        HostPort address = clientAddress(voter);
+    private Optional<String> ask(int server, HostPort address) {
         try {
             return Optional.of(new ZooKeeperProbe(address).readMembership().data())
                     .filter(LINE.asPredicate());
         } catch (IOException unreachable) {
-            LOG.debug("cannot ask server {} at {}", voter.id(), address, unreachable);
+            LOG.debug("cannot ask server {} at {}", server, address, unreachable);
             return Optional.empty();
         }
     }
@@ -108,10 +111,7 @@ record MembershipComparison(ServerConfig config) {
                             + ": use the same server.N lines on every machine");
         }
         if (!hasSameGroups(lines)) {
-            return new Finding(
-                    Level.PREVENTS,
-                    "server " + voter
-                            + " has other groups or weights than this file: use the same group.N and weight.N lines on every machine");
+            return otherGroups("server " + voter);
         }
         return theirs.equals(ours)
                 ? new Finding(Level.OK, "server " + voter + " has the same members")
@@ -119,6 +119,13 @@ record MembershipComparison(ServerConfig config) {
                         Level.CHANGES,
                         "server " + voter + " lists the servers " + theirs.keySet() + ", and this file lists "
                                 + ours.keySet() + ": an observer serves only if the voters list it");
+    }
+
+    private static Finding otherGroups(String server) {
+        return new Finding(
+                Level.PREVENTS,
+                server
+                        + " has other groups or weights than this file: run ZooKeeper with the same group.N and weight.N lines on every machine");
     }
 
     private boolean hasSameGroups(String lines) {

@@ -76,6 +76,7 @@ final class ContainerPlannerTest {
             ZOO_CFG_EXTRA=secureClientPort=2181 | secureClientPort=2181
             ZOO_CFG_EXTRA=secureClientPort=2281 ZOO_SERVERS=server.1=a:1:2 | secureClientPort=2281 server.1=a:1:2
             ZOOKEEPER_SECURE_CLIENT_PORT=2281 | secureClientPort=2281
+            ZOOKEEPER_GROUPS=1:2;3 ZOOKEEPER_WEIGHTS=5;0 | group.1=1:2 group.2=3 weight.1=5 weight.2=0 clientPort=2181
             ZOO_TLS_CLIENT_ENABLE=yes | secureClientPort=3181 clientPort=2181
             ZOO_STANDALONE_ENABLED=false ZOO_MY_ID=3 | server.3=localhost:2888:3888 clientPort=2181
             ZOO_STANDALONE_ENABLED=false ZOO_CFG_EXTRA=dynamicConfigFile=/members | clientPort=2181
@@ -85,7 +86,10 @@ final class ContainerPlannerTest {
     void theVariablesGiveThePortsOfTheirImage(String variables, String lines) throws Exception {
         ContainerPlan plan = host.with(variables).containerPlan();
 
-        assertThat(file(plan, "/conf/zoo.cfg").text().lines().filter(line -> line.matches("server\\..*|.*Port=.*")))
+        assertThat(file(plan, "/conf/zoo.cfg")
+                        .text()
+                        .lines()
+                        .filter(line -> line.matches("(server|group|weight)\\..*|.*Port=.*")))
                 .containsExactlyInAnyOrder(lines.split(" ", -1));
     }
 

@@ -114,6 +114,7 @@ class SettingsComparisonTest {
     @ParameterizedTest
     @CsvSource({
         MEMBERS + ",OK",
+        MEMBERS + " group.1=1:2:3 weight.1=10,PREVENTS",
         MEMBERS + " server.4=d:1:2:observer,CHANGES",
         MEMBERS + " server.4=d:1:2:participant,PREVENTS",
         "server.2=b:1:2 server.3=c:1:2,PREVENTS"

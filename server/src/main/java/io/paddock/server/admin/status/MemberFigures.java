@@ -1,7 +1,7 @@
 package io.paddock.server.admin.status;
 
-import io.paddock.quorum.Vote;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.quorum.Vote;
 import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.HostPort;
@@ -54,7 +54,8 @@ public final class MemberFigures {
     public record Member(
             int id,
             String address,
-            boolean isVoter, Vote vote,
+            boolean isVoter,
+            Vote vote,
             Optional<ServerStats> stats,
             OptionalLong lag,
             Optional<PeerStatus> status) {
@@ -99,7 +100,13 @@ public final class MemberFigures {
             List<CompletableFuture<Member>> asked = new ArrayList<>();
             if (status.members().isEmpty()) {
                 asked.add(CompletableFuture.completedFuture(new Member(
-                        self, ownAddress(), true, Vote.PLAIN, Optional.of(own.collect()), OptionalLong.empty(), Optional.empty())));
+                        self,
+                        ownAddress(),
+                        true,
+                        Vote.PLAIN,
+                        Optional.of(own.collect()),
+                        OptionalLong.empty(),
+                        Optional.empty())));
             }
             status.members().forEach(member -> asked.add(ask(member)));
             List<Member> all = asked.stream().map(CompletableFuture::join).toList();
@@ -152,7 +159,8 @@ public final class MemberFigures {
         return new Member(
                 member.id(),
                 address.isNone() ? "" : address.toString(),
-                member.role() == Role.PARTICIPANT, member.vote(),
+                member.role() == Role.PARTICIPANT,
+                member.vote(),
                 stats,
                 OptionalLong.empty(),
                 answer);

@@ -60,7 +60,11 @@ final class Ensemble {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", member.id());
         fields.put("address", member.address());
-        fields.put("voter", member.isVoter()); if (member.vote().hasGroup()) { fields.put("group", member.vote().group()); fields.put("weight", member.vote().weight()); }
+        fields.put("voter", member.isVoter());
+        if (member.vote().hasGroup()) {
+            fields.put("group", member.vote().group());
+            fields.put("weight", member.vote().weight());
+        }
         fields.put("answers", member.stats().isPresent());
         silentSinceMs.ifPresent(time -> fields.put("silentSince", time));
         member.stats().ifPresent(stats -> fields.putAll(ServerStatsCodec.json(stats, member.lag())));

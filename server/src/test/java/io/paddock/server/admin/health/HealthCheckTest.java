@@ -1,9 +1,9 @@
 package io.paddock.server.admin.health;
 
-import io.paddock.quorum.Vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.command.EnsembleFormat;
+import io.paddock.quorum.Vote;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.server.admin.status.MemberFigures.Member;
@@ -59,14 +59,16 @@ class HealthCheckTest {
         return new Member(
                 id,
                 "zk" + id + ":2181",
-                true, Vote.PLAIN,
+                true,
+                Vote.PLAIN,
                 Optional.of(received.stats()),
                 received.stats().lagOf(id),
                 Optional.of(received));
     }
 
     private static Member silent(int id, boolean isVoter) {
-        return new Member(id, "zk" + id + ":2181", isVoter, Vote.PLAIN, Optional.empty(), OptionalLong.empty(), Optional.empty());
+        return new Member(
+                id, "zk" + id + ":2181", isVoter, Vote.PLAIN, Optional.empty(), OptionalLong.empty(), Optional.empty());
     }
 
     private static Health check(List<Member> members, int format, Instant now) {
@@ -271,17 +273,29 @@ class HealthCheckTest {
         return new AdmissionCheck(Map.of(3, report), Map.of());
     }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             123456789 | can lose 3 more servers. It can lose all of group 1, 2 or 3 instead.
             123456    | can lose 1 more server.
             12345     | can lose server 1, 2 or 3, but not server 4 or 5.
             1245      | cannot lose another server.
             12347     | does not serve clients.
             """)
-void withThreeGroupsTheSummarySaysWhatMayStillFail(String running, String end) {
-List<Member> members = IntStream.rangeClosed(1, 9).mapToObj(id -> running.contains(String.valueOf(id)) ? server(id, id == 1 ? "leader" : "follower", Map.of()) : silent(id, true))
-.map(plain -> new Member(plain.id(), plain.address(), true, new Vote((plain.id() + 2) / 3, 1), plain.stats(), plain.lag(), plain.status())).toList();
+    void withThreeGroupsTheSummarySaysWhatMayStillFail(String running, String end) {
+        List<Member> members = IntStream.rangeClosed(1, 9)
+                .mapToObj(id -> running.contains(String.valueOf(id))
+                        ? server(id, id == 1 ? "leader" : "follower", Map.of())
+                        : silent(id, true))
+                .map(plain -> new Member(
+                        plain.id(),
+                        plain.address(),
+                        true,
+                        new Vote((plain.id() + 2) / 3, 1),
+                        plain.stats(),
+                        plain.lag(),
+                        plain.status()))
+                .toList();
 
-assertThat(check(members, EnsembleFormat.CURRENT, NOW).summary()).endsWith(end); }
+        assertThat(check(members, EnsembleFormat.CURRENT, NOW).summary()).endsWith(end);
+    }
 }

@@ -28,16 +28,16 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Ensembles with {@code group.G} and {@code weight.N}, on ZooKeeper too where it has the same operations. */
 final class GroupsTest {
-    private static final String KINDS = "io.paddock.cluster.ensemble.KindsUnderTest#all";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** Kubernetes starts each pod of Altinity's manifest when the previous one is ready. */
     @ParameterizedTest
-    @MethodSource(KINDS)
+    @EnumSource(ServerKind.class)
     void aHeavyServerServesAloneAndAReconfigMovesItsWeight(ServerKind kind) throws Exception {
         run(Administrator.admittedTo(heavyFirst(kind)), ensemble -> {
             start(ensemble, 1);
@@ -71,7 +71,7 @@ final class GroupsTest {
 
     @Tag("nightly")
     @ParameterizedTest
-    @MethodSource(KINDS)
+    @EnumSource(ServerKind.class)
     void nineServersServeWithTwoInEachOfTwoGroups(ServerKind kind) throws Exception {
         run(
                 EnsembleSettings.of(kind, 9)
