@@ -40,7 +40,8 @@ public final class BackupWriter {
         write((FIRST_LINE + "\n" + description + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    static MessageDigest checksum() {
+    /** Returns a new instance of the checksum of backups. */
+    public static MessageDigest checksum() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedOutputStream;
 
@@ -15,6 +16,7 @@ import java.util.zip.CheckedOutputStream;
 public final class ZooKeeperSnapshot {
     private static final int MAGIC = 0x5a4b534e;
     private static final int VERSION = 2;
+    private static final int DIGEST_VERSION = 2;
     /** ZooKeeper's number of the ACL that allows everybody everything. */
     private static final long OPEN_ACL = -1;
 
@@ -25,6 +27,7 @@ public final class ZooKeeperSnapshot {
     private static final String CONFIG = "/zookeeper/config";
 
     private final Map<List<SavedAclEntry>, Long> acls = new LinkedHashMap<>();
+    private OptionalLong zxid = OptionalLong.empty();
 
     /** Receives znodes. */
     public interface Taker {
@@ -40,9 +43,14 @@ public final class ZooKeeperSnapshot {
         acls.put(List.of(new SavedAclEntry(ALL_PERMISSIONS, "world", "anyone")), OPEN_ACL);
     }
 
-    /** Call this for every znode before {@link #write}. */
-    public void addAcl(List<SavedAclEntry> acl) {
-        acls.putIfAbsent(acl, (long) acls.size());
+    /** Call this for every znode before {@link #write}. Returns whether the ACL is new, and so takes memory. */
+    public boolean addAcl(List<SavedAclEntry> acl) {
+        return acls.putIfAbsent(acl, (long) acls.size()) == null;
+    }
+
+    /** Makes the file end with its zxid. ZooKeeper's command {@code restore} has no file name to take that from. */
+    public void addZxid(long last) {
+        zxid = OptionalLong.of(last);
     }
 
     /**
@@ -70,9 +78,22 @@ public final class ZooKeeperSnapshot {
             }
             znodes.passTo(znode -> write(znode, out));
             BackupWriter.encodeText(END, out);
-            out.writeLong(checked.getChecksum().getValue());
-            BackupWriter.encodeText(END, out);
+            seal(checked, out);
+            if (zxid.isPresent()) {
+                // ZooKeeper 3.9.5 expects a digest first, and compares none whose zxid is 0.
+                out.writeLong(0);
+                out.writeInt(DIGEST_VERSION);
+                out.writeLong(0);
+                seal(checked, out);
+                out.writeLong(zxid.getAsLong());
+                seal(checked, out);
+            }
         }
+    }
+
+    private static void seal(CheckedOutputStream checked, DataOutput out) throws IOException {
+        out.writeLong(checked.getChecksum().getValue());
+        BackupWriter.encodeText(END, out);
     }
 
     private void write(SavedZnode znode, DataOutput out) throws IOException {

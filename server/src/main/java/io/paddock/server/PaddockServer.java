@@ -39,6 +39,7 @@ import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.http.OperatorPorts;
 import io.paddock.server.http.api.ChangeFeedPlan;
+import io.paddock.server.http.api.CommandBackend;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.RestartHandler;
 import io.paddock.server.process.ServerTimer;
@@ -336,6 +337,9 @@ public final class PaddockServer implements AutoCloseable {
                 .figures(status, statistics, keys, listeners.gate().refusals());
         Overview overview = listeners.services().overview(status, figures, statistics.samples(), timer);
         replicated.changes().ifPresent(feed -> ports.operators().serveApi(listeners.gate(), feed, overview, published));
+        ports.operators()
+                .serveCommands(
+                        new CommandBackend(listeners.gate(), overview, published, replication.restorer()::last, audit));
         peerRequests.open(new PeerRequestHandler.Parts(
                 replication.raft(),
                 replication.batcher(),

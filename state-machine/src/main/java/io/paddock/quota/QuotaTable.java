@@ -33,6 +33,11 @@ public final class QuotaTable {
         return Objects.requireNonNullElse(roots.floor(path), "");
     }
 
+    /** Returns the first subtree that follows {@code path} in the order of strings, or an empty text. */
+    public String higher(String path) {
+        return Objects.requireNonNullElse(roots.higher(path), "");
+    }
+
     /** Returns roughly how much memory the table takes. */
     public long heapBytes() {
         return heapBytes;

@@ -3,13 +3,18 @@ package io.paddock.server.client;
 import io.paddock.server.client.limit.ActiveLimits;
 import io.paddock.server.ensemble.replica.ConnectedClients;
 import io.paddock.server.process.SocketBudget;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /** All connections of clients to this server, counted by address. Any thread. */
 public final class ConnectionTable implements ConnectedClients {
@@ -110,6 +115,20 @@ public final class ConnectionTable implements ConnectedClients {
     @Override
     public void sendAllAway(String reason) {
         connections.forEach(connection -> connection.sendAway(reason, false));
+    }
+
+    /** Closes a random share of the connections with a session, and returns their number. The sessions stay. */
+    public int shed(int percentage) {
+        // The connections of HTTP callers are inside this process, have no port, and cannot move.
+        List<ClientConnection> movable = connections.stream()
+                .filter(connection -> connection.pipeline().sessionId() != 0)
+                .filter(connection ->
+                        connection.remoteAddress() instanceof InetSocketAddress address && address.getPort() != 0)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(movable);
+        int shed = (int) Math.round(movable.size() * (double) percentage / 100);
+        movable.subList(0, shed).forEach(connection -> connection.sendAway("an operator sheds connections", false));
+        return shed;
     }
 
     /** Closes the connections from before read-only mode. Readers may connect as soon as it has begun. */

@@ -13,6 +13,8 @@ package io.paddock.server.config;
  * @param tls the settings for TLS, with the keys for connections between servers, or {@link TlsSettings#NONE}
  * @param servesApi {@code paddock.httpApi}: whether programs can use the HTTP API on this port
  * @param servesConsole {@code paddock.console}: whether this port also serves the web console, which needs the HTTP API
+ * @param snapshotIntervalMs {@code admin.rateLimiterIntervalInMS}: the pause after the command {@code snapshot}
+ * @param restoreIntervalMs the same for {@code restore}
  */
 public record AdminServerSettings(
         HostPort listen,
@@ -21,7 +23,9 @@ public record AdminServerSettings(
         Encryption encryption,
         TlsSettings tls,
         boolean servesApi,
-        boolean servesConsole) {
+        boolean servesConsole,
+        int snapshotIntervalMs,
+        int restoreIntervalMs) {
 
     /** Whether connections use TLS. */
     public enum Encryption {
@@ -43,6 +47,10 @@ public record AdminServerSettings(
     private static final String ADDRESS = "admin.serverAddress";
     private static final String FORCE_HTTPS = "admin.forceHttps";
     private static final String UNIFICATION = "admin.portUnification";
+    private static final String INTERVAL = "admin.rateLimiterIntervalInMS";
+
+    /** For snapshots, ZooKeeper 3.9.5 reads the default as microseconds, so backup jobs may run more often than it says. */
+    private static final int SNAPSHOT_INTERVAL_MS = 300;
 
     static AdminServerSettings from(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {
         boolean isPlaced = source.find(PORT).isPresent() || source.find(ADDRESS).isPresent();
@@ -69,7 +77,9 @@ public record AdminServerSettings(
                         ? TlsSettings.ofOperators(source, files, asksForKeys, needsClientAuth)
                         : TlsSettings.NONE,
                 servesApi,
-                source.flag(CONSOLE) && servesApi);
+                source.flag(CONSOLE) && servesApi,
+                source.find(INTERVAL).isPresent() ? source.number(INTERVAL) : SNAPSHOT_INTERVAL_MS,
+                source.number(INTERVAL));
     }
 
     private static Encryption encryption(SettingSource source) throws ConfigException {

@@ -18,7 +18,9 @@ import io.paddock.server.config.AdminSettings;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.TlsSettings;
+import io.paddock.server.http.api.CommandBackend;
 import io.paddock.server.http.api.HttpApi;
+import io.paddock.server.http.api.OperatorCommands;
 import io.paddock.server.http.console.Console;
 import io.paddock.server.http.transport.HostNames;
 import io.paddock.server.http.transport.HttpListener;
@@ -74,6 +76,7 @@ public final class OperatorPorts implements AutoCloseable {
     private final HealthPages health = new HealthPages();
     private final Optional<HttpApi> api;
     private final ExecutorService apiThreads;
+    private final OperatorCommands operatorCommands;
     private final List<HttpListener> listeners = new ArrayList<>();
     private volatile Optional<ManagementBeans> beans = Optional.empty();
 
@@ -93,6 +96,7 @@ public final class OperatorPorts implements AutoCloseable {
                         config.limits().frameBytesMax(),
                         config.changeFeed().readersMax()))
                 : Optional.empty();
+        this.operatorCommands = new OperatorCommands(config, new NamedThreads("admin-command", fatal));
         this.loops = loops;
         // No client waits for a page, and only one at a time takes memory.
         this.answering = OnDemandThreads.atMost(1, new NamedThreads("operators", fatal));
@@ -128,9 +132,7 @@ public final class OperatorPorts implements AutoCloseable {
         if (!settings.server().listen().isNone()) {
             AdminPages commands = new AdminPages(settings.server(), words);
             pages.add(commands::serve);
-            HttpService pages = service(commands::page);
-            HttpService all =
-                    api.<HttpService>map(served -> withApi(served, pages)).orElse(pages);
+            HttpService all = adminPort(service(commands::page));
             AdminServerSettings server = settings.server();
             String scheme = server.encryption() == Encryption.ALWAYS ? "https://" : "http://";
             console = open(
@@ -183,13 +185,18 @@ public final class OperatorPorts implements AutoCloseable {
                 answering, (path, parameters) -> health.page(path).orElseGet(() -> site.page(path, parameters)));
     }
 
-    private HttpService withApi(HttpApi api, HttpService pages) {
+    private HttpService adminPort(HttpService pages) {
         Optional<HttpService> console =
                 settings.server().servesConsole() ? Optional.of(new Console(apiThreads)) : Optional.empty();
         return new HttpService() {
             @Override
             public Limits limits() {
-                return api.limits();
+                return api.map(HttpApi::limits).orElse(Limits.OPERATORS);
+            }
+
+            @Override
+            public boolean streamsBodyAt(String path) {
+                return service(path).streamsBodyAt(path);
             }
 
             @Override
@@ -198,8 +205,11 @@ public final class OperatorPorts implements AutoCloseable {
             }
 
             private HttpService service(String path) {
-                if (HttpApi.isAt(path)) {
-                    return api;
+                if (api.isPresent() && HttpApi.isAt(path)) {
+                    return api.get();
+                }
+                if (operatorCommands.at(path).isPresent()) {
+                    return operatorCommands;
                 }
                 return Console.isAt(path) ? console.orElse(pages) : pages;
             }
@@ -221,6 +231,11 @@ public final class OperatorPorts implements AutoCloseable {
         api.ifPresent(served -> served.serve(gate, changes, overview, state));
     }
 
+    /** The commands for operators run from here on. */
+    public void serveCommands(CommandBackend server) {
+        operatorCommands.serve(server);
+    }
+
     /** The pages report on this server from here on.  */
     public void serve(ServerStatus status, ServerStatistics statistics) {
         pages.forEach(page -> page.accept(status, statistics));
@@ -240,6 +255,7 @@ public final class OperatorPorts implements AutoCloseable {
         listeners.forEach(HttpListener::close);
         beans.ifPresent(ManagementBeans::close);
         answering.shutdownNow();
+        operatorCommands.close();
         api.ifPresent(HttpApi::close);
         apiThreads.shutdownNow();
     }

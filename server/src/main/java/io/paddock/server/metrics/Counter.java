@@ -74,8 +74,16 @@ public enum Counter {
     REQUEST_THROTTLE_WAIT_COUNT,
     /** Bytes of replies. */
     RESPONSE_BYTES,
+    /** The AdminServer's restores that failed. */
+    RESTORE_ERROR_COUNT,
+    /** Those that came too early. */
+    RESTORE_RATE_LIMITED_COUNT,
     /** Connections closed because they never opened a session. */
     SESSIONLESS_CONNECTIONS_EXPIRED,
+    /** The AdminServer's snapshots that failed. */
+    SNAPSHOT_ERROR_COUNT,
+    /** Those that came too early. */
+    SNAPSHOT_RATE_LIMITED_COUNT,
     /** Requests that were carried out although nobody waited for them any more. */
     STALE_REQUESTS,
     /** Those that were dropped. */

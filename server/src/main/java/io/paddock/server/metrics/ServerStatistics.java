@@ -2,6 +2,7 @@ package io.paddock.server.metrics;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 
@@ -23,6 +24,12 @@ public final class ServerStatistics {
     private final Map<Counter, LongAdder> counters = new EnumMap<>(Counter.class);
     private final Map<Timing, Summary> timings = new EnumMap<>(Timing.class);
     private final Map<Timing, Quantiles> quantiles = new EnumMap<>(Timing.class);
+
+    private final Namespaces namespaces = new Namespaces();
+    private volatile LastSnapshot lastSnapshot = new LastSnapshot(-1, -1);
+
+    /** The last transaction in a snapshot, and when it was made, in seconds since 1970. Both are -1 without one. */
+    public record LastSnapshot(long zxid, long timeSeconds) {}
 
     /** Begins with nothing counted. */
     public ServerStatistics() {
@@ -104,6 +111,21 @@ public final class ServerStatistics {
         }
     }
 
+    /** A snapshot was made, for Raft or for the AdminServer. */
+    public void snapshotMade(long zxid, long timeMs) {
+        lastSnapshot = new LastSnapshot(zxid, TimeUnit.MILLISECONDS.toSeconds(timeMs));
+    }
+
+    /** The last of those since the start. */
+    public LastSnapshot lastSnapshot() {
+        return lastSnapshot;
+    }
+
+    /** Reads and writes by the first element of their paths. */
+    public Namespaces namespaces() {
+        return namespaces;
+    }
+
     /** Counts one. */
     public void count(Counter counter) {
         counters.get(counter).increment();
@@ -162,6 +184,7 @@ public final class ServerStatistics {
         packetsReceived.reset();
         packetsSent.reset();
         latency.reset();
+        namespaces.reset();
         responseSizes.reset();
         counters.values().forEach(LongAdder::reset);
         timings.values().forEach(Summary::reset);
@@ -182,11 +205,7 @@ public final class ServerStatistics {
     public void forEachMetric(BiConsumer<String, Number> visitor) {
         counters.forEach((counter, value) -> visitor.accept(counter.key(), value.sum()));
         timings.forEach((timing, summary) -> {
-            visitor.accept("avg_" + timing.key(), summary.average());
-            visitor.accept("min_" + timing.key(), summary.min());
-            visitor.accept("max_" + timing.key(), summary.max());
-            visitor.accept("cnt_" + timing.key(), summary.count());
-            visitor.accept("sum_" + timing.key(), summary.sum());
+            summary.forEachField(timing.key(), visitor);
             if (timing.hasQuantiles()) {
                 QUANTILES.keySet().stream()
                         .sorted()

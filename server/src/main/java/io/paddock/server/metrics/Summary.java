@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 
 /**
  * Average, minimum, maximum, count and sum of whole numbers, as ZooKeeper computes them.
@@ -61,6 +62,15 @@ public final class Summary {
         return BigDecimal.valueOf(sum.sum() / (double) values)
                 .setScale(AVERAGE_DIGITS, RoundingMode.HALF_UP)
                 .doubleValue();
+    }
+
+    /** Passes on its five keys in {@code mntr}. */
+    public void forEachField(String key, BiConsumer<String, Number> fields) {
+        fields.accept("avg_" + key, average());
+        fields.accept("min_" + key, min());
+        fields.accept("max_" + key, max());
+        fields.accept("cnt_" + key, count());
+        fields.accept("sum_" + key, sum());
     }
 
     /** Forgets everything. */

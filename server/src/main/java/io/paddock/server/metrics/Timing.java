@@ -18,6 +18,8 @@ public enum Timing {
     FSYNC_TIME("fsynctime", false),
     /** One snapshot. */
     SNAPSHOT_TIME("snapshottime", false),
+    /** One restore through the AdminServer. */
+    RESTORE_TIME("restore_time", false),
     /** Opening the store at start. */
     STORE_OPEN_TIME("dbinittime", false),
     /** From looking for a leader to having one. */

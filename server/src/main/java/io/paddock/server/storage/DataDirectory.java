@@ -74,6 +74,11 @@ public record DataDirectory(Path root, Path logRoot) {
         return root.resolve("restore.trial");
     }
 
+    /** The temporary files of the AdminServer's commands {@code snapshot} and {@code restore}. */
+    public Path transfers() {
+        return root.resolve("admin-transfers");
+    }
+
     /** Recent changes for readers of the HTTP API. */
     public Path changes() {
         return root.resolve("changes");
@@ -137,6 +142,7 @@ public record DataDirectory(Path root, Path logRoot) {
         DurableFiles.replace(root.resolve(LOG_PLACE), (place + "\n").getBytes(StandardCharsets.UTF_8));
         delete(unfinishedStore());
         delete(trialStore());
+        delete(transfers());
         delete(replay());
         int newest = newestStore();
         for (Path old : stores()) {

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The pages of the HTTP server for operators: one for each command, as ZooKeeper 3.9.5 has them, and one that lists them. Not for event
@@ -47,7 +48,11 @@ public final class AdminPages {
         if (asked.equals(path) || asked.equals(path + "/")) {
             return Page.links(
                     path,
-                    Arrays.stream(AdminCommand.values()).map(AdminCommand::text).toList());
+                    Stream.concat(
+                                    Arrays.stream(AdminCommand.values()).map(AdminCommand::text),
+                                    Arrays.stream(OperatorCommand.values()).map(OperatorCommand::text))
+                            .sorted()
+                            .toList());
         }
         return asked.startsWith(path + "/") ? answer(asked.substring(path.length() + 1), parameters) : Page.notFound();
     }

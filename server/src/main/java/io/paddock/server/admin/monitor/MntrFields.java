@@ -42,6 +42,7 @@ final class MntrFields {
         Map<String, Object> fields = new LinkedHashMap<>();
         forEachFigure(status, statistics, fields::put);
         statistics.forEachMetric(fields::put);
+        new NamespaceMetrics(status, statistics).forEachField(fields::put);
         return fields;
     }
 

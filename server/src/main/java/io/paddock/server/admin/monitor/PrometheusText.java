@@ -66,6 +66,7 @@ final class PrometheusText {
         for (Timing timing : Timing.values()) {
             metrics.timing(timing, statistics.summary(timing), recent.getOrDefault(timing, NONE));
         }
+        new NamespaceMetrics(status, statistics).addTo(metrics);
         if (includesJvm) {
             JvmMetrics.addTo(metrics);
         }

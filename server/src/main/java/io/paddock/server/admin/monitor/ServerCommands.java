@@ -33,12 +33,14 @@ final class ServerCommands implements AdminCommands {
     private final ProcessCommands process;
     private final ServerStatus status;
     private final ServerStatistics statistics;
+    private final ObserverListing observers;
 
     /** @param process answers commands about the process, and all commands while the server does not serve clients */
     ServerCommands(ProcessCommands process, ServerStatus status, ServerStatistics statistics) {
         this.process = process;
         this.status = status;
         this.statistics = statistics;
+        this.observers = new ObserverListing(status);
     }
 
     @Override
@@ -59,8 +61,14 @@ final class ServerCommands implements AdminCommands {
             case DUMP -> listing(status.sessionCount() + status.tree().ephemeralCount(), this::dump);
             case HASH -> Answer.of("digests", List.of(digest()));
             case IS_READ_ONLY -> Answer.of("read_only", isReadOnly());
+            case LAST_SNAPSHOT -> Answer.of(lastSnapshot());
             case LEADER -> leader();
             case MONITOR -> Answer.of(MntrFields.fields(status, statistics));
+            case OBSERVER_CONNECTION_STAT_RESET -> {
+                observers.reset();
+                yield Answer.of(Map.of());
+            }
+            case OBSERVERS -> Answer.of(observers.fields());
             case RAFT -> Answer.of(raft());
             case RUOK -> Answer.of(Map.of());
             case SERVER_STATS -> Answer.of(server());
@@ -202,6 +210,14 @@ final class ServerCommands implements AdminCommands {
         fields.put("log_start_index", raft.logStartIndex());
         fields.put("log_end_index", raft.logEndIndex());
         fields.put("peers", raft.peers());
+        return fields;
+    }
+
+    private Map<String, Object> lastSnapshot() {
+        ServerStatistics.LastSnapshot last = statistics.lastSnapshot();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("zxid", Long.toHexString(last.zxid()));
+        fields.put("timestamp", last.timeSeconds());
         return fields;
     }
 

@@ -5,6 +5,7 @@ import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.ProductVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
@@ -72,6 +73,12 @@ public interface ServerStatus {
 
     /** The leader's view of the others. */
     LeaderFigures leader();
+
+    /** The last log index of each observer that answers this leader, by id. Empty on other servers. */
+    Map<Integer, Long> observerIndexes();
+
+    /** The sums of the quotas, by metric and namespace. May touch the disk. */
+    Map<String, Map<String, Long>> quotas();
 
     /** The digest of the state. */
     DigestStatus digest();

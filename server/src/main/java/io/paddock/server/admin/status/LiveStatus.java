@@ -57,6 +57,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Collectors;
 
 /** Collects the current state of this server for operators. Any thread but the apply thread. */
 public final class LiveStatus implements ServerStatus {
@@ -77,6 +78,7 @@ public final class LiveStatus implements ServerStatus {
     private final Optional<ChangeFeed> changes;
     private final SessionDuties sessions;
     private final EnsembleTime time;
+    private final QuotaSums quotas;
 
     /** Creates a view of these parts, which reads them on each call. */
     public LiveStatus(
@@ -93,6 +95,7 @@ public final class LiveStatus implements ServerStatus {
         this.ensemble = ensemble;
         this.config = config;
         this.published = published;
+        this.quotas = new QuotaSums(published);
         this.admission = replication.admission();
         this.leadership = replication.leadership();
         this.gate = gate;
@@ -338,6 +341,18 @@ public final class LiveStatus implements ServerStatus {
                         .filter(peer -> peer.observer() && isSynced(peer))
                         .count(),
                 0);
+    }
+
+    @Override
+    public Map<Integer, Long> observerIndexes() {
+        return raft.status().peers().stream()
+                .filter(peer -> peer.observer() && isSynced(peer))
+                .collect(Collectors.toMap(PeerState::id, PeerState::matchIndex));
+    }
+
+    @Override
+    public Map<String, Map<String, Long>> quotas() {
+        return quotas.read();
     }
 
     private static boolean isSynced(PeerState peer) {

@@ -66,7 +66,7 @@ public final class Replica implements ReplicatedState {
         void leaderIs(OptionalInt leader, long term);
 
         /** A checkpoint was made. */
-        void checkpointMade(long tookMs);
+        void checkpointMade(Position position, long tookMs);
 
         /** The log was flushed to disk. The log's thread. */
         void logFlushed(long tookMs);
@@ -197,7 +197,7 @@ public final class Replica implements ReplicatedState {
         synchronized (storeInUse) {
             position = published.store().checkpoint(target);
         }
-        listener.checkpointMade(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+        listener.checkpointMade(position, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         past.keep(target, position);
         return at(position);
     }

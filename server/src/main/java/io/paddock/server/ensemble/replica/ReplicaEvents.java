@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.replica;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
+import io.paddock.store.Position;
 import java.util.OptionalInt;
 import java.util.function.LongConsumer;
 
@@ -33,7 +34,8 @@ public record ReplicaEvents(
     }
 
     @Override
-    public void checkpointMade(long tookMs) {
+    public void checkpointMade(Position position, long tookMs) {
+        statistics.snapshotMade(position.zxid(), System.currentTimeMillis());
         statistics.measured(Timing.SNAPSHOT_TIME, tookMs);
     }
 

@@ -6,6 +6,7 @@ import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.StateBuilder;
+import io.paddock.path.ZnodePath;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.server.storage.backup.CurrentTree;
@@ -16,6 +17,7 @@ import io.paddock.store.Position;
 import io.paddock.store.StateEditor;
 import io.paddock.store.StateStore;
 import io.paddock.store.WriteBehindStore;
+import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Builds the store for a snapshot that an operator has uploaded, next to the current one. Every server does this when it
  * applies the same log entry, with the same result. The origins stay, and with them the format of the ensemble.
  *
- * <p>Owned by the apply thread, except for {@link #refusal}.
+ * <p>Owned by the apply thread, except for {@link #refusal} and {@link #last}.
  */
 public final class StateRestorer {
 
@@ -39,6 +41,15 @@ public final class StateRestorer {
     private final Replica.StoreOpener opener;
     private final Trials trials;
     private volatile String refusal = "";
+    private volatile Restored last = new Restored(UploadedFile.NONE, Bytes.EMPTY, 0);
+
+    /**
+     * A restore that this process has applied.
+     *
+     * @param label the data of the upload's root, with which the uploader identifies the file
+     * @param timeMs the time of the log before the restore, plus the time that this server took for it
+     */
+    public record Restored(long upload, Bytes label, long timeMs) {}
 
     /** Provides the result of an earlier trial. */
     public interface Trials {
@@ -96,7 +107,9 @@ public final class StateRestorer {
         }
         if (refusal.isEmpty()) {
             WriteBehindStore.restoreFrom(built, target);
-            log.info("restored the backup in {} ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+            long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
+            last = new Restored(upload, tree.data(ZnodePath.UPLOAD), position.timeMs() + tookMs);
+            log.info("restored the backup in {} ms", tookMs);
         }
         DataDirectory.delete(work);
         return refusal.isEmpty();
@@ -139,5 +152,10 @@ public final class StateRestorer {
     /** Returns why this server has refused the last entry with a restore, or an empty text. Any thread. */
     public String refusal() {
         return refusal;
+    }
+
+    /** Returns the last restore, whose state may not be published yet. Any thread. */
+    public Restored last() {
+        return last;
     }
 }

@@ -10,8 +10,6 @@ import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.request.wire.Reply;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
@@ -54,11 +52,7 @@ final class BackupDownload {
         if (reply.error() != ErrorCode.OK) {
             throw Failure.of(reply.error());
         }
-        Map<String, String> values = new HashMap<>();
-        new String(reply.data().array(), StandardCharsets.UTF_8)
-                .lines()
-                .map(line -> line.split("=", 2))
-                .forEach(pair -> values.put(pair[0], pair[1]));
+        Map<String, String> values = CommandSession.values(reply);
         BackupDescription description = BackupDescription.of(values);
         BackupDownload download = new BackupDownload(exchange, values.get("id"), description);
         if (exchange.isHead()) {

@@ -48,6 +48,27 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
         return new Caller(request.client().getAddress(), proven, request.isSecure(), credentials);
     }
 
+    /**
+     * Returns who sent a command of the AdminServer. A browser never adds one of these headers by itself, as it does with
+     * HTTP Basic and certificates, so a page of another site cannot send them.
+     */
+    static Caller ofCommand(HttpRequest request, CertificateIdentity certificates) throws Failure {
+        List<Identity> proven =
+                request.certificate().map(certificates::identities).orElse(List.of());
+        String[] words = request.header("authorization").split(" ", 2);
+        boolean hasPassword = words[0].equals(AclScheme.DIGEST) && words.length == 2;
+        boolean hasCertificate = words[0].equals(AclScheme.X509) && !proven.isEmpty();
+        if (!hasPassword && !hasCertificate && !words[0].equals(AclScheme.IP)) {
+            throw new Failure(
+                    Failure.LOGIN,
+                    Failure.nameOf(ErrorCode.AUTH_FAILED),
+                    "expected the header Authorization with 'digest USER:PASSWORD', 'ip', or 'x509' and a certificate");
+        }
+        // Each character of a header is one of its bytes.
+        Bytes credentials = hasPassword ? Bytes.of(words[1].getBytes(StandardCharsets.ISO_8859_1)) : Bytes.EMPTY;
+        return new Caller(request.client().getAddress(), proven, request.isSecure(), credentials);
+    }
+
     /** Returns the identities that decide what the caller may do, as for every other client. */
     List<Identity> identities(ClientGate gate) throws Failure {
         ClientOrigin origin = origin();

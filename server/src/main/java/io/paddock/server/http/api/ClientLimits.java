@@ -26,7 +26,7 @@ final class ClientLimits {
     private ClientLimits() {}
 
     /** Fails if a limit does not admit this request. It cannot wait, because it would occupy a thread meanwhile. */
-    static void check(ClientGate gate, Caller caller, ApiOperation operation, int bytes) throws Failure {
+    static void check(ClientGate gate, Caller caller, String operation, int bytes) throws Failure {
         ActiveLimits active = gate.activeLimits();
         Optional<Pace> pace = active.isEmpty() ? Optional.empty() : active.paceOf(caller.identities(gate));
         if (pace.isEmpty()) {
@@ -37,7 +37,7 @@ final class ClientLimits {
             throw new Failure(
                     403, "Blocked", "an operator has blocked " + limit.client().text());
         }
-        if (!NEVER_SLOWED.contains(operation.name()) && !pace.get().admit(bytes, System.nanoTime())) {
+        if (!NEVER_SLOWED.contains(operation) && !pace.get().admit(bytes, System.nanoTime())) {
             throw new Failure(
                     Failure.BUSY,
                     Failure.nameOf(ErrorCode.THROTTLED_OP),

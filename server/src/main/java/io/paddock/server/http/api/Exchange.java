@@ -233,7 +233,7 @@ final class Exchange implements AutoCloseable {
         return replies;
     }
 
-    private static <T> T await(CompletableFuture<T> future, long endNanos) throws Failure, DisconnectedException {
+    static <T> T await(CompletableFuture<T> future, long endNanos) throws Failure, DisconnectedException {
         try {
             return future.get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (ExecutionException failed) {
@@ -334,11 +334,11 @@ final class Exchange implements AutoCloseable {
         return !call.isWrite() || call.kind() == Call.Kind.SYNC;
     }
 
-    private static long end() {
+    static long end() {
         return System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_TIMEOUT_S);
     }
 
-    private static Failure failure(DisconnectedException ended) {
+    static Failure failure(DisconnectedException ended) {
         return switch (ended.reason()) {
             case AUTHENTICATION -> Failure.of(ErrorCode.AUTH_FAILED);
             case NO_SESSION ->

@@ -99,7 +99,8 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 Route route = routes.find(request.method(), request.path());
                 Backend server = served.orElseThrow(() -> unavailable("this server is starting"));
                 Sessions.Key key = key(server, request);
-                ClientLimits.check(server.gate(), key.caller(), route.operation(), request.body().length);
+                ClientLimits.check(
+                        server.gate(), key.caller(), route.operation().name(), request.body().length);
                 Executor turns = route.operation().isStream()
                         ? Runnable::run
                         : server.sessions().of(key).turns();

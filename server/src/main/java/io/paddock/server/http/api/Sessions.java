@@ -16,7 +16,7 @@ final class Sessions {
 
     private static final int TIMEOUT_MS = 30_000;
     private static final Bytes NO_PASSWORD = Bytes.of(new byte[16]);
-    private static final SessionRequest NEW = new SessionRequest(0, NO_PASSWORD, TIMEOUT_MS, true);
+    static final SessionRequest NEW = new SessionRequest(0, NO_PASSWORD, TIMEOUT_MS, true);
 
     private final LocalPort port;
     private final Executor threads;

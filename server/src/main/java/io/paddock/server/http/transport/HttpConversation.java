@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
@@ -74,12 +75,15 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
             send(context, MALFORMED);
             return;
         }
+        Optional<StreamedBody> body = BodyStreamer.bodyOf(request);
+        Consumer<HttpReply> sender =
+                reply -> send(context, body.map(rest -> rest.endWith(reply)).orElse(reply));
         HttpRequest whole;
         try {
             whole = whole(context.pipeline(), request);
         } catch (IllegalArgumentException malformed) {
             LOG.debug("malformed URI: {}", request.uri(), malformed);
-            send(context, BADLY_ENCODED);
+            sender.accept(BADLY_ENCODED);
             return;
         }
         ReplyForm form = ReplyForm.of(request);
@@ -88,7 +92,7 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
                 if (reply.stream().isPresent()) {
                     context.executor().execute(() -> HttpStream.begin(context, reply, form));
                 } else {
-                    send(context, form.located(reply));
+                    sender.accept(form.located(reply));
                 }
             });
         } catch (RejectedExecutionException stopping) {
@@ -112,7 +116,8 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
                 ByteBufUtil.getBytes(request.content()),
                 connection.channel().remoteAddress() instanceof InetSocketAddress address ? address : NOWHERE,
                 tls.isPresent(),
-                tls.flatMap(handler -> certificate(handler.engine())));
+                tls.flatMap(handler -> certificate(handler.engine())),
+                BodyStreamer.bodyOf(request));
     }
 
     private static Optional<X509Certificate> certificate(SSLEngine engine) {

@@ -113,6 +113,7 @@ public final class HttpListener implements AutoCloseable {
         pipeline.addLast(new IdleStateHandler(true, 0, idleMs, 0, TimeUnit.MILLISECONDS))
                 .addLast(new HttpServerCodec())
                 .addLast(new HttpServerKeepAliveHandler())
+                .addLast(new BodyStreamer(service, idleMs))
                 .addLast(bodies)
                 .addLast(new BodyAggregator(service.limits().bodyBytesMax()))
                 // Process pipelined requests one after the other.

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param client the other end of the connection
  * @param isSecure whether the connection uses TLS
  * @param certificate the client's certificate, if the server verified one
+ * @param streamedBody replaces {@code body} if the service {@link HttpService#streamsBodyAt asks for that}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record HttpRequest(
@@ -27,7 +28,20 @@ public record HttpRequest(
         byte[] body,
         InetSocketAddress client,
         boolean isSecure,
-        Optional<X509Certificate> certificate) {
+        Optional<X509Certificate> certificate,
+        Optional<StreamedBody> streamedBody) {
+    /** Creates a request whose body has arrived. */
+    public HttpRequest(
+            String method,
+            String path,
+            Map<String, String> parameters,
+            Map<String, String> headers,
+            byte[] body,
+            InetSocketAddress client,
+            boolean isSecure,
+            Optional<X509Certificate> certificate) {
+        this(method, path, parameters, headers, body, client, isSecure, certificate, Optional.empty());
+    }
 
     /** Returns a header, or an empty text if there is none. */
     public String header(String name) {

@@ -16,6 +16,11 @@ public interface HttpService {
         return Limits.OPERATORS;
     }
 
+    /** Returns whether a POST to this path gets a {@link StreamedBody}, to which no limit applies. */
+    default boolean streamsBodyAt(String path) {
+        return false;
+    }
+
     /**
      * Answers a request. Does not block.
      *

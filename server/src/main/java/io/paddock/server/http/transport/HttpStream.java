@@ -54,6 +54,11 @@ public final class HttpStream {
         }
         context.writeAndFlush(head);
         Channel connection = context.channel();
+        if (!connection.isActive()) {
+            // A closed connection has no handlers.
+            reply.stream().orElseThrow().accept(new HttpStream(connection, isChunked));
+            return;
+        }
         ChannelPipeline handlers = connection.pipeline();
         // First this one, because the others pass on what they have received.
         handlers.replace(context.handler(), null, new Watcher());
@@ -61,6 +66,7 @@ public final class HttpStream {
         List.of(
                         HttpServerCodec.class,
                         HttpServerKeepAliveHandler.class,
+                        BodyStreamer.class,
                         BodyMemory.class,
                         HttpObjectAggregator.class,
                         FlowControlHandler.class)

@@ -18,6 +18,11 @@ public record PortGuard(HttpService guarded, HostNames hosts, boolean needsCerti
     }
 
     @Override
+    public boolean streamsBodyAt(String path) {
+        return guarded.streamsBodyAt(path);
+    }
+
+    @Override
     public void answer(HttpRequest request, Consumer<HttpReply> then) {
         Optional<String> unknown = hosts.unknownNameIn(request);
         if (HealthPages.isAt(request.path())) {

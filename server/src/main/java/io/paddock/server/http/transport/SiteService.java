@@ -21,8 +21,8 @@ public record SiteService(Executor answering, Site site) implements HttpService 
     private static final String PLAIN = "text/plain;charset=utf-8";
 
     /** As in ZooKeeper, a GET of these commands changes something. Links from other sites may lead to all others. */
-    private static final Pattern CHANGING =
-            Pattern.compile("/(stat_reset|srst|connection_stat_reset|crst|set_trace_mask|stmk)$");
+    private static final Pattern CHANGING = Pattern.compile(
+            "/(stat_reset|srst|connection_stat_reset|crst|observer_connection_stat_reset|orst|set_trace_mask|stmk)$");
 
     @Override
     public void answer(HttpRequest request, Consumer<HttpReply> then) {

@@ -45,6 +45,7 @@ public final class EntryApplier {
     private final AuditLog audit;
     private final LongConsumer onOutdated;
     private final WatchEvents events;
+    private final NamespaceWrites namespaces;
     private final LimitLog limits = new LimitLog();
     private final QuotaLog quotas = new QuotaLog(LOG::warn);
 
@@ -79,6 +80,7 @@ public final class EntryApplier {
         this.sessions = sessions;
         this.statistics = statistics;
         this.audit = audit;
+        this.namespaces = new NamespaceWrites(statistics.namespaces());
         this.onOutdated = onOutdated;
         this.events = new WatchEvents(state.watches(), wakeups, statistics, state::clientLimitsChanged);
     }
@@ -201,6 +203,11 @@ public final class EntryApplier {
         state.machine().publish(step);
         state.advance(outcome.zxid());
         events.send(outcome);
+        if (outcome.error() == ErrorCode.OK) {
+            namespaces.countChanges(step.request().command(), outcome);
+        } else if (outcome.error() == ErrorCode.QUOTA_EXCEEDED && batcher.leads()) {
+            namespaces.countQuotaError(step.request().command(), outcome.result());
+        }
         if (outcome.closed() != 0) {
             audit.sessionEnded(outcome);
             sessions.ended(outcome.closed());

@@ -119,12 +119,20 @@ public final class AuditLog {
      * @param error why the request failed; empty if it did not
      */
     public void operatorAsked(Call.Operate request, long session, List<Identity> client, String rights, String error) {
+        operatorAsked(lineOf(session, client), request.request().word(), request.argument(), rights, error);
+    }
+
+    /** Logs a command of the AdminServer, which has no session, like a request that only operators may send. */
+    public void commandAnswered(String command, List<Identity> client, String rights, String error) {
+        operatorAsked(lineOf(0, client), "admin-command", command, rights, error);
+    }
+
+    private void operatorAsked(AuditLine client, String operation, String argument, String rights, String error) {
         if (executor.isEmpty()) {
             return;
         }
-        write(lineOf(session, client)
-                .with("operation", request.request().word())
-                .with("argument", AuditLine.excerpt(request.argument()))
+        write(client.with("operation", operation)
+                .with("argument", AuditLine.excerpt(argument))
                 .with("rights", rights)
                 .with("error", error)
                 .ended(error.isEmpty() ? SUCCESS : FAILURE));

@@ -198,7 +198,11 @@ public final class ClientReads {
         if (call.watch() && !watch(call.path(), WatchKind.DATA)) {
             return error(read, ErrorCode.THROTTLED_OP);
         }
-        return znode.exists() ? reply(read, new StatBody(znode.stat())) : error(read, ErrorCode.NO_NODE);
+        if (!znode.exists()) {
+            return error(read, ErrorCode.NO_NODE);
+        }
+        statistics.namespaces().read(call.path(), 0);
+        return reply(read, new StatBody(znode.stat()));
     }
 
     private UnloadedRecords getData(PendingRequest read, Call.GetData call, ReadView view) {
@@ -232,6 +236,7 @@ public final class ClientReads {
         if (call.watch() && !watch(call.path(), WatchKind.DATA)) {
             return error(read, ErrorCode.THROTTLED_OP);
         }
+        statistics.namespaces().read(call.path(), data.get().length());
         return reply(read, new DataBody(data.get(), znode.stat()));
     }
 
@@ -263,6 +268,7 @@ public final class ClientReads {
         if (call.watch() && !watch(call.path(), WatchKind.CHILDREN)) {
             return error(read, ErrorCode.THROTTLED_OP);
         }
+        statistics.namespaces().read(call.path(), children.get().utf8Bytes());
         return reply(read, new ChildrenBody(children.get(), call.withStat(), znode.stat()));
     }
 
@@ -363,6 +369,7 @@ public final class ClientReads {
         }
         long zxid = state.zxid();
         ErrorCode error = call.isSpoiled() ? ErrorCode.MARSHALLING_ERROR : ErrorCode.OK;
+        parts.countIn(statistics.namespaces());
         return answer(read, zxid, ReplyWriter.parts(read.xid(), zxid, error, parts));
     }
 
@@ -378,6 +385,11 @@ public final class ClientReads {
             return missing;
         }
         for (int i = 0; i < findings.size(); i++) {
+            if (findings.get(i).error() == ErrorCode.OK) {
+                statistics
+                        .namespaces()
+                        .read(call.queries().get(i).path(), findings.get(i).contentBytes());
+            }
             if (!watch(call.queries().get(i), findings.get(i).error())) {
                 findings.set(i, new Finding.Failure(ErrorCode.THROTTLED_OP));
             }

@@ -2,6 +2,7 @@ package io.paddock.server.request.read;
 
 import io.paddock.compact.Texts;
 import io.paddock.outcome.ErrorCode;
+import io.paddock.server.metrics.Namespaces;
 import io.paddock.server.request.UnloadedRecords;
 import io.paddock.server.request.wire.BodyWriter;
 import io.paddock.server.request.wire.Call;
@@ -107,6 +108,17 @@ final class ManyReads implements ReplyWriter.Body {
             }
         }
         return cold.isEmpty() ? UnloadedRecords.NOTHING : UnloadedRecords.of(cold);
+    }
+
+    /** Counts the parts that have succeeded. */
+    void countIn(Namespaces namespaces) {
+        for (int i = 0; i < contents.length; i++) {
+            if (contents[i] instanceof Bytes data) {
+                namespaces.read(path(parts.get(i)), data.length());
+            } else if (contents[i] instanceof Texts names) {
+                namespaces.read(path(parts.get(i)), names.utf8Bytes());
+            }
+        }
     }
 
     @Override

@@ -14,6 +14,21 @@ public sealed interface Finding {
         return ErrorCode.OK;
     }
 
+    /** Returns the length of the data and names that were found. */
+    default long contentBytes() {
+        if (this instanceof Children children) {
+            long bytes = children.names().utf8Bytes();
+            for (int i = 0; i < children.data().size(); i++) {
+                bytes += children.data().get(i).length();
+            }
+            return bytes;
+        }
+        if (this instanceof Descendants descendants) {
+            return descendants.paths().utf8Bytes();
+        }
+        return this instanceof Data found ? found.data().length() : 0;
+    }
+
     /** A query has failed. */
     record Failure(ErrorCode error) implements Finding {}
 

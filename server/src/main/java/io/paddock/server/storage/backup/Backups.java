@@ -3,6 +3,7 @@ package io.paddock.server.storage.backup;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.server.config.BackupSettings;
 import io.paddock.server.process.SystemErrors;
+import io.paddock.server.storage.NoRoomException;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.store.FrozenTree;
 import io.paddock.store.StoreException;
@@ -14,10 +15,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -53,6 +57,9 @@ public final class Backups implements AutoCloseable {
      */
     record Host(BooleanSupplier serves, InstantSource time, LongSupplier nanoTime, ToLongFunction<Path> freeBytes) {}
 
+    /** A backup that was just saved, and its last transaction. */
+    public record Saved(Path file, long zxid) {}
+
     private final BackupSettings settings;
     private final BackupFolder folder;
     private final Supplier<FrozenTree> freeze;
@@ -60,8 +67,8 @@ public final class Backups implements AutoCloseable {
     private final Host host;
     private final ExecutorService worker;
     private final long intervalNanos;
-    /** The series whose next backup is being saved, or waits for the worker. */
-    private final Set<Series> running = ConcurrentHashMap.newKeySet();
+    /** The last backup of each series. It is incomplete while it is being saved, or waits for the worker. */
+    private final Map<Series, CompletableFuture<Saved>> outcomes = new ConcurrentHashMap<>();
 
     private final CountDownLatch stopping = new CountDownLatch(1);
     /** The time of the last backup, or of this server's start if there is none. */
@@ -153,14 +160,21 @@ public final class Backups implements AutoCloseable {
 
     /** Starts a backup, unless one of this series is running. Returns at once; {@link #isRunning} and {@link #lastFailure} have the outcome. */
     public void begin(Series series) {
-        if (running.add(series)) {
-            worker.execute(() -> run(series));
+        CompletableFuture<Saved> outcome = new CompletableFuture<>();
+        CompletableFuture<Saved> last = outcomes.putIfAbsent(series, outcome);
+        if (last == null || (last.isDone() && outcomes.replace(series, last, outcome))) {
+            worker.execute(() -> run(series, outcome));
         }
+    }
+
+    /** Returns the outcome of the last backup of a series, which must have begun. */
+    public Future<Saved> outcome(Series series) {
+        return Objects.requireNonNull(outcomes.get(series)).copy();
     }
 
     /** Returns whether a backup is being saved. */
     public boolean isRunning() {
-        return !running.isEmpty();
+        return !outcomes.values().stream().allMatch(Future::isDone);
     }
 
     /** Returns why the last backup failed, or an empty text if it did not. */
@@ -178,19 +192,21 @@ public final class Backups implements AutoCloseable {
         return folder.saved();
     }
 
-    private void run(Series series) {
+    private void run(Series series, CompletableFuture<Saved> outcome) {
         boolean followsSchedule = series == Series.MAIN;
         long beginNanos = host.nanoTime().getAsLong();
         try {
-            Path saved = save(series);
+            Saved saved = save(series);
             if (followsSchedule) {
                 lastNanos = beginNanos;
                 dueNanos = beginNanos + intervalNanos;
             }
             lastFailure = "";
-            deleteOldest(saved);
+            deleteOldest(saved.file());
+            outcome.complete(saved);
         } catch (InterruptedIOException stopped) {
             LOG.info("cancelled a backup, because this server is stopping");
+            outcome.completeExceptionally(stopped);
         } catch (IOException | UncheckedIOException | StoreException failed) {
             lastFailure = SystemErrors.explain(failed);
             if (followsSchedule && settings.isScheduled()) {
@@ -202,8 +218,7 @@ public final class Backups implements AutoCloseable {
             } else {
                 LOG.warn("could not save the requested backup in {}: {}", folder.path(), lastFailure);
             }
-        } finally {
-            running.remove(series);
+            outcome.completeExceptionally(failed);
         }
     }
 
@@ -215,7 +230,7 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    private Path save(Series series) throws IOException {
+    private Saved save(Series series) throws IOException {
         PrivateFiles.createFolders(folder.path());
         folder.deleteUnfinished();
         Instant now = host.time().instant();
@@ -235,7 +250,7 @@ public final class Backups implements AutoCloseable {
                     Long.toHexString(tree.position().zxid()),
                     TimeUnit.NANOSECONDS.toSeconds(host.nanoTime().getAsLong() - beginNanos),
                     target);
-            return target;
+            return new Saved(target, tree.position().zxid());
         }
     }
 
@@ -246,7 +261,7 @@ public final class Backups implements AutoCloseable {
         while (part.records().length() > 0) {
             file.add(part.records().array());
             if (host.freeBytes().applyAsLong(folder.path()) < reservedBytes) {
-                throw new IOException("it would take more than half of the free disk space");
+                throw new NoRoomException("it would take more than half of the free disk space");
             }
             pauses.pause();
             part = TreePart.read(tree, part.last());

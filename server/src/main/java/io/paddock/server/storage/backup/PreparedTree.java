@@ -159,6 +159,11 @@ public record PreparedTree(Path directory, long savedZxid) {
         return Math.max(current.zxid(), elsewhere) + 1;
     }
 
+    /** Returns roughly when a tree that has reached this zxid was restored. Each 4,096 later writes add a millisecond. */
+    public static long restoreTimeMs(long zxid) {
+        return CLOCK_BEGIN_MS + (zxid >>> ZXIDS_PER_MS_SHIFT);
+    }
+
     /** The children of the configuration are those of the backup. A tree from ZooKeeper 3.4 has no configuration. */
     private static void keepConfig(CurrentTree current, BulkStore store, long zxid) throws InvalidBackupException {
         Znode config = current.znode(ZnodePath.CONFIG);

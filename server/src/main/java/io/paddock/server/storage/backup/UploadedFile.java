@@ -45,7 +45,8 @@ public final class UploadedFile extends InputStream {
         return version;
     }
 
-    private static String pathOf(int part) {
+    /** Returns the path of a part. The first one has the number 0. */
+    public static String pathOf(int part) {
         return ZnodePath.withSuffix(ZnodePath.UPLOAD + "/", part);
     }
 

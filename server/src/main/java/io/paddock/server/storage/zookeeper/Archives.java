@@ -30,8 +30,17 @@ final class Archives {
 
     /** Returns an archive that takes every record that a server may have written and that fits into the heap. */
     static InputArchive ofFile(DataInput in) {
+        return ofFile(in, BUFFER_BYTES_MAX);
+    }
+
+    /** Returns an archive with a further limit for each field. */
+    static InputArchive ofFile(DataInput in, int fieldBytesMax) {
         return new BinaryInputArchive(
-                in, (int) Math.min(BUFFER_BYTES_MAX, Runtime.getRuntime().maxMemory() / 2), 0);
+                in,
+                (int) Math.min(
+                        Math.min(fieldBytesMax, BUFFER_BYTES_MAX),
+                        Runtime.getRuntime().maxMemory() / 2),
+                0);
     }
 
     /**

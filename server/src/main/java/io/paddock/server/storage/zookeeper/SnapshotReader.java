@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
@@ -26,6 +27,9 @@ final class SnapshotReader {
     /** ZKSN. */
     private static final int MAGIC = 0x5a4b534e;
 
+    private static final int GZIP_FIRST_BYTE = 0x1f;
+    private static final int SNAPPY_FIRST_BYTE = 0x82;
+    private static final int ACL_OBJECT_BYTES = 160;
     private static final String END = "/";
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -45,13 +49,23 @@ final class SnapshotReader {
      *
      * @throws UnusableException if it is incomplete or damaged
      */
-    static void read(Path file, TreeSink tree) throws IOException {
-        try (InputStream raw = Files.newInputStream(file)) {
+    static void read(Path file, SnapshotSink tree) throws IOException {
+        read(file, tree, Integer.MAX_VALUE, bytes -> {});
+    }
+
+    /**
+     * Reads a file that nobody vouches for.
+     *
+     * @param fieldBytesMax the limit for a path, for data and for an id
+     * @param heap receives the memory that each part of the ACLs takes, and may throw
+     */
+    static void read(Path file, SnapshotSink tree, int fieldBytesMax, LongConsumer heap) throws IOException {
+        try (InputStream raw = new BufferedInputStream(Files.newInputStream(file))) {
             try {
                 if (Files.size(file) == 0) {
                     throw new IOException("it is empty");
                 }
-                read(decompressed(file, raw), tree);
+                read(decompressed(raw), tree, fieldBytesMax, heap);
             } catch (EOFException end) {
                 throw new UnusableException("it ends too early", end);
             } catch (IOException | IllegalArgumentException wrong) {
@@ -60,25 +74,28 @@ final class SnapshotReader {
         }
     }
 
-    private static InputStream decompressed(Path file, InputStream raw) throws IOException {
-        String name = file.getFileName().toString();
-        if (name.endsWith(".snappy")) {
+    private static InputStream decompressed(InputStream raw) throws IOException {
+        raw.mark(1);
+        int first = raw.read();
+        raw.reset();
+        if (first == SNAPPY_FIRST_BYTE) {
             return new SnappyInput(raw);
         }
-        return name.endsWith(".gz") ? new GZIPInputStream(raw, BUFFER_BYTES) : raw;
+        return first == GZIP_FIRST_BYTE ? new GZIPInputStream(raw, BUFFER_BYTES) : raw;
     }
 
-    private static void read(InputStream bytes, TreeSink tree) throws IOException {
+    private static void read(InputStream bytes, SnapshotSink tree, int fieldBytesMax, LongConsumer heap)
+            throws IOException {
         try (CheckedInputStream in =
                 new CheckedInputStream(new BufferedInputStream(bytes, BUFFER_BYTES), new Adler32())) {
-            InputArchive archive = Archives.ofFile(new DataInputStream(in));
+            InputArchive archive = Archives.ofFile(new DataInputStream(in), fieldBytesMax);
             if (!Archives.begins(archive, MAGIC)) {
                 throw new IOException("it is not a ZooKeeper snapshot");
             }
             for (int sessions = archive.readInt("count"); sessions > 0; sessions--) {
                 tree.openSession(archive.readLong("id"), archive.readInt("timeout"));
             }
-            readTree(archive, tree);
+            readTree(archive, tree, heap);
             long checksum = in.getChecksum().getValue();
             if (archive.readLong("val") != checksum) {
                 throw new IOException("its checksum is wrong");
@@ -86,13 +103,14 @@ final class SnapshotReader {
         }
     }
 
-    private static void readTree(InputArchive archive, TreeSink tree) throws IOException {
+    private static void readTree(InputArchive archive, SnapshotSink tree, LongConsumer heap) throws IOException {
         Map<Long, Acl> acls = new HashMap<>();
         // The number of the ACL that allows everybody everything. Snapshots do not list it.
         acls.put(-1L, Acl.OPEN);
         for (int count = archive.readInt("map"); count > 0; count--) {
             long number = archive.readLong("long");
-            acls.put(number, Archives.acl(readAcl(archive)));
+            heap.accept(ACL_OBJECT_BYTES);
+            acls.put(number, Archives.acl(readAcl(archive, heap)));
         }
         String path = archive.readString("path");
         while (!END.equals(path)) {
@@ -113,15 +131,22 @@ final class SnapshotReader {
         }
     }
 
-    private static List<ACL> readAcl(InputArchive archive) throws IOException {
+    private static List<ACL> readAcl(InputArchive archive, LongConsumer heap) throws IOException {
         List<ACL> entries = new ArrayList<>();
         Index index = archive.startVector("acls");
         for (; index != null && !index.done(); index.incr()) {
             ACL entry = new ACL();
             entry.deserialize(archive, "acl");
+            heap.accept(ACL_OBJECT_BYTES
+                    + bytesOf(entry.getId().getScheme())
+                    + bytesOf(entry.getId().getId()));
             entries.add(entry);
         }
         archive.endVector("acls");
         return entries;
+    }
+
+    private static long bytesOf(String text) {
+        return text == null ? 0 : (long) text.length() * Character.BYTES;
     }
 }

@@ -1,19 +1,10 @@
 package io.paddock.server.storage.zookeeper;
 
 import io.paddock.acl.Acl;
-import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /** Receives the contents of a snapshot, and then the changes in the log. Data may be null. */
-public interface TreeSink {
-
-    /** A znode of a snapshot, after its parent. */
-    void restore(String path, byte[] data, Acl acl, StatPersisted stat);
-
-    /** The snapshot does not list the ACL of the znode that was just restored. */
-    default void lacksAcl(String path) {}
-
-    void openSession(long id, int timeoutMs);
+public interface TreeSink extends SnapshotSink {
 
     /** Also deletes the remaining ephemerals of the session. */
     void closeSession(long id, long zxid);

@@ -234,4 +234,14 @@ public final class ObservedServer implements ServerStatus {
         client.reset();
         asker.reset();
     }
+
+    @Override
+    public Map<Integer, Long> observerIndexes() {
+        return Map.of();
+    }
+
+    @Override
+    public Map<String, Map<String, Long>> quotas() {
+        return Map.of();
+    }
 }

@@ -106,6 +106,7 @@ final class GuardedServer implements AutoCloseable {
                 .withConfig("audit.enable", "true")
                 .withConfig("maxClientCnxns", "0")
                 .withConfig("admin.enableServer", "true")
+                .withConfig("admin.rateLimiterIntervalInMS", "0")
                 .withConfig("admin.serverAddress", "127.0.0.1")
                 .withConfig("admin.serverPort", Integer.toString(httpPort))
                 .withConfig("paddock.httpApi", "true")

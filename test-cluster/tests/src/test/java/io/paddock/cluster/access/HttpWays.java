@@ -32,8 +32,11 @@ final class HttpWays {
             "get_trace_mask",
             "hash",
             "is_read_only",
+            "last_snapshot",
             "leader",
             "monitor",
+            "observer_connection_stat_reset",
+            "observers",
             "raft",
             "ruok",
             "server_stats",
@@ -54,7 +57,7 @@ final class HttpWays {
     }
 
     static List<Way> all() {
-        return Stream.of(znodes(), trees(), sessions(), clients(), pages())
+        return Stream.of(znodes(), trees(), sessions(), clients(), pages(), commands())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -244,6 +247,31 @@ final class HttpWays {
                                 .map(name ->
                                         page("admin " + name, Gate.HTTP_PORT, "/commands/" + name + "?traceMask=306")))
                 .toList();
+    }
+
+    private static List<Way> commands() {
+        return List.of(
+                command("admin snapshot", "GET /commands/snapshot", "", 200).showingSecret(),
+                command("pages OperatorCommands, a saved snapshot", "GET /commands/snap?streaming=false", "", 200),
+                command("admin restore", "POST /commands/restore", "", 400),
+                command("admin shed_connections", "POST /commands/shed", "{\"percentage\":0}", 200));
+    }
+
+    /** @param admitted the status that an operator gets */
+    private static Way command(String name, String line, String body, int admitted) {
+        return new Way(name, Gate.HTTP_PORT, Who.OPERATORS, (caller, server) -> {
+            String login = caller.login()
+                    .map(password -> "digest " + password)
+                    .orElse(caller == Caller.CERTIFICATE ? "x509" : "ip");
+            HttpResponse<String> reply = server.http(caller)
+                    .send(
+                            request(caller, server, line, body)
+                                    .setHeader("Authorization", login)
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString());
+            assertThat(reply.statusCode()).as(reply.body()).isIn(admitted, 401, 403);
+            return new Seen(reply.statusCode() == admitted, reply.headers() + reply.body());
+        });
     }
 
     private static Way route(String name, Who who, Target target) {

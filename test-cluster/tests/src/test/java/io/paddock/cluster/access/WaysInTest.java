@@ -138,8 +138,8 @@ final class WaysInTest {
         if (seen.isAllowed() != way.isOpenTo(caller, server)) {
             faults.add(seen.isAllowed() ? "allowed" : "refused: " + seen.text());
         }
-        boolean isSnapshot =
-                way.name().matches("path (SNAPSHOT|PAST)|route GET /v1/past/.*") && way.isOpenTo(caller, server);
+        boolean isSnapshot = way.name().matches("path (SNAPSHOT|PAST)|admin snapshot|route GET /v1/past/.*")
+                && way.isOpenTo(caller, server);
         if (seen.text().contains(SECRET) && !isSnapshot && !Who.READERS.include(caller, server)) {
             faults.add("shows the secret");
         }
@@ -162,6 +162,10 @@ final class WaysInTest {
                 .await("the last line", () -> read(server.process().log()).contains("operation=setData\tznode=/solr"));
         String log = read(server.process().log());
         assertThat(log).doesNotContain(SECRET, HASH, "-password");
+        assertThat(log)
+                .contains(
+                        "operation=admin-command\targument=snapshot\trights=super\t",
+                        "operation=admin-command\targument=restore\trights=none\terror=NoAuth");
         for (ReservedRequest request : Arrays.stream(ReservedRequest.values())
                 .filter(ReservedRequest::isForOperators)
                 .toList()) {

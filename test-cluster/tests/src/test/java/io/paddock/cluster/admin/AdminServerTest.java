@@ -59,7 +59,10 @@ final class AdminServerTest {
             "get_trace_mask",
             "hash",
             "is_read_only",
+            "last_snapshot",
             "leader",
+            "observers",
+            "orst",
             "ruok",
             "server_stats",
             "srvr",
@@ -234,16 +237,8 @@ final class AdminServerTest {
         Set<String> own = commands(ServerKind.PADDOCK);
         own.removeAll(commands(ServerKind.ZOOKEEPER));
 
-        assertThat(own).containsExactly("digests", "raft");
-        assertThat(missing)
-                .containsExactly(
-                        "initial_configuration",
-                        "last_snapshot",
-                        "observer_connection_stat_reset",
-                        "observers",
-                        "restore",
-                        "snapshot",
-                        "system_properties");
+        assertThat(own).containsExactly("digests", "raft", "shed_connections");
+        assertThat(missing).containsExactly("initial_configuration", "system_properties");
     }
 
     private static Set<String> commands(ServerKind kind) throws Exception {
