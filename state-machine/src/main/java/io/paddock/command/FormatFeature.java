@@ -17,6 +17,7 @@ public enum FormatFeature {
     FOLLOWER_COMMIT(5, "a follower can apply an entry before its leader does"),
     CONDITIONAL_WRITES(5, "the conditional writes and checks of ClickHouse's requests 501 to 505"),
     ABSENT_OBSERVERS(5, "`/zookeeper/config` can list an observer that has not run yet"),
+    SECURE_CLIENT_PORTS(6, "secure client ports in `/zookeeper/config`"),
     GROUPS(6, "groups and weights in the membership and in `/zookeeper/config`");
 
     private final int since;

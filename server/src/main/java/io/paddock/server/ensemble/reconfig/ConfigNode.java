@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.reconfig;
 
 import io.paddock.acl.Acl;
+import io.paddock.command.FormatFeature;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.config.EnsembleText;
 import io.paddock.server.request.state.PublishedState;
@@ -50,7 +51,7 @@ public final class ConfigNode {
 
     /** Returns whether every member can parse a line with a secure client port. */
     boolean takesSecureAddresses() {
-        return published.machine().format() >= 6;
+        return FormatFeature.SECURE_CLIENT_PORTS.isIn(published.machine().format());
     }
 
     /** Reads the znode, possibly from disk. */
