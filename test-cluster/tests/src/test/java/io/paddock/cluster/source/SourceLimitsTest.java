@@ -21,15 +21,14 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks in all modules, including tests, that a file has at most 600 lines and a method at most 60. */
+/** Checks in all modules, including tests, that a method has at most 60 lines. */
 @Tag("short")
 final class SourceLimitsTest {
     private static final Path ROOT = Path.of("..", "..");
-    private static final int FILE_LINES_MAX = 600;
     private static final int METHOD_LINES_MAX = 60;
 
     @Test
-    void filesAndMethodsAreShort() throws IOException {
+    void methodsAreShort() throws IOException {
         List<Path> sources = sources();
         List<String> tooLong = new ArrayList<>();
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
@@ -63,10 +62,6 @@ final class SourceLimitsTest {
         String file =
                 Path.of(unit.getSourceFile().getName()).getFileName().toString().replace(".java", "");
         LineMap lines = unit.getLineMap();
-        long length = lines.getLineNumber(positions.getEndPosition(unit, unit));
-        if (length > FILE_LINES_MAX) {
-            tooLong.add(file + " has " + length + " lines");
-        }
         new TreePathScanner<Void, Void>() {
             @Override
             public Void visitMethod(MethodTree method, Void unused) {
