@@ -13,9 +13,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -25,14 +22,12 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
-import org.rocksdb.SstFileReader;
 import org.rocksdb.WriteBatch;
 
 /**
  * The state on disk: a RocksDB with one column family and no write-ahead log.
  *
- * <p>Thread-safe as described in {@link Disk}. Using a closed database would crash the process. So each use holds
- * {@link #alive} shared, and closing holds it exclusively; nobody waits for this lock before that.
+ * <p>Thread-safe as described in {@link Disk}.
  */
 final class RocksStateStore implements Disk {
 
@@ -42,15 +37,16 @@ final class RocksStateStore implements Disk {
     private final Position opened;
     private final ZnodeCodec znodeCodec = new ZnodeCodec();
     private final MergePace mergePace = new MergePace(System.nanoTime());
-    private final ReadWriteLock alive = new ReentrantReadWriteLock();
+    private final CloseGuard guard;
     private final Set<RocksFrozenTree> frozen = ConcurrentHashMap.newKeySet();
-    private final Set<DigestCount> counts = ConcurrentHashMap.newKeySet();
-    private boolean isClosed;
+    private final IntegrityChecker checker;
 
     private RocksStateStore(Path directory, RocksOptions options, RocksDB database) throws RocksDBException {
         this.directory = directory;
         this.options = options;
         this.database = database;
+        this.guard = new CloseGuard(directory);
+        this.checker = new IntegrityChecker(database, guard);
         this.opened = readPosition(database);
     }
 
@@ -175,7 +171,7 @@ final class RocksStateStore implements Disk {
 
     @Override
     public CachedZnode znode(String path) {
-        return use("read " + path, () -> decode(database.get(KeyLayout.ofPath(KeyLayout.ZNODE, path))));
+        return guard.use("read " + path, () -> decode(database.get(KeyLayout.ofPath(KeyLayout.ZNODE, path))));
     }
 
     private CachedZnode decode(byte[] value) {
@@ -188,7 +184,7 @@ final class RocksStateStore implements Disk {
         for (String path : paths) {
             keys.add(KeyLayout.ofPath(KeyLayout.ZNODE, path));
         }
-        List<byte[]> values = use("read znodes", () -> values(keys));
+        List<byte[]> values = guard.use("read znodes", () -> values(keys));
         return new AbstractList<>() {
             @Override
             public CachedZnode get(int index) {
@@ -222,7 +218,8 @@ final class RocksStateStore implements Disk {
         if (found.hasData() || !found.znode().exists()) {
             return found.hasData() ? found.data() : Bytes.NULL;
         }
-        byte[] value = use("read the data of " + path, () -> database.get(KeyLayout.ofPath(KeyLayout.DATA, path)));
+        byte[] value =
+                guard.use("read the data of " + path, () -> database.get(KeyLayout.ofPath(KeyLayout.DATA, path)));
         return value == null ? Bytes.NULL : ZnodeCodec.decodeData(value);
     }
 
@@ -313,7 +310,7 @@ final class RocksStateStore implements Disk {
 
     /** Reads at most {@code limit} of these records. */
     private void scan(byte[] from, byte[] to, int limit, Consumer<RocksIterator> each) {
-        use("scan", () -> {
+        guard.use("scan", () -> {
             try (Slice bound = new Slice(to);
                     ReadOptions bounded = new ReadOptions(options.readOptions()).setIterateUpperBound(bound);
                     RocksIterator iterator = database.newIterator(bounded)) {
@@ -332,7 +329,7 @@ final class RocksStateStore implements Disk {
     public void write(Generation generation) {
         resolvePriors(generation);
         resolveData(generation);
-        use("write", () -> {
+        guard.use("write", () -> {
             try (GenerationEncoder encoder = new GenerationEncoder(generation.size())) {
                 WriteBatch batch = encoder.encode(generation);
                 database.write(options.writeOptions(), batch);
@@ -383,12 +380,12 @@ final class RocksStateStore implements Disk {
 
     @Override
     public long unflushedBytes() {
-        return use("ask", () -> database.getLongProperty("rocksdb.cur-size-active-mem-table"));
+        return guard.use("ask", () -> database.getLongProperty("rocksdb.cur-size-active-mem-table"));
     }
 
     @Override
     public void beginFlush() {
-        use("flush", () -> {
+        guard.use("flush", () -> {
             database.flush(options.flushInBackground());
             return null;
         });
@@ -396,7 +393,7 @@ final class RocksStateStore implements Disk {
 
     @Override
     public boolean hasFlushed() {
-        return use("ask", () -> {
+        return guard.use("ask", () -> {
             if (database.getLongProperty("rocksdb.background-errors") > 0) {
                 throw new StoreException(
                         "RocksDB failed to flush or compact in " + directory + "; the file LOG there has details");
@@ -407,7 +404,7 @@ final class RocksStateStore implements Disk {
 
     @Override
     public void flush() {
-        use("flush", () -> {
+        guard.use("flush", () -> {
             database.flush(options.flushAndWait());
             return null;
         });
@@ -416,7 +413,7 @@ final class RocksStateStore implements Disk {
     @Override
     public void checkpoint(Path target) throws IOException {
         CheckpointFiles.checkTarget(target);
-        Optional<RocksDBException> failure = use("make a checkpoint", () -> linkTo(target));
+        Optional<RocksDBException> failure = guard.use("make a checkpoint", () -> linkTo(target));
         if (failure.isPresent()) {
             throw new IOException("RocksDB cannot make the checkpoint " + target, failure.get());
         }
@@ -434,7 +431,7 @@ final class RocksStateStore implements Disk {
 
     @Override
     public FrozenTree freeze() {
-        RocksFrozenTree tree = use("freeze the tree", () -> new RocksFrozenTree(database, znodeCodec));
+        RocksFrozenTree tree = guard.use("freeze the tree", () -> new RocksFrozenTree(database, znodeCodec));
         frozen.add(tree);
         return new FrozenTree() {
             @Override
@@ -444,7 +441,7 @@ final class RocksStateStore implements Disk {
 
             @Override
             public void read(String after, Taker taker) {
-                use("read a frozen tree", () -> {
+                guard.use("read a frozen tree", () -> {
                     tree.read(after, taker);
                     return null;
                 });
@@ -452,7 +449,7 @@ final class RocksStateStore implements Disk {
 
             @Override
             public void readSubtree(String root, Taker taker) {
-                use("read a frozen tree", () -> {
+                guard.use("read a frozen tree", () -> {
                     tree.readSubtree(root, taker);
                     return null;
                 });
@@ -460,7 +457,7 @@ final class RocksStateStore implements Disk {
 
             @Override
             public void readAcls(String after, AclTaker taker) {
-                use("read a frozen tree", () -> {
+                guard.use("read a frozen tree", () -> {
                     tree.readAcls(after, taker);
                     return null;
                 });
@@ -470,7 +467,7 @@ final class RocksStateStore implements Disk {
             public void close() {
                 // Closing the store has released it already.
                 if (frozen.remove(tree)) {
-                    use("close a frozen tree", () -> {
+                    guard.use("close a frozen tree", () -> {
                         tree.release();
                         return null;
                     });
@@ -481,7 +478,7 @@ final class RocksStateStore implements Disk {
 
     @Override
     public Footprint footprint() {
-        return use(
+        return guard.use(
                 "ask",
                 () -> new Footprint(
                         database.getLongProperty("rocksdb.live-sst-files-size"),
@@ -490,9 +487,9 @@ final class RocksStateStore implements Disk {
 
     @Override
     public void compact(long roomBytes, long dataBytes) {
-        use("compact", () -> {
+        guard.use("compact", () -> {
             OptionalLong kept =
-                    frozen.isEmpty() && counts.isEmpty() ? OptionalLong.of(dataBytes) : OptionalLong.empty();
+                    frozen.isEmpty() && !checker.holdsSnapshot() ? OptionalLong.of(dataBytes) : OptionalLong.empty();
             new CompactionStep(database, kept).run(roomBytes, options);
             return null;
         });
@@ -500,97 +497,19 @@ final class RocksStateStore implements Disk {
 
     @Override
     public Optional<String> check(StoreCheck check) {
-        try {
-            for (Path table : tables()) {
-                if (!check.pace().goesOn()) {
-                    return Optional.empty();
-                }
-                checkTable(table);
-            }
-            return check.depth() == StoreCheck.Depth.RECORDS ? checkRecords(check.pace()) : Optional.empty();
-        } catch (StoreException failed) {
-            return Optional.of(StoreCheck.damageIn(failed).orElseThrow(() -> failed));
-        }
-    }
-
-    private List<Path> tables() {
-        return use("list tables", database::getLiveFilesMetaData).stream()
-                .map(table -> Path.of(table.path(), table.fileName()))
-                .toList();
-    }
-
-    /** Reads the file itself, because the database would answer from its cache. */
-    private void checkTable(Path file) {
-        try (RocksOptions options = RocksOptions.forLooking();
-                SstFileReader reader = new SstFileReader(options.options())) {
-            reader.open(file.toString());
-            reader.verifyChecksum();
-        } catch (RocksDBException e) {
-            // A compaction may have replaced the file.
-            if (tables().contains(file)) {
-                throw new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
-            }
-        }
-    }
-
-    private Optional<String> checkRecords(StoreCheck.Pace pace) {
-        DigestCount count = use("check", () -> {
-            DigestCount begun = new DigestCount(database);
-            counts.add(begun);
-            return begun;
-        });
-        try {
-            while (pace.goesOn()) {
-                if (use("check", count::step)) {
-                    return count.damage();
-                }
-            }
-            return Optional.empty();
-        } finally {
-            // First, because closing the store releases only those that are listed.
-            count.release();
-            counts.remove(count);
-        }
-    }
-
-    /** A single use of the database. */
-    @FunctionalInterface
-    private interface Use<T> {
-        T run() throws RocksDBException;
-    }
-
-    private <T> T use(String what, Use<T> use) {
-        Lock lock = alive.readLock();
-        lock.lock();
-        try {
-            if (isClosed) {
-                throw new StoreException("cannot " + what + ": the store " + directory + " is closed");
-            }
-            return use.run();
-        } catch (RocksDBException e) {
-            throw new StoreException("cannot " + what + " in the store " + directory + ": " + e.getMessage(), e);
-        } finally {
-            lock.unlock();
-        }
+        return checker.check(check);
     }
 
     @Override
     public void close() {
-        Lock lock = alive.writeLock();
-        lock.lock();
-        try {
-            if (!isClosed) {
-                isClosed = true;
-                frozen.forEach(RocksFrozenTree::release);
-                frozen.clear();
-                counts.forEach(DigestCount::release);
-                // A running compaction is asked to stop, and notices that only if it is not slowed down.
-                options.setUrgent(true);
-                database.close();
-                options.close();
-            }
-        } finally {
-            lock.unlock();
-        }
+        guard.close(() -> {
+            frozen.forEach(RocksFrozenTree::release);
+            frozen.clear();
+            checker.release();
+            // A running compaction is asked to stop, and notices that only if it is not slowed down.
+            options.setUrgent(true);
+            database.close();
+            options.close();
+        });
     }
 }

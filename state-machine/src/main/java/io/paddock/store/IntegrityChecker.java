@@ -1,0 +1,87 @@
+package io.paddock.store;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+
+/** Carries out a {@link StoreCheck} on an open database. Thread-safe. */
+final class IntegrityChecker {
+    private final RocksDB database;
+    private final CloseGuard guard;
+    private final Set<DigestCount> counts = ConcurrentHashMap.newKeySet();
+
+    IntegrityChecker(RocksDB database, CloseGuard guard) {
+        this.database = database;
+        this.guard = guard;
+    }
+
+    /** Returns the first corruption that it finds. */
+    Optional<String> check(StoreCheck check) {
+        try {
+            for (Path table : tables()) {
+                if (!check.pace().goesOn()) {
+                    return Optional.empty();
+                }
+                checkTable(table);
+            }
+            return check.depth() == StoreCheck.Depth.RECORDS ? checkRecords(check.pace()) : Optional.empty();
+        } catch (StoreException failed) {
+            return Optional.of(StoreCheck.damageIn(failed).orElseThrow(() -> failed));
+        }
+    }
+
+    private List<Path> tables() {
+        return guard.use("list tables", database::getLiveFilesMetaData).stream()
+                .map(table -> Path.of(table.path(), table.fileName()))
+                .toList();
+    }
+
+    /** Reads the file itself, because the database would answer from its cache. */
+    private void checkTable(Path file) {
+        try (RocksOptions options = RocksOptions.forLooking();
+                SstFileReader reader = new SstFileReader(options.options())) {
+            reader.open(file.toString());
+            reader.verifyChecksum();
+        } catch (RocksDBException e) {
+            // A compaction may have replaced the file.
+            if (tables().contains(file)) {
+                throw new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private Optional<String> checkRecords(StoreCheck.Pace pace) {
+        DigestCount count = guard.use("check", () -> {
+            DigestCount begun = new DigestCount(database);
+            counts.add(begun);
+            return begun;
+        });
+        try {
+            while (pace.goesOn()) {
+                if (guard.use("check", count::step)) {
+                    return count.damage();
+                }
+            }
+            return Optional.empty();
+        } finally {
+            // First, because closing the store releases only those that are listed.
+            count.release();
+            counts.remove(count);
+        }
+    }
+
+    /** Returns whether a running check keeps RocksDB from dropping old records. */
+    boolean holdsSnapshot() {
+        return !counts.isEmpty();
+    }
+
+    /** Releases the native resources of running checks, before the database closes. */
+    void release() {
+        counts.forEach(DigestCount::release);
+    }
+}
