@@ -1,10 +1,8 @@
 package io.paddock.server.request.write;
 
 import io.paddock.command.Batch;
-import io.paddock.command.BatchHead;
 import io.paddock.command.Command;
 import io.paddock.command.CommandCodec;
-import io.paddock.command.EntryCodec;
 import io.paddock.command.Request;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Cost;
@@ -14,19 +12,17 @@ import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.write.UnappliedBatches.Unapplied;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.jctools.queues.MpscUnboundedArrayQueue;
 
 /**
- * Packs the writes of all connections into batches and, on the leader, the batches of all servers into log entries.
+ * Packs the writes of all connections into batches, and sends them to the leader or its own {@link EntryProposer}.
  *
  * <p>Few batches are in progress at a time, and everything that arrives meanwhile goes into the next one, so a single
  * write does not wait. If one entry is in progress, the next one waits for clients that are about to get their replies
@@ -46,35 +42,22 @@ public final class WriteBatcher implements Runnable {
     private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final int QUEUE_CHUNK = 4096;
-    /** The maximum number of entries in progress if all of them are full or take long. */
-    private static final int IN_FLIGHT_MAX = 4;
-
-    /** An entry may take this long if it ends sessions with very many ephemerals. */
-    private static final long LONG_MS = 20;
 
     private final BatchSettings settings;
     private final EntryLog log;
     private final LeaderChannel leader;
     private final ToLongFunction<Request> costs;
-    private final LongSupplier clockMs;
+    private final EntryProposer proposer;
     private final Later later;
     private final Consumer<Throwable> fatal;
 
     private final MpscUnboundedArrayQueue<PendingRequest> arrived = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
-    private final ForwardedBatches forwarded = new ForwardedBatches();
-    /** The size of the writes in {@link #arrived} and of the batches in {@link #forwarded}. */
-    private final AtomicLong waitingBytes = new AtomicLong();
-    /** The number of writes in them. */
-    private final AtomicInteger waitingWrites = new AtomicInteger();
 
-    private final AtomicInteger entriesInFlight = new AtomicInteger();
-    private final AtomicLong entryBytesInFlight = new AtomicLong();
     private final AtomicInteger outstanding = new AtomicInteger();
     private final AtomicBoolean mustSendAgain = new AtomicBoolean();
     /** Whether the log or the leader has refused something, so that there is a pause of {@link #AGAIN_NANOS}. */
     private final AtomicBoolean isRefused = new AtomicBoolean();
 
-    private final WriteCoalescing coalescing = new WriteCoalescing();
     /** Whether a timer will call {@link #move} for the writes that wait. */
     private final AtomicBoolean isTimed = new AtomicBoolean();
     /** The number of calls of {@link #move} since no thread was in it. */
@@ -85,17 +68,8 @@ public final class WriteBatcher implements Runnable {
 
     private final UnappliedBatches unapplied = new UnappliedBatches();
 
-    /** Only for the thread in {@link #move}, like {@link #submittedMs}. */
+    /** Only for the thread in {@link #move}. */
     private long sequence;
-
-    /**
-     * Whether this server's batch has the first place in the last entry. It alternates, because long writes fill an
-     * entry, and those of other servers must not wait until this server has no more.
-     */
-    private boolean isOwnFirst;
-
-    /** When the last entry was submitted, by {@link #clockMs}. */
-    private long submittedMs;
 
     /** When the last entry or batch left, by {@link System#nanoTime}. */
     private long leftNanos = System.nanoTime();
@@ -132,7 +106,7 @@ public final class WriteBatcher implements Runnable {
         this.log = log;
         this.leader = leader;
         this.costs = costs;
-        this.clockMs = clockMs;
+        this.proposer = new EntryProposer(settings, log, clockMs, this, this::refused);
         this.later = later;
         this.fatal = fatal;
     }
@@ -140,7 +114,7 @@ public final class WriteBatcher implements Runnable {
     /** Adds a write, which the next {@link #move} sends. Its requester gets the outcome when it is applied. */
     public void add(PendingRequest write) {
         outstanding.incrementAndGet();
-        countWaiting(1, write.bytes());
+        proposer.countWaiting(1, write.bytes());
         arrived.offer(write);
     }
 
@@ -152,18 +126,8 @@ public final class WriteBatcher implements Runnable {
         if (route != Route.LOG) {
             return false;
         }
-        BatchHead head = CommandCodec.decodeHead(batch);
-        countWaiting(head.requests(), batch.length);
-        if (!forwarded.add(head, batch)) {
-            countWaiting(-head.requests(), -batch.length);
-        }
+        proposer.addForwarded(batch);
         return true;
-    }
-
-    /** The numbers are negative when writes leave. */
-    private void countWaiting(int writes, int bytes) {
-        waitingWrites.addAndGet(writes);
-        waitingBytes.addAndGet(bytes);
     }
 
     /** Called when this server leads and has applied all entries of earlier terms. */
@@ -206,28 +170,20 @@ public final class WriteBatcher implements Runnable {
 
     /** Returns whether writes are waiting that this server will propose as soon as the current entry is applied. */
     public boolean hasWaiting() {
-        return route == Route.LOG
-                && isWaiting()
-                && !overlaps()
-                && (!coalesces() || coalescing.isEnough(waitingWrites.get()));
+        return route == Route.LOG && isWaiting() && !overlaps() && proposer.hasEnoughWrites();
     }
 
     private boolean isWaiting() {
-        return !(arrived.isEmpty() && forwarded.isEmpty());
+        return !arrived.isEmpty() || proposer.hasForwarded();
     }
 
     private boolean overlaps() {
         return WritePace.overlaps(log.roundTripNanos());
     }
 
-    /** With several entries in progress, waiting would not help the next one. */
-    private boolean coalesces() {
-        return settings.entriesInFlightMax() == 1;
-    }
-
     /** Called by the apply thread before the writes of an entry are answered. */
     public void answering() {
-        coalescing.answering(waitingWrites.get());
+        proposer.answering();
     }
 
     /** Returns the number of writes that are not applied yet. */
@@ -348,56 +304,27 @@ public final class WriteBatcher implements Runnable {
             case LOG -> propose();
             case LEADER -> forward();
             case NOWHERE -> {
-                while (pollForwarded().isPresent()) {
-                    // The other server sends it again.
-                }
+                proposer.dropForwarded();
                 yield false;
             }
         };
     }
 
     private boolean propose() {
-        if (overlaps() ? !hasRoomToOverlap() : (!hasRoom() || isCoalescing())) {
+        boolean isDue = overlaps()
+                ? proposer.hasRoom() || (proposer.hasRoomToOverlap() && !isPausing())
+                : proposer.hasRoom() && !isCoalescing();
+        if (!isDue || !proposer.propose(this::nextBatch)) {
             return false;
         }
-        List<byte[]> batches = new ArrayList<>();
-        isOwnFirst = !isOwnFirst;
-        int writes = isOwnFirst ? addOwn(batches) : 0;
-        int bytes = batches.isEmpty() ? 0 : batches.get(0).length;
-        while (bytes < settings.entryBytesMax()) {
-            Optional<Map.Entry<BatchHead, byte[]>> other = pollForwarded();
-            if (other.isEmpty()) {
-                break;
-            }
-            batches.add(other.get().getValue());
-            bytes += other.get().getValue().length;
-            writes += other.get().getKey().requests();
-        }
-        if (!isOwnFirst && bytes < settings.entryBytesMax()) {
-            writes += addOwn(batches);
-        }
-        if (batches.isEmpty()) {
-            return false;
-        }
-        submit(batches, writes);
+        leftNanos = System.nanoTime();
         return true;
-    }
-
-    /** Adds this server's next batch, if any. Returns the number of its writes. */
-    private int addOwn(List<byte[]> batches) {
-        Optional<Unapplied> own = nextBatch();
-        own.ifPresent(batch -> batches.add(batch.bytes()));
-        return own.map(batch -> batch.requests().size()).orElse(0);
     }
 
     /** Returns whether the next entry must wait. If it already contains something, a timer limits the wait. */
     private boolean isCoalescing() {
-        if (!coalesces() || entriesInFlight.get() > 0 || unapplied.isDue()) {
-            return false;
-        }
-        int waiting = waitingWrites.get();
-        long nanos = coalescing.waitNanos(waiting, System.nanoTime());
-        if (nanos > 0 && waiting > 0) {
+        long nanos = unapplied.isDue() ? 0 : proposer.coalescingNanos();
+        if (nanos > 0 && proposer.waitingWrites() > 0) {
             moveIn(nanos);
         }
         return nanos > 0;
@@ -412,14 +339,6 @@ public final class WriteBatcher implements Runnable {
         }
     }
 
-    /** The entries in progress take no more memory than they may over a fast network. */
-    private boolean hasRoomToOverlap() {
-        return hasRoom()
-                || (entriesInFlight.get() < WritePace.IN_FLIGHT_MAX
-                        && entryBytesInFlight.get() < (long) IN_FLIGHT_MAX * settings.entryBytesMax()
-                        && !isPausing());
-    }
-
     /** Returns whether the last entry or batch has only just left. If something waits, a timer ends the pause. */
     private boolean isPausing() {
         long nanos = leftNanos + WritePace.pauseNanos(log.roundTripNanos()) - System.nanoTime();
@@ -427,44 +346,6 @@ public final class WriteBatcher implements Runnable {
             moveIn(nanos);
         }
         return nanos > 0;
-    }
-
-    /**
-     * A full entry gains nothing by waiting for the previous one. Nor does any client gain if this server is slow at
-     * applying that one, because the client's own server may be done with it.
-     */
-    private boolean hasRoom() {
-        int inFlight = entriesInFlight.get();
-        return inFlight < settings.entriesInFlightMax()
-                || (inFlight < IN_FLIGHT_MAX
-                        && (waitingBytes.get() >= settings.entryBytesMax()
-                                || clockMs.getAsLong() - submittedMs >= LONG_MS));
-    }
-
-    private Optional<Map.Entry<BatchHead, byte[]>> pollForwarded() {
-        Optional<Map.Entry<BatchHead, byte[]>> batch = forwarded.poll();
-        batch.ifPresent(taken -> countWaiting(-taken.getKey().requests(), -taken.getValue().length));
-        return batch;
-    }
-
-    private void submit(List<byte[]> batches, int writes) {
-        entriesInFlight.incrementAndGet();
-        leftNanos = System.nanoTime();
-        coalescing.left(writes, leftNanos);
-        submittedMs = clockMs.getAsLong();
-        byte[] entry = EntryCodec.encodeEntry(submittedMs, batches);
-        int bytes = entry.length;
-        entryBytesInFlight.addAndGet(bytes);
-        log.submit(entry, wasApplied -> {
-            entryBytesInFlight.addAndGet(-bytes);
-            coalescing.done(waitingWrites.get(), System.nanoTime());
-            entriesInFlight.decrementAndGet();
-            if (wasApplied) {
-                move();
-            } else {
-                refused();
-            }
-        });
     }
 
     /**
@@ -517,7 +398,7 @@ public final class WriteBatcher implements Runnable {
             if (write == null) {
                 break;
             }
-            countWaiting(-1, -write.bytes());
+            proposer.countWaiting(-1, -write.bytes());
             Request request = request(write);
             requests.add(write);
             commands.add(request);
@@ -548,7 +429,7 @@ public final class WriteBatcher implements Runnable {
 
     /** Returns whether a batch may be lost without a report. The log reports the outcome of every entry. */
     private boolean isOverdue() {
-        if (route == Route.LOG && entriesInFlight.get() > 0) {
+        if (route == Route.LOG && proposer.isInFlight()) {
             return false;
         }
         return unapplied.isOverdue();
@@ -570,26 +451,13 @@ public final class WriteBatcher implements Runnable {
     }
 
     private void resend() {
-        List<byte[]> entry = new ArrayList<>();
-        int bytes = 0;
-        int writes = 0;
-        for (Unapplied batch : unapplied.takeAll()) {
-            if (route == Route.LEADER) {
-                leader.send(batch.bytes());
-            } else if (route == Route.LOG) {
-                if (bytes + batch.bytes().length > settings.entryBytesMax() && !entry.isEmpty()) {
-                    submit(entry, writes);
-                    entry = new ArrayList<>();
-                    bytes = 0;
-                    writes = 0;
-                }
-                entry.add(batch.bytes());
-                bytes += batch.bytes().length;
-                writes += batch.requests().size();
-            }
-        }
-        if (!entry.isEmpty()) {
-            submit(entry, writes);
+        List<Unapplied> batches = unapplied.takeAll();
+        Route current = route;
+        if (current == Route.LEADER) {
+            batches.forEach(batch -> leader.send(batch.bytes()));
+        } else if (current == Route.LOG && !batches.isEmpty()) {
+            proposer.proposeAgain(batches);
+            leftNanos = System.nanoTime();
         }
     }
 }
