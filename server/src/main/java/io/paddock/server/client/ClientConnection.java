@@ -496,6 +496,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
+    public boolean inEventLoop() {
+        return context.executor().inEventLoop();
+    }
+
+    @Override
     public Executor loop() {
         return tasks;
     }

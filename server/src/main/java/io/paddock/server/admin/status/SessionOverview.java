@@ -84,7 +84,7 @@ public final class SessionOverview {
     private <T> T read(Function<SessionTable, T> reader) {
         state.lock().lockShared();
         try {
-            return reader.apply(state.machine().sessions());
+            return reader.apply(state.sessions());
         } finally {
             state.lock().unlockShared();
         }

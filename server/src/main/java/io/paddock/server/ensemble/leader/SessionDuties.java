@@ -181,16 +181,16 @@ public final class SessionDuties implements EntryApplier.SessionListener {
     private Optional<Session> find(long id) {
         published.lock().lockShared();
         try {
-            return published.machine().sessions().session(id);
+            return published.sessions().session(id);
         } finally {
             published.lock().unlockShared();
         }
     }
 
     private List<Session> due(long now) {
-        SessionTable sessions = published.machine().sessions();
         published.lock().lockShared();
         try {
+            SessionTable sessions = published.sessions();
             List<Session> all = new ArrayList<>();
             sessions.forEach(all::add);
             List<Session> over = clock.expired(all, now);

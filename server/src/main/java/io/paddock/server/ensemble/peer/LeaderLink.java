@@ -51,8 +51,9 @@ final class LeaderLink {
         this.handler = handler;
     }
 
-    /** Keeps a connection to {@code wanted} from now on, or to no server if empty. Only for the event loop. */
+    /** Keeps a connection to {@code wanted} from now on, or to no server if empty. */
     void follow(OptionalInt wanted) {
+        assert loop.inEventLoop();
         int server = wanted.orElse(NO_SERVER);
         if (server == leader) {
             return;

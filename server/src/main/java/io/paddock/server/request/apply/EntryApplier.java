@@ -89,6 +89,7 @@ public final class EntryApplier {
      * caller waits until the store has room. */
     public Decision apply(Entry entry, long term, long index) {
 
+        assert !state.lock().isHeld() : "deciding may read the disk";
         Decision decision = state.machine().decide(entry, term, index);
         batcher.answering();
         state.lock().lockExclusive();

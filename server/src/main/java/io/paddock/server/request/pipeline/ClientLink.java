@@ -8,6 +8,9 @@ public interface ClientLink {
     /** Returns the event loop, which runs tasks in the thread that reads the connection. */
     Executor loop();
 
+    /** Returns whether the calling thread is that of the event loop. For assertions. */
+    boolean inEventLoop();
+
     /** Runs a task in the event loop after other connections have had their turn. Only for the event loop. */
     default void inNextTurn(Runnable task) {
         loop().execute(task);

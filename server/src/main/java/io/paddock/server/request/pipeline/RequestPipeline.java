@@ -128,7 +128,7 @@ public final class RequestPipeline implements ConnectedClient {
         return isClosed;
     }
 
-    /** Returns the number of unanswered requests. Only for the event loop, without a lock. */
+    /** Returns the number of unanswered requests. Outside the event loop, the number may be out of date. */
     public int queued() {
         parts.state().lock().lockShared();
         try {
@@ -139,10 +139,10 @@ public final class RequestPipeline implements ConnectedClient {
     }
 
     /**
-     * Sets whether this server has paused reading from the client. Meanwhile, the client's silence does not count. Only
-     * for the event loop.
+     * Sets whether this server has paused reading from the client. Meanwhile, the client's silence does not count.
      */
     public void setReadingPaused(boolean isPaused) {
+        assert link.inEventLoop();
         if (isReadingPaused != isPaused) {
             lastHeardNanos = System.nanoTime();
             isReadingPaused = isPaused;
@@ -151,9 +151,9 @@ public final class RequestPipeline implements ConnectedClient {
 
     /**
      * Runs {@code then} in the event loop after this server has applied everything that was committed before this call.
-     * Only for the event loop.
      */
     public void catchUp(Runnable then) {
+        assert link.inEventLoop();
         parts.batcher().add(ServerRequester.write(owner, new Command.Sync(), outcome -> loop.execute(then)));
         loop.execute(parts.batcher());
     }
@@ -163,16 +163,17 @@ public final class RequestPipeline implements ConnectedClient {
         RequestAudit.refused(parts.audit(), request, error);
     }
 
-    /** Records that the client was heard from. Only for the event loop. */
+    /** Records that the client was heard from. */
     public void heard() {
+        assert link.inEventLoop();
         lastHeardNanos = System.nanoTime();
     }
 
     /**
-     * Adds an identity that the client has proven. Returns false if the client already has too many. Only for the event
-     * loop.
+     * Adds an identity that the client has proven. Returns false if the client already has too many.
      */
     public boolean addIdentity(Identity identity) {
+        assert link.inEventLoop();
         if (identities.contains(identity)) {
             return true;
         }
@@ -190,25 +191,28 @@ public final class RequestPipeline implements ConnectedClient {
         return identity.scheme().length() + identity.id().length();
     }
 
-    /** Returns whether there is memory for a new session. Only for the event loop, without a lock. */
+    /** Returns whether there is memory for a new session. */
     public boolean mayOpenSession() {
+        assert link.inEventLoop() && !parts.state().lock().isHeld();
         return lasting.mayOpenSession();
     }
 
     /**
-     * Requests a session. The reply completes the handshake. Only for the event loop.
+     * Requests a session. The reply completes the handshake.
      *
      * @param newestZxid the last zxid that the client has seen; it must not get an older state
      */
     public void connect(PendingRequest handshake, long wantedSession, boolean withReadOnly, long newestZxid) {
+        assert link.inEventLoop();
         connectsWithReadOnly = withReadOnly;
         lastZxidSeen = newestZxid;
         sessionId = wantedSession;
         take(List.of(handshake));
     }
 
-    /** Serves a session on this connection without the ensemble, unless the password is known to be wrong. Event loop. */
+    /** Serves a session on this connection without the ensemble, unless the password is known to be wrong. */
     public void openReadOnly(long session, Bytes password, int sessionTimeoutMs, boolean withReadOnly) {
+        assert link.inEventLoop();
         if (!isPasswordOf(session, password)) {
             sendFrame(ReplyWriter.connected(0, 0, NO_PASSWORD, withReadOnly, true));
             link.closeAfterFlush("wrong password for the session");
@@ -223,7 +227,7 @@ public final class RequestPipeline implements ConnectedClient {
     private boolean isPasswordOf(long session, Bytes password) {
         parts.state().lock().lockShared();
         try {
-            Session known = parts.state().machine().sessions().find(session);
+            Session known = parts.state().sessions().find(session);
             return !known.exists() || known.password().equals(password);
         } finally {
             parts.state().lock().unlockShared();
@@ -231,13 +235,14 @@ public final class RequestPipeline implements ConnectedClient {
     }
 
     /**
-     * Takes requests that arrived together, and answers a portion of them. Only for the event loop; the replies are in
+     * Takes requests that arrived together, and answers a portion of them. The replies are in
      * the outbox afterwards.
      *
      * @return the number of requests taken. A write may have to wait for reads before it, and then all later requests
      *     wait too. {@link ClientLink#flush} is called when they can continue
      */
     public int take(List<PendingRequest> arrived) {
+        assert link.inEventLoop();
         int taken = 0;
         parts.state().lock().lockShared();
         try {
@@ -285,24 +290,28 @@ public final class RequestPipeline implements ConnectedClient {
     }
 
     /**
-     * Returns the number of waiting requests, as of the last call that took or answered some. Only for the event loop.
+     * Returns the number of waiting requests, as of the last call that took or answered some.
      */
     public int waiting() {
+        assert link.inEventLoop();
         return waiting;
     }
 
-    /** Returns how much heap they need without having reserved it. Only for the event loop. */
+    /** Returns how much heap they need without having reserved it. */
     public long unreservedBytes() {
+        assert link.inEventLoop();
         return unreservedBytes;
     }
 
-    /** Returns their approximate size. Only for the event loop. */
+    /** Returns their approximate size. */
     public long waitingBytes() {
+        assert link.inEventLoop();
         return waitingBytes;
     }
 
-    /** Returns whether more requests could have been answered then. Only for the event loop. */
+    /** Returns whether more requests could have been answered then. */
     public boolean isBehind() {
+        assert link.inEventLoop();
         return isBehind;
     }
 
@@ -331,8 +340,9 @@ public final class RequestPipeline implements ConnectedClient {
         return longReplies.mayReceive(sessionId, path, bytes);
     }
 
-    /** Records that the connection has ended at the client's side. Only for the event loop. */
+    /** Records that the connection has ended at the client's side. */
     public void lost(String address) {
+        assert link.inEventLoop();
         longReplies.lost(sessionId, address);
     }
 
@@ -445,12 +455,12 @@ public final class RequestPipeline implements ConnectedClient {
     }
 
     /**
-     * Closes the pipeline: removes the client's waiting requests and, in turns, its watches. Only for the event loop,
-     * without a lock.
+     * Closes the pipeline: removes the client's waiting requests and, in turns, its watches.
      *
      * @param outliving requests that arrived but were not taken; the writes among them are still executed
      */
     public void close(List<PendingRequest> outliving) {
+        assert link.inEventLoop() && !parts.state().lock().isHeld();
         parts.state().lock().lockShared();
         try {
             isClosed = true;

@@ -104,8 +104,9 @@ final class RequestQueue {
         return REQUEST_BYTES + (isReserved ? 0 : (long) request.bytes() * HeldMemory.COPIES);
     }
 
-    /** Adds a request. Returns false for a write that must wait for the reads before it. Only for the event loop. */
+    /** Adds a request. Returns false for a write that must wait for the reads before it. */
     boolean add(PendingRequest next) {
+        assert link.inEventLoop();
         if (next.call().isWrite()) {
             if (mustWait()) {
                 return false;
@@ -145,9 +146,10 @@ final class RequestQueue {
     }
 
     /**
-     * Answers at most one portion of the reads at the head. Returns the size of the replies. Only for the event loop.
+     * Answers at most one portion of the reads at the head. Returns the size of the replies.
      */
     int answer() {
+        assert link.inEventLoop();
         if (isLoading || isAwaitingRoom || !isAnswerable(queue.peek()) || !link.isTaking()) {
             return 0;
         }

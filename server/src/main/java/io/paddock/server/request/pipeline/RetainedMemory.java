@@ -100,7 +100,7 @@ final class RetainedMemory {
         }
         state.lock().lockShared();
         try {
-            return state.machine().sessions().sessionBytes() < budget.bytesMax() / SMALL_TABLES_DIVISOR;
+            return state.sessions().sessionBytes() < budget.bytesMax() / SMALL_TABLES_DIVISOR;
         } finally {
             state.lock().unlockShared();
         }
@@ -113,7 +113,7 @@ final class RetainedMemory {
     /** Returns roughly how much the client already holds. */
     private long held() {
         long watches = state.watches().pathCount(client);
-        long ephemerals = state.machine().sessions().ephemeralCount(client.sessionId());
+        long ephemerals = state.sessions().ephemeralCount(client.sessionId());
         return watches * WatchTable.bytesOf("") + ephemerals * SessionTable.ephemeralBytes("") + identityBytes;
     }
 

@@ -320,7 +320,7 @@ public final class ClientReads {
     }
 
     private UnloadedRecords getEphemerals(PendingRequest read, Call.GetEphemerals call) {
-        Texts all = state.machine().sessions().ephemeralPaths(client.sessionId());
+        Texts all = state.sessions().ephemeralPaths(client.sessionId());
         if (ZnodePath.ROOT.startsWith(call.prefix())) {
             return reply(read, body -> body.texts(all));
         }

@@ -24,11 +24,22 @@ public final class PublishLock {
 
     /** Acquires the lock exclusively. */
     public void lockExclusive() {
+        assert lock.getReadHoldCount() == 0 : "a reader would wait for itself";
         lock.writeLock().lock();
     }
 
     /** Releases the exclusive lock. */
     public void unlockExclusive() {
         lock.writeLock().unlock();
+    }
+
+    /** Returns whether the calling thread holds the lock in either mode. For assertions. */
+    public boolean isHeld() {
+        return isHeldExclusively() || lock.getReadHoldCount() > 0;
+    }
+
+    /** Returns whether the calling thread holds the lock exclusively. For assertions. */
+    public boolean isHeldExclusively() {
+        return lock.isWriteLockedByCurrentThread();
     }
 }

@@ -1,6 +1,5 @@
 package io.paddock.server.request.state;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
 import io.paddock.command.FormatFeature;
@@ -24,7 +23,7 @@ import java.util.function.Function;
 /**
  * The state that this server's clients see, with their watches, and the connection of each session on this server.
  *
- * <p>Guarded by {@link #lock()}.
+ * <p>Methods that need {@link #lock()} assert it.
  */
 public final class PublishedState {
 
@@ -35,14 +34,12 @@ public final class PublishedState {
     private final DigestHistory digests = new DigestHistory();
     private final TreeGrants grants = new TreeGrants();
 
-    @GuardedBy("lock")
-    private StateStore store;
+    /** A snapshot or a restore replaces both at once. */
+    private record Current(StateStore store, CoordinationMachine machine) {}
 
-    @GuardedBy("lock")
-    private CoordinationMachine machine;
+    private volatile Current current;
 
     /** The memory for the tables of the state machine that the budget includes. */
-    @GuardedBy("lock")
     private long tableBytes;
 
     /** Written while the lock is held exclusively. A thread without the lock may read the previous value. */
@@ -54,10 +51,9 @@ public final class PublishedState {
     public PublishedState(StateStore store, CoordinationMachine machine, MemoryBudget budget) {
         this.budget = budget;
         this.watches = new WatchTable<>(budget);
-        this.store = store;
-        this.machine = machine;
+        this.current = new Current(store, machine);
         this.zxid = machine.position().zxid();
-        countTables();
+        updateBudget();
     }
 
     /** Returns the lock that guards everything else. */
@@ -65,10 +61,9 @@ public final class PublishedState {
         return lock;
     }
 
-    /** Returns the store. Requires the lock, except in the apply thread. */
-    @SuppressWarnings("GuardedBy") // the checker does not know the apply thread
+    /** Returns the store. Thread-safe, but without the lock another store may replace and close it at any time. */
     public StateStore store() {
-        return store;
+        return current.store();
     }
 
     /**
@@ -76,12 +71,13 @@ public final class PublishedState {
      * meanwhile, reads from that.
      */
     public <T> T read(Function<StateStore, T> reading) {
+        assert !lock.isHeld();
         while (true) {
-            StateStore current = currentStore();
+            StateStore store = store();
             try {
-                return reading.apply(current);
+                return reading.apply(store);
             } catch (StoreException failed) {
-                if (current.equals(currentStore())) {
+                if (store.equals(store())) {
                     throw failed;
                 }
             }
@@ -92,34 +88,30 @@ public final class PublishedState {
     public Znode znode(String path) {
         Optional<Znode> found = Optional.empty();
         while (found.isEmpty()) {
-            found = read(current -> load(current, path));
+            found = read(store -> load(store, path));
         }
         return found.get();
     }
 
-    private Optional<Znode> load(StateStore current, String path) {
-        StateStore.Loaded loaded = current.load(Set.of(new ColdKey(ColdKey.Part.ZNODE, path)));
+    private Optional<Znode> load(StateStore store, String path) {
+        StateStore.Loaded loaded = store.load(Set.of(new ColdKey(ColdKey.Part.ZNODE, path)));
         lock.lockShared();
         try {
-            return current.view(loaded).flatMap(view -> view.znode(path));
+            return store.view(loaded).flatMap(view -> view.znode(path));
         } finally {
             lock.unlockShared();
         }
     }
 
-    private StateStore currentStore() {
-        lock.lockShared();
-        try {
-            return store();
-        } finally {
-            lock.unlockShared();
-        }
-    }
-
-    /** Returns the state machine. Requires the lock, except in the apply thread. */
-    @SuppressWarnings("GuardedBy") // as above
+    /** Returns the state machine. Thread-safe; its own methods say which threads may call them. */
     public CoordinationMachine machine() {
-        return machine;
+        return current.machine();
+    }
+
+    /** Returns the sessions and their ephemerals. */
+    public SessionTable sessions() {
+        assert lock.isHeld();
+        return current.machine().sessions();
     }
 
     /** Returns the last published zxid. Without the lock, this may be the previous one. */
@@ -127,7 +119,7 @@ public final class PublishedState {
         return zxid;
     }
 
-    /** Returns the watches of this server's clients. Requires the lock. */
+    /** Returns the watches of this server's clients. Thread-safe; a read adds its watch under the lock. */
     public WatchTable<ConnectedClient> watches() {
         return watches;
     }
@@ -147,8 +139,9 @@ public final class PublishedState {
         limitsListener.run();
     }
 
-    /** Returns the digests of recent entries. Requires the lock. */
+    /** Returns the digests of recent entries. */
     public DigestHistory digests() {
+        assert lock.isHeld();
         return digests;
     }
 
@@ -184,7 +177,7 @@ public final class PublishedState {
     private long costOfEnding(long sessionId) {
         lock.lockShared();
         try {
-            SessionTable sessions = machine().sessions();
+            SessionTable sessions = sessions();
             return Cost.ofZnodes(sessions.ephemeralCount(sessionId), sessions.ephemeralPathBytes(sessionId));
         } finally {
             lock.unlockShared();
@@ -193,13 +186,12 @@ public final class PublishedState {
 
     /**
      * Switches to another state from a snapshot. Clients get no reply from it and must connect again, because their
-     * watches missed the changes. Requires the exclusive lock.
+     * watches missed the changes.
      */
-    @SuppressWarnings("GuardedBy") // as above
     public void replace(StateStore newStore, CoordinationMachine newMachine) {
+        assert lock.isHeldExclusively();
         attached.values().forEach(client -> client.abandon("the state was replaced"));
-        store = newStore;
-        machine = newMachine;
+        current = new Current(newStore, newMachine);
         zxid = newMachine.position().zxid();
         digests.clear();
         grants.revokeAll();
@@ -208,9 +200,14 @@ public final class PublishedState {
         countTables();
     }
 
-    /** Updates the budget after sessions, ephemerals, containers, TTL znodes or quotas were added or removed. The caller holds the lock exclusively. */
-    @SuppressWarnings("GuardedBy") // as above
+    /** Updates the budget after sessions, ephemerals, containers, TTL znodes or quotas were added or removed. */
     public void countTables() {
+        assert lock.isHeldExclusively();
+        updateBudget();
+    }
+
+    private void updateBudget() {
+        CoordinationMachine machine = machine();
         long bytes = machine.sessions().sessionBytes() + machine.sessions().ephemeralBytes() + machine.tableBytes();
         if (bytes != tableBytes) {
             budget.addLasting(bytes - tableBytes);
@@ -218,8 +215,9 @@ public final class PublishedState {
         }
     }
 
-    /** Sets the last published zxid. Requires the exclusive lock. */
+    /** Sets the last published zxid. */
     public void advance(long outcomeZxid) {
+        assert lock.isHeldExclusively();
         zxid = Math.max(zxid, outcomeZxid);
     }
 }

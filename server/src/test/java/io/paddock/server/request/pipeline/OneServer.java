@@ -243,6 +243,11 @@ public final class OneServer {
         public void answered(int requestBytes) {}
 
         @Override
+        public boolean inEventLoop() {
+            return true;
+        }
+
+        @Override
         public Executor loop() {
             return loop;
         }

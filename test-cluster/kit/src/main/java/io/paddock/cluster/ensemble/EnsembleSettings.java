@@ -24,8 +24,9 @@ public record EnsembleSettings(
         List<String> jvmArguments) {
     private static final int TICK_TIME_MS = 2000;
     private static final int STEADY_TICK_TIME_MS = 10_000;
-    /** Most servers run for seconds only, so a quick start matters more than optimised code. */
+    /** Most servers run for seconds only, so a quick start and checked thread rules matter more than optimised code. */
     private static final List<String> QUICK_START = List.of(
+            "-ea:io.paddock.server...",
             "-Xshare:auto",
             "-XX:TieredStopAtLevel=1",
             "-XX:CompileThresholdScaling=5",

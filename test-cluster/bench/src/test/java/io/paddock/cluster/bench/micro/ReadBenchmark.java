@@ -139,6 +139,11 @@ public class ReadBenchmark {
 
     private static final class NoConnection implements ClientLink {
         @Override
+        public boolean inEventLoop() {
+            return true;
+        }
+
+        @Override
         public Executor loop() {
             return Runnable::run;
         }
