@@ -49,7 +49,7 @@ public record AdminServerSettings(
     private static final String UNIFICATION = "admin.portUnification";
     private static final String INTERVAL = "admin.rateLimiterIntervalInMS";
 
-    /** For snapshots, ZooKeeper 3.9.5 reads the default as microseconds, so backup jobs may run more often than it says. */
+    /** For snapshots, ZooKeeper 3.9.5 reads the default as microseconds, so backup jobs may depend on a short pause. */
     private static final int SNAPSHOT_INTERVAL_MS = 300;
 
     static AdminServerSettings from(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.migration.ZooKeeperReleases;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.ByteArrayOutputStream;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -287,6 +289,31 @@ final class OperatorCommandsTest {
                                     && one.isConnected()
                                     && other.isConnected());
         }
+    }
+
+    @Test
+    @Tag("nightly")
+    void sheddingAnswersAsInZooKeeper310() throws Exception {
+        try (AdminEnsemble newer = new AdminEnsemble(settings(ServerKind.ZOOKEEPER))) {
+            newer.server(1).install(Optional.of(ZooKeeperReleases.of("3.10.0")));
+            newer.start();
+
+            assertThat(repliesToShedding(paddock)).isEqualTo(repliesToShedding(newer));
+        }
+    }
+
+    private static List<Object> repliesToShedding(AdminEnsemble ensemble) throws Exception {
+        List<Object> replies = new ArrayList<>();
+        try (OfficialClient client = ensemble.connect(1)) {
+            for (String body :
+                    List.of("", "{", "{}", "{\"percentage\":101}", "{\"percentage\":0}", "{\"percentage\":100}")) {
+                HttpResponse<byte[]> reply =
+                        ensemble.post(1, "shed", body.getBytes(UTF_8)).join();
+                replies.add(reply.statusCode() == 200 ? json(200, reply) : reply.statusCode());
+            }
+            Deadline.in(TIMEOUT).await("it has reconnected", () -> client.disconnections() > 0 && client.isConnected());
+        }
+        return replies;
     }
 
     @Test

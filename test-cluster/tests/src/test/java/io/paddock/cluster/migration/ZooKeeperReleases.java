@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Other releases of ZooKeeper than the reference, whose jars zookeeper-releases.sh provides. */
-final class ZooKeeperReleases {
+public final class ZooKeeperReleases {
     private static final Path RELEASES = Path.of("target", "zookeeper-releases").toAbsolutePath();
 
     private ZooKeeperReleases() {}
 
     /** Returns the release's own jars with the libraries of the current ZooKeeper. */
-    static ReleasedBuild of(String version) throws InterruptedException {
+    public static ReleasedBuild of(String version) throws InterruptedException {
         Path folder = RELEASES.resolve(version);
         Clients.require(
                 "ZooKeeper " + version + " (test-cluster/programs/zookeeper-releases.sh)",
