@@ -16,6 +16,7 @@
     <module>raft</module>
     <module>server</module>
     <module>raft/adversary</module>
+    <module>raft/ratis-upstream</module>
     <module>shell</module>
     <module>examples/java</module>
     <module>dist/notices</module>
@@ -427,7 +428,8 @@
                     <include>io.paddock.*</include>
                   </includes>
                   <excludes>
-                    <exclude>io.paddock.ratis.*</exclude>
+                    <exclude>io.paddock.ratis.proto.*</exclude>
+                    <exclude>io.paddock.ratis.thirdparty.com.google.protobuf.*</exclude>
                   </excludes>
                 </configuration>
               </execution>

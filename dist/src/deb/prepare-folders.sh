@@ -4,6 +4,7 @@
 # It creates a missing folder, and changes the owner of one that belongs to root and holds no data. It does so only once
 # for each folder: one that is missing later may be on a disk that is not mounted.
 set -euo pipefail
+# shellcheck source=bin/paddock-env.sh
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
 . "$PADDOCK_ROOT/bin/paddock-build.sh"
 . "$PADDOCK_ROOT/bin/paddock-jvm.sh"

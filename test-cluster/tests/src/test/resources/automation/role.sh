@@ -1,4 +1,5 @@
 #!/usr/bin/env bash
+# shellcheck disable=SC2016 # The shells that the steps start expand these variables.
 # Configures, starts, uses and stops a server as configuration management does, and prints what each step shows.
 #   role.sh INSTALLATION EMPTY_FOLDER PORT
 set -u

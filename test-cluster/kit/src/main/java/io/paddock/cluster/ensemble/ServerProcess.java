@@ -133,6 +133,9 @@ public final class ServerProcess {
     /** Does the same as {@link #start}, with additional arguments for the JVM of this process only. */
     public void startWith(List<String> jvmArguments) throws IOException {
         List<String> arguments = new ArrayList<>(quickStartOptions());
+        if (settings.kind() == ServerKind.PADDOCK && release.isEmpty()) {
+            arguments.addAll(CoverageAgent.options(files.folder()));
+        }
         arguments.addAll(jvmArguments);
         startWithoutArchive(arguments);
     }
