@@ -58,6 +58,7 @@ final class ScriptedPeers implements RaftServerRpc, ServerFactory {
                 .build();
     }
 
+    @SuppressWarnings("DoNotCallSuggester") // Tests use it as the reply of a peer.
     static AppendEntriesReplyProto unreachable(AppendEntriesRequestProto request) throws IOException {
         throw new IOException(receiver(request) + " is unreachable");
     }
