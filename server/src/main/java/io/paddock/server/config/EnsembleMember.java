@@ -1,6 +1,7 @@
 package io.paddock.server.config;
 
 import io.paddock.quorum.Vote;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -48,7 +49,7 @@ public record EnsembleMember(
             throw new IllegalArgumentException("several addresses for one server are not supported");
         }
         List<String> parts = HostPort.split(sections[0]);
-        if (sections.length > 3
+        if (Arrays.stream(sections).skip(3).anyMatch(extra -> !extra.isEmpty())
                 || parts.size() < 3
                 || parts.size() > 4
                 || parts.get(0).isBlank()) {

@@ -59,4 +59,9 @@ class EnsembleMemberTest {
                         HostPort.NONE,
                         Vote.PLAIN));
     }
+
+    @Test
+    void semicolonsAtTheEndAreIgnoredAsInZooKeeper() {
+        assertThat(EnsembleMember.parse(1, "h:1:2;3;4;")).isEqualTo(EnsembleMember.parse(1, "h:1:2;3;4"));
+    }
 }
