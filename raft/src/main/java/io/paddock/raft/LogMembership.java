@@ -1,5 +1,6 @@
 package io.paddock.raft;
 
+import io.paddock.quorum.Vote;
 import java.util.List;
 
 /**
@@ -36,6 +37,13 @@ public record LogMembership(List<RaftMember> servers, Quorum quorum, LogPosition
     /** Returns whether this server is a voter. */
     public boolean hasVoter(int server) {
         return quorum.voters().contains(server);
+    }
+
+    /** Returns the servers for a membership of their own. Old and new weights do not mix, so a change leaves none. */
+    public List<RaftMember> asOneList() {
+        return quorum.isChanging()
+                ? servers.stream().map(server -> server.withVote(Vote.PLAIN)).toList()
+                : servers;
     }
 
     /** Returns whether the two differ only in their position. */

@@ -32,7 +32,7 @@ final class Adversary {
     /** The file with the sums of the search so far. */
     static final String TOTALS = "totals";
 
-    /** The system property that says how many of seven runs have groups. */
+    /** The system property that sets how many of seven runs have groups. */
     static final String GROUPS = "paddock.adversary.groups";
 
     static final int RUNS_WITH_GROUPS = Integer.getInteger(GROUPS, 2);

@@ -89,7 +89,7 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
             return Optional.of(learner(Math.max(survey.term(), rollback.term()), last)
                     .edited(draft -> draft.rollback = Optional.of(rollback)));
         }
-        return best == survey.self() ? Optional.of(source(survey.membership().servers(), last)) : Optional.empty();
+        return best == survey.self() ? Optional.of(source(survey.membership().asOneList(), last)) : Optional.empty();
     }
 
     /** A single voter without its record may be a learner that has replayed only the start of the ensemble. */

@@ -281,7 +281,7 @@ class HealthCheckTest {
             1245      | cannot lose another server.
             12347     | does not serve clients.
             """)
-    void withThreeGroupsTheSummarySaysWhatMayStillFail(String running, String end) {
+    void withThreeGroupsTheSummaryNamesWhatMayStillFail(String running, String end) {
         List<Member> members = IntStream.rangeClosed(1, 9)
                 .mapToObj(id -> running.contains(String.valueOf(id))
                         ? server(id, id == 1 ? "leader" : "follower", Map.of())

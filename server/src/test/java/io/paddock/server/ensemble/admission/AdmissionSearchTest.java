@@ -56,15 +56,22 @@ final class AdmissionSearchTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"smallLosses", "smallChanges", "smallDecisions", "smallGroups"})
+    @MethodSource({"smallLosses", "smallChanges", "smallDecisions"})
     void thePropertiesHoldInSmallScopes(Scope scope) {
         assertThat(scope.search().get().limits()).isEqualTo(scope.limits());
     }
 
     @Tag("long")
     @ParameterizedTest
-    @MethodSource({"largeLosses", "largeChanges", "largeDecisions", "largeGroups"})
+    @MethodSource({"largeLosses", "largeChanges", "largeDecisions"})
     void thePropertiesHoldInLargeScopes(Scope scope) {
+        assertThat(scope.search().get().limits()).isEqualTo(scope.limits());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource({"smallGroups", "largeGroups"})
+    void thePropertiesHoldWithGroups(Scope scope) {
         assertThat(scope.search().get().limits()).isEqualTo(scope.limits());
     }
 
@@ -369,7 +376,7 @@ final class AdmissionSearchTest {
     static List<Scope> smallGroups() {
         return List.of(
                 scope(
-                        "a loss beside a quorum of one",
+                        "a loss with a quorum of one",
                         () -> serving(FIRST_ALONE).search(anyLoss().at(1, 2), write())),
                 scope(
                         "a copy from before new weights",
@@ -394,7 +401,10 @@ final class AdmissionSearchTest {
                         "a quorum of one is wiped",
                         () -> serving(FIRST_ALONE)
                                 .then(wipe(), 1)
-                                .search(consent(ALLOW_WIPED).at(1), partition().at(1)),
+                                .search(
+                                        consent(ALLOW_WIPED).at(1),
+                                        partition().at(1),
+                                        partition().at(1)),
                         WIPED_WITHOUT_WITNESS),
                 scope(
                         "the weight moves",

@@ -8,6 +8,7 @@ import io.paddock.raft.LogMembership;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,5 +90,18 @@ final class GroupAdmissionTest {
         assertThat(fields.text())
                 .contains("member.2=zk2,2888,3888,participant,,@7*3\nvoters=1@7*0,2@7*3\npreviousVoters=1@0*1\n");
         assertThat(Fields.parse(fields.text()).membership()).isEqualTo(joint);
+    }
+
+    @Test
+    void aBranchDuringAChangeDoesNotMixOldAndNewWeights() {
+        Scenario run = Scenario.serving(FIRST_ALONE, RECONFIG)
+                .then(Event.reconfig("1 2"), 1)
+                .admit(1)
+                .then(Event.loseLog(), 1, 2, 3)
+                .then(Event.consent(AdmissionSettings.Option.ALLOW_WIPED), 1, 2, 3)
+                .start(1, 2, 3);
+
+        assertThat(run.server(1).serves()).isTrue();
+        assertThat(run.server(1).membership().quorum()).isEqualTo(Quorum.majorityOf(Set.of(1, 2, 3)));
     }
 }
