@@ -1,6 +1,7 @@
 package io.paddock.shell;
 
 import io.paddock.shell.command.ExpectedWord;
+import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.output.TerminalText;
 import io.paddock.shell.session.ShellSession;
 import java.util.List;
@@ -19,7 +20,7 @@ final class PathCompleter implements Completer {
 
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
-        ExpectedWord expected = ExpectedWord.after(line.words().subList(0, line.wordIndex()), line.word());
+        ExpectedWord expected = CommandTable.expectedAfter(line.words().subList(0, line.wordIndex()), line.word());
         expected.choices().forEach(word -> candidates.add(new Candidate(word)));
         if (expected.equals(ExpectedWord.ZNODE)) {
             completePath(line.word(), candidates);

@@ -2,7 +2,7 @@ package io.paddock.shell;
 
 import io.paddock.shell.command.CommandHistory;
 import io.paddock.shell.command.CommandHost;
-import io.paddock.shell.command.CommandRunner;
+import io.paddock.shell.command.dispatch.CommandRunner;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;

@@ -1,6 +1,6 @@
 package io.paddock.shell;
 
-import io.paddock.shell.command.CommandRunner;
+import io.paddock.shell.command.dispatch.CommandRunner;
 import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ExitStatus;

@@ -1,6 +1,7 @@
 package io.paddock.shell;
 
 import io.paddock.shell.command.ExpectedWord;
+import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
@@ -57,7 +58,7 @@ final class WordCompletion {
         }
         return at == before.size() && typed.startsWith("-")
                 ? ExpectedWord.oneOf(options.keySet())
-                : ExpectedWord.after(before.subList(at, before.size()), typed);
+                : CommandTable.expectedAfter(before.subList(at, before.size()), typed);
     }
 
     private int commandIndex() {

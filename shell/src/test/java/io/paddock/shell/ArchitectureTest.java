@@ -17,6 +17,10 @@ class ArchitectureTest {
             slices().matching("io.paddock.shell.(*)..").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule COMMAND_PACKAGES_HAVE_NO_CYCLES =
+            slices().matching("io.paddock.shell.(**)").should().beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule THE_PACKAGES_DO_NOT_DEPEND_ON_THE_MAIN_CLASS = noClasses()
             .that()
             .resideInAPackage("io.paddock.shell.*..")

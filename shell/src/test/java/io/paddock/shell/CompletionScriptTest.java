@@ -2,7 +2,7 @@ package io.paddock.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.shell.command.CommandTable;
+import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.outcome.ExitStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.paddock.shell;
 
-import io.paddock.shell.command.CommandTable;
+import io.paddock.shell.command.dispatch.CommandTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.paddock.command;
 
 /**
- * The number that says which {@linkplain FormatFeature features} the servers of an ensemble use in log entries, stored
+ * The number that determines which {@linkplain FormatFeature features} the servers of an ensemble use in log entries, stored
  * records and messages. All servers must be able to read them. So the number rises through the log, by {@link
  * ControlRecord.SetFormat}, and only after the operator has finalized an upgrade.
  */

@@ -3,14 +3,14 @@ package io.paddock.shell.command;
 import java.util.Locale;
 
 /** Formats numbers of bytes. */
-final class ByteSizes {
+public final class ByteSizes {
     private static final String UNITS = " kMGTPE";
     private static final int STEP = 1_000;
 
     private ByteSizes() {}
 
     /** Returns a number of bytes with three digits and a unit. Returns any other text unchanged. */
-    static String readable(String bytes) {
+    public static String readable(String bytes) {
         if (!bytes.matches("\\d{1,18}")) {
             return bytes;
         }

@@ -31,7 +31,7 @@ public final class CommandHistory {
     }
 
     /** Returns the last lines with their numbers, in zkCli's format. */
-    List<String> recent() {
+    public List<String> recent() {
         List<String> recent = new ArrayList<>();
         for (int number = Math.max(0, lines.size() - SHOWN); number < lines.size(); number++) {
             recent.add(number + " - " + lines.get(number));
@@ -40,7 +40,7 @@ public final class CommandHistory {
     }
 
     /** Replaces the last line, a {@code redo}, with the line that it refers to, and returns that. */
-    String redo(int number) {
+    public String redo(int number) {
         int last = lines.size() - 1;
         if (number < 0 || number >= last) {
             throw ShellFailure.refused("Command index out of range");

@@ -13,13 +13,13 @@ import org.apache.zookeeper.common.PathUtils;
  * is empty. So these commands take only paths that zkCli takes, and relative ones of the same form, unless a person
  * confirms the znode.
  */
-final class DoubtfulPath {
+public final class DoubtfulPath {
     private static final Pattern LEADING_DOTS = Pattern.compile("^(\\.\\.?/)+");
 
     private DoubtfulPath() {}
 
     /** Returns the absolute path for an argument, after {@link #check}. */
-    static String argument(Invocation call, int index) {
+    public static String argument(Invocation call, int index) {
         String path = call.path(index);
         check(call, call.argument(index));
         return path;
@@ -30,7 +30,7 @@ final class DoubtfulPath {
      *
      * @param typed a path, or HOST:PORT/path
      */
-    static void check(Invocation call, String typed) {
+    public static void check(Invocation call, String typed) {
         String servers = Place.serversOf(typed);
         String path = typed.equals(servers) && !servers.isEmpty() ? "/" : typed.substring(servers.length());
         Optional<String> doubt = doubt(path);

@@ -12,11 +12,11 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
 /** Finds the servers in the connect string and in the configuration of the ensemble. */
-final class EnsembleServers {
+public final class EnsembleServers {
     private EnsembleServers() {}
 
     /** Returns the status of each server, and prints a remark about members that cannot be asked. */
-    static List<ServerReport> ask(Invocation call) throws InterruptedException {
+    public static List<ServerReport> ask(Invocation call) throws InterruptedException {
         Set<InetSocketAddress> named = new LinkedHashSet<>(call.session().addresses());
         List<ServerReport> servers = new ArrayList<>();
         named.forEach(address -> servers.add(ServerReport.ask(call.session(), address)));

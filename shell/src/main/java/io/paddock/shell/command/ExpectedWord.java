@@ -34,14 +34,4 @@ public record ExpectedWord(Kind kind, List<String> choices) {
     public static ExpectedWord oneOf(Collection<String> choices) {
         return new ExpectedWord(Kind.CHOICE, List.copyOf(choices));
     }
-
-    /** Returns the kind of the word that begins with {@code typed} and follows these words of a command. */
-    public static ExpectedWord after(List<String> words, String typed) {
-        if (words.isEmpty()) {
-            return oneOf(CommandTable.names());
-        }
-        return CommandTable.find(words.get(0))
-                .map(command -> command.syntax().expectedAfter(words.subList(1, words.size()), typed))
-                .orElse(TEXT);
-    }
 }

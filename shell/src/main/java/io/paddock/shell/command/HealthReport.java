@@ -19,15 +19,15 @@ import org.apache.zookeeper.KeeperException;
  *
  * @param values the lines of the server other than problems, by key
  */
-record HealthReport(Map<String, String> values, List<Problem> problems) {
+public record HealthReport(Map<String, String> values, List<Problem> problems) {
     private static final String PROBLEM = "problem=";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
     /** @param server empty for a problem of the whole ensemble */
-    record Problem(String severity, String kind, String server, long sinceMs, String text, String remedy) {}
+    public record Problem(String severity, String kind, String server, long sinceMs, String text, String remedy) {}
 
     /** Returns nothing if the server is ZooKeeper or an earlier release. */
-    static Optional<HealthReport> read(OtherSession server) throws KeeperException, InterruptedException {
+    public static Optional<HealthReport> read(OtherSession server) throws KeeperException, InterruptedException {
         byte[] lines;
         try {
             lines = OperatorRequest.read(server, "health");
@@ -44,17 +44,17 @@ record HealthReport(Map<String, String> values, List<Problem> problems) {
         return Optional.of(new HealthReport(ServerExtension.values(lines), problems));
     }
 
-    boolean isHealthy() {
+    public boolean isHealthy() {
         return values.get("status").equals("healthy");
     }
 
     /** Returns whether servers have different cluster IDs. Each of them may still accept writes. */
-    boolean isSplit() {
+    public boolean isSplit() {
         return problems.stream().anyMatch(problem -> problem.kind().equals("other-ensemble"));
     }
 
     /** Returns the summary, followed by each problem with its remedy. */
-    List<String> lines() {
+    public List<String> lines() {
         List<String> lines = new ArrayList<>(List.of(values.get("summary")));
         for (Problem problem : problems) {
             String since = TIME.format(Instant.ofEpochMilli(problem.sinceMs()).atZone(ZoneId.systemDefault()));
@@ -66,7 +66,7 @@ record HealthReport(Map<String, String> values, List<Problem> problems) {
     }
 
     /** Has the fields of the HTTP API. */
-    Json json() {
+    public Json json() {
         return Json.object("status", Json.string(values.get("status")))
                 .and("serving", Json.bool(Boolean.parseBoolean(values.get("serving"))))
                 .and("spareServers", Json.number(Long.parseLong(values.get("spareServers"))))

@@ -17,7 +17,7 @@ public final class Invocation {
     private final ParseResult parsed;
     private final List<String> arguments;
 
-    Invocation(CommandHost host, Syntax syntax, ParseResult parsed) {
+    public Invocation(CommandHost host, Syntax syntax, ParseResult parsed) {
         this.host = host;
         this.syntax = syntax;
         this.parsed = parsed;
@@ -26,90 +26,90 @@ public final class Invocation {
     }
 
     /** Returns the name of the command. */
-    String name() {
+    public String name() {
         return syntax.name();
     }
 
-    CommandHost host() {
+    public CommandHost host() {
         return host;
     }
 
-    Output output() {
+    public Output output() {
         return host.output();
     }
 
-    ShellSession session() {
+    public ShellSession session() {
         return host.session();
     }
 
     /** Returns the connected client. */
-    ZooKeeperAdmin zooKeeper() throws InterruptedException {
+    public ZooKeeperAdmin zooKeeper() throws InterruptedException {
         return host.session().zooKeeper();
     }
 
     /** Returns whether the option was given. */
-    boolean has(String option) {
+    public boolean has(String option) {
         return parsed.hasMatchedOption(option);
     }
 
     /** Returns the value of an option, if it was given. */
-    Optional<String> value(String option) {
+    public Optional<String> value(String option) {
         return Optional.ofNullable(parsed.matchedOptionValue(option, null));
     }
 
     /** Returns all values of an option that may be given several times. */
-    List<String> values(String option) {
+    public List<String> values(String option) {
         List<String> given = parsed.matchedOptionValue(option, List.of());
         return List.copyOf(given);
     }
 
     /** Returns the value of an option as a number, or {@code otherwise}. */
-    long number(String option, long otherwise) {
+    public long number(String option, long otherwise) {
         return value(option).map(text -> toNumber(text, option + " argument")).orElse(otherwise);
     }
 
     /** Returns the value of an option as a 32-bit number, or {@code otherwise}. */
-    int intValue(String option, int otherwise) {
+    public int intValue(String option, int otherwise) {
         return toInt(number(option, otherwise), option + " argument");
     }
 
     /** Returns the value of an option as a version, or -1 for any. */
-    int version(String option) {
+    public int version(String option) {
         return intValue(option, -1);
     }
 
     /** Returns the number of arguments. */
-    int count() {
+    public int count() {
         return arguments.size();
     }
 
     /** Returns an argument that the syntax guarantees. */
-    String argument(int index) {
+    public String argument(int index) {
         return arguments.get(index);
     }
 
     /** Returns the arguments from this index on. */
-    List<String> argumentsFrom(int index) {
+    public List<String> argumentsFrom(int index) {
         return List.copyOf(arguments.subList(Math.min(index, arguments.size()), arguments.size()));
     }
 
     /** Returns an argument as a number. */
-    int intArgument(int index, String what) {
+    public int intArgument(int index, String what) {
         return toInt(toNumber(arguments.get(index), what), what);
     }
 
     /** Returns the absolute path for an argument. */
-    String path(int index) {
+    public String path(int index) {
         return absolute(arguments.get(index));
     }
 
     /** Returns the absolute path for an argument, or the current znode if it is missing. */
-    String pathOrHere(int index) {
+    public String pathOrHere(int index) {
         return index < arguments.size() ? path(index) : session().workingPath().path();
     }
 
     /** Returns the absolute path for a typed one. Fails if ZooKeeper does not allow it. */
-    String absolute(String typed) {
+    public String absolute(String typed) {
         String path = session().workingPath().resolve(typed);
         try {
             PathUtils.validatePath(path);
@@ -120,7 +120,7 @@ public final class Invocation {
     }
 
     /** Returns a usage failure of this command. */
-    ShellFailure usage(String message) {
+    public ShellFailure usage(String message) {
         return syntax.usage(message);
     }
 

@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The names of this machine and its user, for labels that people read. Environment variables override the system. */
-final class LocalNames {
+public final class LocalNames {
     private static final String UNKNOWN = "?";
 
     private LocalNames() {}
 
     /** Java's own method would ask DNS, which may be slow or may not know the name. */
-    static String host(Map<String, String> environment) {
+    public static String host(Map<String, String> environment) {
         return known(environment.get("HOSTNAME"))
                 .or(() -> outputOf("uname", "-n"))
                 .orElse(UNKNOWN);
     }
 
     /** The user of a container may have only a number. */
-    static String user(Map<String, String> environment) {
+    public static String user(Map<String, String> environment) {
         return known(environment.get("USER"))
                 .or(() -> known(System.getProperty("user.name")))
                 .or(() -> outputOf("id", "-u"))

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param known the addresses without those that the user has given
  * @param hiddenHosts the hosts of members whose client address is unknown
  */
-record MemberAddresses(List<InetSocketAddress> known, List<String> hiddenHosts) {
+public record MemberAddresses(List<InetSocketAddress> known, List<String> hiddenHosts) {
     private static final Pattern MEMBER = Pattern.compile("server\\.\\d+=(?<host>\\[[^]]+]|[^:]+):[^;]*"
             + "(?:;(?:(?:(?<plainHost>[^;]+):)?(?<plain>\\d+))?(?:;(?:(?<secureHost>[^;]+):)?(?<secure>\\d+))?)?");
 
@@ -32,7 +32,7 @@ record MemberAddresses(List<InetSocketAddress> known, List<String> hiddenHosts) 
      * Parses the configuration. If a member's line has no client port, it probably has the same port as the server that
      * the user has given, unless several members share a machine.
      */
-    static MemberAddresses of(String configuration, List<InetSocketAddress> named, boolean isTls) {
+    public static MemberAddresses of(String configuration, List<InetSocketAddress> named, boolean isTls) {
         List<InetSocketAddress> known = new ArrayList<>();
         List<String> hosts = new ArrayList<>();
         for (String line : configuration.split("\n", -1)) {

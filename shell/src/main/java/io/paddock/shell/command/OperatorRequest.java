@@ -13,7 +13,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
 /** Requests of operators to Paddock, which are reads and writes below a path that is not part of the tree. */
-final class OperatorRequest {
+public final class OperatorRequest {
     private static final String ROOT = ServerExtension.FEATURES;
     private static final String LOG_IN =
             "Log in with --auth as the super user, or with an identity that paddock.operators lists on the servers";
@@ -24,7 +24,8 @@ final class OperatorRequest {
     private OperatorRequest() {}
 
     /** Returns the features of a server by name. Empty if it is not a Paddock server. */
-    static Optional<Map<String, String>> features(ZooKeeper server) throws KeeperException, InterruptedException {
+    public static Optional<Map<String, String>> features(ZooKeeper server)
+            throws KeeperException, InterruptedException {
         try {
             Map<String, String> features = ServerExtension.values(server.getData(ROOT, false, null));
             return features.getOrDefault("product", "").equals("paddock") ? Optional.of(features) : Optional.empty();
@@ -34,7 +35,8 @@ final class OperatorRequest {
     }
 
     /** Reads data that consists of lines {@code key=value}. Fails with the reason if the server or the client cannot do it. */
-    static Map<String, String> describe(OtherSession server, String name) throws KeeperException, InterruptedException {
+    public static Map<String, String> describe(OtherSession server, String name)
+            throws KeeperException, InterruptedException {
         try {
             return ServerExtension.values(read(server, name));
         } catch (KeeperException.NoNodeException e) {
@@ -43,7 +45,7 @@ final class OperatorRequest {
     }
 
     /** Like {@link #describe}, for lines whose keys repeat. */
-    static List<String> lines(OtherSession server, String name) throws KeeperException, InterruptedException {
+    public static List<String> lines(OtherSession server, String name) throws KeeperException, InterruptedException {
         try {
             return new String(read(server, name), StandardCharsets.UTF_8)
                     .lines()
@@ -54,12 +56,12 @@ final class OperatorRequest {
     }
 
     /** Returns the values of the lines with this key. */
-    static Stream<String> values(List<String> lines, String key) {
+    public static Stream<String> values(List<String> lines, String key) {
         return lines.stream().filter(line -> line.startsWith(key + "=")).map(line -> line.substring(key.length() + 1));
     }
 
     /** Returns the failure of a request that the server does not know. */
-    static ShellFailure unsupported(OtherSession server) throws KeeperException, InterruptedException {
+    public static ShellFailure unsupported(OtherSession server) throws KeeperException, InterruptedException {
         return ShellFailure.refused(
                 features(server.zooKeeper()).isEmpty()
                         ? "This command needs Paddock, and this server is not a Paddock server"
@@ -67,7 +69,7 @@ final class OperatorRequest {
     }
 
     /** Reads data. Fails if the client is not an operator. */
-    static byte[] read(OtherSession server, String name) throws KeeperException, InterruptedException {
+    public static byte[] read(OtherSession server, String name) throws KeeperException, InterruptedException {
         try {
             return server.zooKeeper().getData(ROOT + "/" + name, false, null);
         } catch (KeeperException.NoAuthException e) {
@@ -76,7 +78,7 @@ final class OperatorRequest {
     }
 
     /** Returns the failure of a request that the server has refused with NoAuth, with the setting that decides. */
-    static ShellFailure refusal(OtherSession server, String name) throws KeeperException, InterruptedException {
+    public static ShellFailure refusal(OtherSession server, String name) throws KeeperException, InterruptedException {
         String kind = name.replaceFirst("/.*", "");
         Map<String, String> rights = rights(server);
         String message;
@@ -102,7 +104,8 @@ final class OperatorRequest {
     }
 
     /** Sends a request. Fails if the server is not Paddock, or the client is not an operator. */
-    static void send(OtherSession server, String name, String argument) throws KeeperException, InterruptedException {
+    public static void send(OtherSession server, String name, String argument)
+            throws KeeperException, InterruptedException {
         try {
             server.zooKeeper().setData(ROOT + "/" + name, argument.getBytes(StandardCharsets.UTF_8), -1);
         } catch (KeeperException.NoAuthException e) {

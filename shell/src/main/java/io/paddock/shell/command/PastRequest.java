@@ -23,7 +23,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
 /** Asks a server about its past, and waits for the result. Used by the thread that runs commands. */
-final class PastRequest {
+public final class PastRequest {
     private static final long PAUSE_MS_MIN = 10;
     private static final long PAUSE_MS_MAX = 500;
 
@@ -31,20 +31,20 @@ final class PastRequest {
     private final ZooKeeper client;
     private final String chroot;
 
-    PastRequest(Invocation call, ZooKeeper client) {
+    public PastRequest(Invocation call, ZooKeeper client) {
         this.call = call;
         this.client = client;
         this.chroot = ServerExtension.serverPath(client, "/");
     }
 
     /** Adds the options that {@link #at} reads. */
-    static Syntax options(Syntax syntax) {
+    public static Syntax options(Syntax syntax) {
         return syntax.value("moment", "as of an age (15m), a time (14:30) or a zxid; for operators", "--at")
                 .value("zxid", "as it was just before this transaction", "--before");
     }
 
     /** Returns the moment that a command shall read, unless that is the present. */
-    static Optional<Moment> at(Invocation call) {
+    public static Optional<Moment> at(Invocation call) {
         if (!call.has("--at") && !call.has("--before")) {
             return Optional.empty();
         }
@@ -61,14 +61,14 @@ final class PastRequest {
         return before.map(moment -> Moment.ofZxid(moment.value() - 1)).or(() -> moment(call, "--at"));
     }
 
-    static Optional<Moment> moment(Invocation call, String option) {
+    public static Optional<Moment> moment(Invocation call, String option) {
         return call.value(option)
                 .map(text -> Moment.parse(text, ZonedDateTime.now(ZoneId.systemDefault()))
                         .orElseThrow(() -> call.usage(option + " takes " + Moment.EXAMPLES + ", not '" + text + "'")));
     }
 
     /** Describes how far the past of the connected server reaches, if it reports that. */
-    static Optional<String> reach(ZooKeeper client) throws KeeperException, InterruptedException {
+    public static Optional<String> reach(ZooKeeper client) throws KeeperException, InterruptedException {
         Map<String, String> features = ServerExtension.features(client);
         String subject = "The past of server " + features.get("server.id");
         if (features.getOrDefault("past", "").equals("false")) {
@@ -81,7 +81,8 @@ final class PastRequest {
     }
 
     /** Passes each record of the result to {@code taker}, with its path below the chroot. */
-    PastStatus run(PastQuery query, BiConsumer<String, PastRecord> taker) throws KeeperException, InterruptedException {
+    public PastStatus run(PastQuery query, BiConsumer<String, PastRecord> taker)
+            throws KeeperException, InterruptedException {
         PastStatus status = begin(new PastQuery(
                 query.kind(),
                 ServerExtension.serverPath(client, query.path()),

@@ -25,14 +25,14 @@ import org.apache.zookeeper.ZooKeeper;
  * @param markers the markers of that time, in the subtree and above it
  * @param numbers the highest next sequence number of each znode that was deleted later
  */
-record PastSubtree(
+public record PastSubtree(
         PastStatus status,
         NavigableMap<String, FetchedZnode> znodes,
         List<String> listed,
         Markers markers,
         Map<String, Integer> numbers) {
     /** Fails if the query asks for a znode that did not exist. */
-    static PastSubtree read(Invocation call, ZooKeeper client, PastQuery query)
+    public static PastSubtree read(Invocation call, ZooKeeper client, PastQuery query)
             throws KeeperException, InterruptedException {
         NavigableMap<String, FetchedZnode> znodes = new TreeMap<>(ZnodePaths.ORDER);
         List<String> listed = new ArrayList<>();
@@ -56,13 +56,13 @@ record PastSubtree(
     }
 
     /** Reads a whole subtree. Its secrets include those that the present markers above it list. */
-    static PastSubtree of(Invocation call, Place place, Moment at) throws KeeperException, InterruptedException {
+    public static PastSubtree of(Invocation call, Place place, Moment at) throws KeeperException, InterruptedException {
         PastSubtree past = read(call, place.zooKeeper(), new PastQuery(PastQuery.Kind.TREE, place.path(), at));
         past.markers.andAbove(place.zooKeeper(), place.path());
         return past;
     }
 
-    FetchedZnode root() {
+    public FetchedZnode root() {
         return znodes.firstEntry().getValue();
     }
 }

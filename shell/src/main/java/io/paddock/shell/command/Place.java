@@ -14,7 +14,7 @@ import org.apache.zookeeper.common.PathUtils;
  * A path on this shell's servers or on others: {@code /app}, {@code ../app}, {@code host:2181/app}. If the first name
  * of a relative path looks like an address, it must start with {@code ./}.
  */
-final class Place implements AutoCloseable {
+public final class Place implements AutoCloseable {
     private static final Pattern REMOTE = Pattern.compile("([^/\\s,]+:\\d+(?:,[^/\\s,]+:\\d+)*)(/.*)?");
 
     private final Invocation call;
@@ -30,7 +30,7 @@ final class Place implements AutoCloseable {
     }
 
     /** Returns the place for an argument. */
-    static Place of(Invocation call, String typed) {
+    public static Place of(Invocation call, String typed) {
         Matcher remote = REMOTE.matcher(typed);
         if (!remote.matches()) {
             return new Place(call, Optional.empty(), call.session().servers(), call.absolute(typed));
@@ -46,7 +46,7 @@ final class Place implements AutoCloseable {
     }
 
     /** Returns a path on other servers. */
-    static Place on(Invocation call, String servers, String typed) {
+    public static Place on(Invocation call, String servers, String typed) {
         String path = typed.length() > 1 && typed.endsWith("/") ? typed.substring(0, typed.length() - 1) : typed;
         try {
             PathUtils.validatePath(path);
@@ -57,21 +57,21 @@ final class Place implements AutoCloseable {
     }
 
     /** Returns a child of this place. Closing either closes both. */
-    Place child(String name) {
+    public Place child(String name) {
         return new Place(call, session, servers, ZnodePaths.child(path, name));
     }
 
     /** Returns the connected client for this place. */
-    ZooKeeper zooKeeper() throws InterruptedException {
+    public ZooKeeper zooKeeper() throws InterruptedException {
         return session.isPresent() ? session.get().zooKeeper() : call.zooKeeper();
     }
 
-    String path() {
+    public String path() {
         return path;
     }
 
     /** Returns whether both places have the same servers and chroot, so that a transaction can contain both. */
-    boolean isOnSameServers(Place other) {
+    public boolean isOnSameServers(Place other) {
         return servers.equals(other.servers);
     }
 
@@ -79,13 +79,13 @@ final class Place implements AutoCloseable {
      * Returns whether this is the other place or below it, even if the servers have another name or another chroot
      * there.
      */
-    boolean isWithin(Place other) throws InterruptedException {
+    public boolean isWithin(Place other) throws InterruptedException {
         return ZnodePaths.isWithin(other.fullPath(), fullPath())
                 && call.session().isSameEnsemble(servers, other.servers);
     }
 
     /** Returns the path from a place that contains this one. */
-    String relativeTo(Place above) {
+    public String relativeTo(Place above) {
         return ZnodePaths.relative(above.fullPath(), fullPath());
     }
 
@@ -95,7 +95,7 @@ final class Place implements AutoCloseable {
     }
 
     /** Returns the place as the user types it. */
-    String shown() {
+    public String shown() {
         return session.isPresent() ? servers + path : path;
     }
 

@@ -21,7 +21,7 @@ import org.apache.zookeeper.ZooKeeper;
  * Executes plans for a command: asks for confirmation, saves a backup, and writes. Only for the thread that runs
  * commands.
  */
-final class PlanWriter {
+public final class PlanWriter {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
     private static final int BAR_WIDTH = 30;
@@ -33,13 +33,13 @@ final class PlanWriter {
     private Set<String> lastWarnings = Set.of();
 
     /** Creates a writer, which saves a backup of what its first plan replaces unless an option disables that. */
-    PlanWriter(Invocation call) {
+    public PlanWriter(Invocation call) {
         this.call = call;
         this.isBackupWanted = !call.has("--no-backup");
     }
 
     /** Adds the options that this class supports. */
-    static Syntax options(Syntax syntax) {
+    public static Syntax options(Syntax syntax) {
         return syntax.flag("do not ask for confirmation", "--yes", "-y")
                 .value("file", "where to back up replaced data (default: paddock-backup-TIME.json)", "--backup")
                 .flag("keep no rollback file", "--no-backup")
@@ -50,7 +50,7 @@ final class PlanWriter {
     }
 
     /** Checks that a plan can be executed, and prints its warnings. Changes nothing. */
-    Apply prepare(ZooKeeper zooKeeper, Scope scope, Plan plan, String revision)
+    public Apply prepare(ZooKeeper zooKeeper, Scope scope, Plan plan, String revision)
             throws KeeperException, InterruptedException {
         Apply apply = Apply.prepare(
                 new Permissions(zooKeeper, scope.identities()),
@@ -62,7 +62,7 @@ final class PlanWriter {
     }
 
     /** Like {@link #prepare}, for a subtree that stays without an owner. */
-    Apply prepareWithoutMarker(ZooKeeper zooKeeper, Scope scope, Plan plan)
+    public Apply prepareWithoutMarker(ZooKeeper zooKeeper, Scope scope, Plan plan)
             throws KeeperException, InterruptedException {
         Permissions permissions = new Permissions(zooKeeper, scope.identities());
         int bytesMax = call.intValue("--batch-bytes", Batches.BYTES_MAX);
@@ -78,7 +78,7 @@ final class PlanWriter {
     }
 
     /** Prints what a plan cannot keep or protect. Fails for an open secret if the user has asked for that. */
-    void warn(Plan plan, Apply apply) {
+    public void warn(Plan plan, Apply apply) {
         Set<String> warnings = new LinkedHashSet<>(plan.warnings());
         warnings.addAll(apply.warnings());
         List<String> open = plan.openSecrets();
@@ -99,7 +99,8 @@ final class PlanWriter {
      *
      * @param servers their name, for the backup
      */
-    void write(String servers, Scope scope, Plan plan, Apply apply) throws KeeperException, InterruptedException {
+    public void write(String servers, Scope scope, Plan plan, Apply apply)
+            throws KeeperException, InterruptedException {
         if (plan.isEmpty()) {
             if (plan.isMarkerStale()) {
                 run(apply);
@@ -121,7 +122,7 @@ final class PlanWriter {
     }
 
     /** Sends the requests without a question or a backup, and shows the progress. */
-    void run(Apply apply) throws KeeperException, InterruptedException {
+    public void run(Apply apply) throws KeeperException, InterruptedException {
         run(apply, apply.stepCount());
     }
 

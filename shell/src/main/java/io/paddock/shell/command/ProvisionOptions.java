@@ -23,15 +23,15 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
 /** The options, inputs and outputs that {@code plan}, {@code apply}, {@code mirror} and {@code rollback} share. */
-final class ProvisionOptions {
+public final class ProvisionOptions {
     /** By default, ZooKeeper accepts requests of one megabyte, which includes more than the data. */
     private static final int DATA_BYTES_MAX = 1_000_000;
 
-    static final String NO_NUMBERS = "do not continue the sequence numbers of sequential znodes";
+    public static final String NO_NUMBERS = "do not continue the sequence numbers of sequential znodes";
 
     private ProvisionOptions() {}
 
-    static Syntax source(Syntax syntax) {
+    public static Syntax source(Syntax syntax) {
         return syntax.value("path", "the znode that the source is mounted on (default: /)", "--root")
                 .values("file", "a source that overrides it; may be given several times", "--overlay")
                 .flag("replace ${NAME} in the files of a directory too", "--env")
@@ -41,11 +41,11 @@ final class ProvisionOptions {
                 .values("number", "the YAML document to read, from 1; later ones override earlier ones", "--document");
     }
 
-    static Syntax record(Syntax syntax) {
+    public static Syntax record(Syntax syntax) {
         return syntax.value("path", "the znode outside the subtree that takes the place of .provisioned", "--record");
     }
 
-    static Syntax scope(Syntax syntax) {
+    public static Syntax scope(Syntax syntax) {
         return record(syntax)
                 .flag("fail if a secret would be readable without a login", "--strict-secrets")
                 .flag(NO_NUMBERS, "--no-numbers")
@@ -56,7 +56,7 @@ final class ProvisionOptions {
                 .value("bytes", "the maximum size of a znode's data (default: " + DATA_BYTES_MAX + ")", "--max-bytes");
     }
 
-    static DesiredTree read(Invocation call, String source) {
+    public static DesiredTree read(Invocation call, String source) {
         // Java reads an empty name as the current folder.
         if (source.isEmpty() || call.values("--overlay").contains("")) {
             throw call.usage("The name of a source is empty; write . for the current folder");
@@ -88,11 +88,11 @@ final class ProvisionOptions {
                 format, documents.stream().map(Integer::valueOf).toList());
     }
 
-    static DesiredTree numbered(Invocation call, DesiredTree desired) {
+    public static DesiredTree numbered(Invocation call, DesiredTree desired) {
         return call.has("--no-numbers") ? desired.withoutNumbers() : desired;
     }
 
-    static Scope scope(Invocation call, String root, String source) {
+    public static Scope scope(Invocation call, String root, String source) {
         Scope scope = new Scope(
                 root,
                 call.value("--source").orElse(source),
@@ -105,21 +105,21 @@ final class ProvisionOptions {
     }
 
     /** Returns whether the command deletes what the source does not have. */
-    static boolean isPruning(Invocation call) {
+    public static boolean isPruning(Invocation call) {
         return call.has("--prune") && !call.has("--dry-run");
     }
 
-    static String root(Invocation call) {
+    public static String root(Invocation call) {
         return call.absolute(call.value("--root").orElse("/"));
     }
 
     /** Returns the name of a source for its marker: the name of the file without its folder. */
-    static String nameOf(String source) {
+    public static String nameOf(String source) {
         Path name = Path.of(source).toAbsolutePath().normalize().getFileName();
         return source.equals("-") || name == null ? "standard input" : name.toString();
     }
 
-    static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
+    public static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
         Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
         NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
@@ -127,14 +127,14 @@ final class ProvisionOptions {
     }
 
     /** Returns the plan for a part of the source, given as paths below its root. */
-    static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired, List<String> part)
+    public static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired, List<String> part)
             throws KeeperException, InterruptedException {
         Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
         NavigableMap<String, FetchedZnode> actual = planner.read(zooKeeper, part, desired);
         return planner.plan(numbered(call, desired), actual, planner.markers(zooKeeper, actual));
     }
 
-    static Plan differences(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
+    public static Plan differences(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
         Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
         NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
@@ -152,7 +152,7 @@ final class ProvisionOptions {
         return isAllowed ? scope.withDataBytesMax(Math.max(needed, scope.dataBytesMax())) : scope;
     }
 
-    static NavigableMap<String, FetchedZnode> actual(Invocation call, ZooKeeper zooKeeper, Planner planner)
+    public static NavigableMap<String, FetchedZnode> actual(Invocation call, ZooKeeper zooKeeper, Planner planner)
             throws KeeperException, InterruptedException {
         try {
             return planner.read(zooKeeper, count -> call.output().progress("Read " + count + " znodes"));
@@ -162,11 +162,11 @@ final class ProvisionOptions {
     }
 
     /** Prints a plan that a command is about to execute. Only with --dry-run has the user asked to see protected data. */
-    static void announce(Invocation call, Plan plan) {
+    public static void announce(Invocation call, Plan plan) {
         print(call, call.has("--dry-run") ? plan : PublicPlan.of(plan));
     }
 
-    static void print(Invocation call, Plan plan) {
+    public static void print(Invocation call, Plan plan) {
         if (call.output().isJson()) {
             call.output().json(PlanText.json(plan));
         } else {
@@ -174,11 +174,11 @@ final class ProvisionOptions {
         }
     }
 
-    static void print(Invocation call, List<String> lines) {
+    public static void print(Invocation call, List<String> lines) {
         lines.forEach(line -> printColoured(call.output(), line));
     }
 
-    static Marker marker(Invocation call, Scope scope, Plan plan, String revision) {
+    public static Marker marker(Invocation call, Scope scope, Plan plan, String revision) {
         String user = LocalNames.user(call.host().environment());
         String host = LocalNames.host(call.host().environment());
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();

@@ -22,7 +22,7 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
 /** A subtree from a backup instead of a server. */
-record SavedSubtree(BackupDescription backup, Collection<FetchedZnode> znodes) {
+public record SavedSubtree(BackupDescription backup, Collection<FetchedZnode> znodes) {
 
     /**
      * Returns the znodes without those below {@code /zookeeper}, parents first. Their stats count no
@@ -31,7 +31,7 @@ record SavedSubtree(BackupDescription backup, Collection<FetchedZnode> znodes) {
      * @param isMarker decides by the path whether a znode is a marker
      * @throws ShellFailure if the snapshot cannot be read or does not contain the root of the subtree
      */
-    static SavedSubtree read(Path snapshot, String root, Predicate<String> isMarker, Markers markers) {
+    public static SavedSubtree read(Path snapshot, String root, Predicate<String> isMarker, Markers markers) {
         TreeMap<String, FetchedZnode> found = new TreeMap<>(ZnodePaths.ORDER);
         BackupDescription backup;
         try {
@@ -61,7 +61,7 @@ record SavedSubtree(BackupDescription backup, Collection<FetchedZnode> znodes) {
     }
 
     /** Returns a znode with the stat that a client would have got. */
-    static FetchedZnode znode(String path, SavedZnode saved, int children) {
+    public static FetchedZnode znode(String path, SavedZnode saved, int children) {
         SavedStat of = saved.stat();
         long owner = of.owner();
         Stat stat = new Stat(

@@ -16,13 +16,13 @@ import java.util.OptionalLong;
  * @param figures the reported values; empty if it did not answer
  * @param trouble why it does not serve clients; empty if it does
  */
-record ServerReport(InetSocketAddress address, Map<String, String> figures, String trouble) {
+public record ServerReport(InetSocketAddress address, Map<String, String> figures, String trouble) {
     private static final int EPOCH_SHIFT = 32;
     private static final int HEXADECIMAL = 16;
     private static final String NONE = "-";
 
     /** Queries a server. Does not fail, because the result contains errors. */
-    static ServerReport ask(ShellSession session, InetSocketAddress address) {
+    public static ServerReport ask(ShellSession session, InetSocketAddress address) {
         try {
             String answer = session.ask(address, "srvr");
             Map<String, String> figures = pairs(answer, ":");
@@ -37,15 +37,15 @@ record ServerReport(InetSocketAddress address, Map<String, String> figures, Stri
     }
 
     /** Returns host and port. */
-    String name() {
+    public String name() {
         return ShellSession.name(address);
     }
 
-    boolean isServing() {
+    public boolean isServing() {
         return trouble.isEmpty();
     }
 
-    String role() {
+    public String role() {
         return figures.getOrDefault("Mode", "down");
     }
 
@@ -53,11 +53,11 @@ record ServerReport(InetSocketAddress address, Map<String, String> figures, Stri
         return role().equals("standalone");
     }
 
-    String zxid() {
+    public String zxid() {
         return figures.getOrDefault("Zxid", NONE);
     }
 
-    String term() {
+    public String term() {
         for (String key : figures.keySet()) {
             boolean isTerm = key.equals("zk_term") || key.endsWith("raft_term") || key.endsWith("current_term");
             if (isTerm) {
@@ -69,39 +69,39 @@ record ServerReport(InetSocketAddress address, Map<String, String> figures, Stri
     }
 
     /** Returns the zxid as a number, or empty if the server reports none. */
-    OptionalLong zxidValue() {
+    public OptionalLong zxidValue() {
         return zxid().startsWith("0x")
                 ? OptionalLong.of(Long.parseUnsignedLong(zxid().substring(2), HEXADECIMAL))
                 : OptionalLong.empty();
     }
 
     /** Returns the release without the time of its build. */
-    String version() {
+    public String version() {
         return figures.getOrDefault("Zookeeper version", NONE).replaceFirst(",.*", "");
     }
 
     /** Returns the format of the data that the server writes, which ZooKeeper and the first release do not report. */
-    String format() {
+    public String format() {
         return figures.getOrDefault("zk_format", NONE);
     }
 
     /** Returns whether the server serves clients but does not allow {@code mntr}. */
-    boolean isHidingMetrics() {
+    public boolean isHidingMetrics() {
         return isServing() && !figures.containsKey("zk_server_state");
     }
 
     /** Returns the size of the data, on disk or in the memory of a ZooKeeper. */
-    String storeBytes() {
+    public String storeBytes() {
         return figures.getOrDefault("zk_data_dir_bytes", figures.getOrDefault("zk_approximate_data_size", NONE));
     }
 
     /** Returns the free space on the disk with the data, which ZooKeeper does not report. */
-    String freeBytes() {
+    public String freeBytes() {
         return figures.getOrDefault("zk_data_dir_free_bytes", NONE);
     }
 
     /** Returns the minimum, average and maximum. */
-    String latency() {
+    public String latency() {
         return figures.entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith("Latency"))
                 .map(Map.Entry::getValue)
@@ -110,15 +110,15 @@ record ServerReport(InetSocketAddress address, Map<String, String> figures, Stri
     }
 
     /** Returns the sessions of the whole ensemble if the server reports them, otherwise its connections. */
-    String sessions() {
+    public String sessions() {
         return figures.getOrDefault("zk_global_sessions", figures.getOrDefault("Connections", NONE));
     }
 
-    String znodes() {
+    public String znodes() {
         return figures.getOrDefault("Node count", NONE);
     }
 
-    Json json() {
+    public Json json() {
         return Json.object("server", Json.string(name()))
                 .and("serving", Json.bool(isServing()))
                 .and("role", Json.string(role()))

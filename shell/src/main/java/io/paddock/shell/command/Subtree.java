@@ -13,15 +13,16 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
 /** Reads a subtree for a command, and shows the progress. */
-final class Subtree {
+public final class Subtree {
     private Subtree() {}
 
-    static NavigableMap<String, FetchedZnode> read(Invocation call, ZooKeeper zooKeeper, String path, Detail detail)
+    public static NavigableMap<String, FetchedZnode> read(
+            Invocation call, ZooKeeper zooKeeper, String path, Detail detail)
             throws KeeperException, InterruptedException {
         return read(call, zooKeeper, path, detail, any -> true);
     }
 
-    static NavigableMap<String, FetchedZnode> read(
+    public static NavigableMap<String, FetchedZnode> read(
             Invocation call, ZooKeeper zooKeeper, String path, Detail detail, Predicate<String> isWanted)
             throws KeeperException, InterruptedException {
         try {
@@ -38,7 +39,7 @@ final class Subtree {
      *
      * @param wayOut the end of the message if the server hides a part of an ACL
      */
-    static List<FetchedZnode> original(Invocation call, Collection<FetchedZnode> read, String wayOut) {
+    public static List<FetchedZnode> original(Invocation call, Collection<FetchedZnode> read, String wayOut) {
         Original original = call.has("--open") ? Original.of(read).opened() : Original.of(read);
         HiddenAcl.refuse(original.znodes(), wayOut);
         original.remarks().forEach(call.output()::remark);

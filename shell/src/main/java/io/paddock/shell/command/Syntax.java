@@ -24,7 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class Syntax {
     /** The label of an argument that is a path of a znode; such arguments are completed. */
-    static final String PATH = "path";
+    public static final String PATH = "path";
 
     /** The labels of words that are completed as local files. */
     private static final Set<String> FILES = Set.of("backup", "command", "file", "folder", "source", "target");
@@ -50,12 +50,12 @@ public final class Syntax {
     }
 
     /** Begins a command with its name and a summary of one sentence. */
-    static Syntax named(String name, String summary) {
+    public static Syntax named(String name, String summary) {
         return new Syntax(name, summary);
     }
 
     /** Adds an option without a value. */
-    Syntax flag(String description, String... names) {
+    public Syntax flag(String description, String... names) {
         spec.addOption(OptionSpec.builder(names)
                 .type(boolean.class)
                 .description(escape(description))
@@ -64,7 +64,7 @@ public final class Syntax {
     }
 
     /** Adds an option with a value. */
-    Syntax value(String label, String description, String... names) {
+    public Syntax value(String label, String description, String... names) {
         spec.addOption(OptionSpec.builder(names)
                 .type(String.class)
                 .paramLabel(label)
@@ -74,7 +74,7 @@ public final class Syntax {
     }
 
     /** Adds an option with a value that may be given several times. */
-    Syntax values(String label, String description, String... names) {
+    public Syntax values(String label, String description, String... names) {
         spec.addOption(OptionSpec.builder(names)
                 .type(List.class)
                 .auxiliaryTypes(String.class)
@@ -86,17 +86,17 @@ public final class Syntax {
     }
 
     /** Adds an argument that must be there. */
-    Syntax argument(String label, String description) {
+    public Syntax argument(String label, String description) {
         return positional(label, description, "1");
     }
 
     /** Adds an argument that may be left out. */
-    Syntax optional(String label, String description) {
+    public Syntax optional(String label, String description) {
         return positional(label, description, "0..1");
     }
 
     /** Lets any number of arguments follow. */
-    Syntax rest(String label, String description) {
+    public Syntax rest(String label, String description) {
         hasRest = true;
         labels.add(label);
         spec.addPositional(PositionalParamSpec.builder()
@@ -111,24 +111,24 @@ public final class Syntax {
     }
 
     /** Names the words that complete the argument or value with this label. */
-    Syntax choices(String label, List<String> words) {
+    public Syntax choices(String label, List<String> words) {
         choices.put(label, List.copyOf(words));
         return this;
     }
 
     /** Reserves status 2 for differences; an invalid command line then exits with status 1. */
-    Syntax twoIsForDifferences() {
+    public Syntax twoIsForDifferences() {
         isTwoForDifferences = true;
         return this;
     }
 
     /** Returns whether status 2 reports differences. */
-    boolean isTwoForDifferences() {
+    public boolean isTwoForDifferences() {
         return isTwoForDifferences;
     }
 
     /** Adds an example to the help. */
-    Syntax example(String line, String meaning) {
+    public Syntax example(String line, String meaning) {
         examples.add(String.format("  %-36s %s", line, meaning));
         return this;
     }
@@ -144,7 +144,7 @@ public final class Syntax {
     }
 
     /** Returns the kind of the word that begins with {@code typed} and follows these options and arguments. */
-    ExpectedWord expectedAfter(List<String> words, String typed) {
+    public ExpectedWord expectedAfter(List<String> words, String typed) {
         if (typed.startsWith("@")) {
             return ExpectedWord.FILE;
         }
@@ -201,7 +201,7 @@ public final class Syntax {
     }
 
     /** Reads the words after the command's name, or fails and shows the synopsis. */
-    ParseResult parse(List<String> words) {
+    public ParseResult parse(List<String> words) {
         CommandLine parser = new CommandLine(spec)
                 .setExpandAtFiles(false)
                 .setUnmatchedOptionsArePositionalParams(true)
@@ -220,7 +220,7 @@ public final class Syntax {
     }
 
     /** A usage error of this command, with its synopsis. */
-    ShellFailure usage(String message) {
+    public ShellFailure usage(String message) {
         return ShellFailure.usage(message + System.lineSeparator() + "Usage: " + synopsis());
     }
 

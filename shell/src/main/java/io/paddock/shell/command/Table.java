@@ -7,21 +7,21 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
 /** Rows of text, in columns that are as wide as their contents. */
-final class Table {
+public final class Table {
     private final String alignments;
     private final List<List<String>> rows = new ArrayList<>();
 
     /** @param alignments a letter for each column: {@code l} for left, {@code r} for right */
-    Table(String alignments, String... titles) {
+    public Table(String alignments, String... titles) {
         this.alignments = alignments;
         add(titles);
     }
 
-    void add(String... cells) {
+    public void add(String... cells) {
         rows.add(List.of(cells));
     }
 
-    void print(Output output) {
+    public void print(Output output) {
         int[] widths = IntStream.range(0, alignments.length())
                 .map(column -> rows.stream()
                         .mapToInt(row -> row.get(column).length())

@@ -2,6 +2,7 @@ package io.paddock.shell.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.shell.command.ensemble.ConfigCommand;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;

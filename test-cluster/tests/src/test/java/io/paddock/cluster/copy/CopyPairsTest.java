@@ -7,7 +7,7 @@ import io.paddock.cluster.copy.AwkwardTrees.Kept;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.workload.OfficialClient;
-import io.paddock.shell.command.CommandTable;
+import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.provision.Export;
 import io.paddock.shell.provision.SourceFormat;
 import java.nio.charset.StandardCharsets;

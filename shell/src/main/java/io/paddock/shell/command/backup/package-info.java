@@ -1,0 +1,2 @@
+/** Commands for backups and earlier states of the tree. */
+package io.paddock.shell.command.backup;

@@ -1,0 +1,135 @@
+package io.paddock.shell.command.dispatch;
+
+import io.paddock.shell.command.CommandHost;
+import io.paddock.shell.command.HealthReport;
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.line.CommandLineText;
+import io.paddock.shell.outcome.ExitStatus;
+import io.paddock.shell.outcome.KeeperFailures;
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.output.Json;
+import io.paddock.shell.output.Output;
+import io.paddock.shell.session.OtherSession;
+import java.util.List;
+import org.apache.zookeeper.KeeperException;
+import picocli.CommandLine.ParseResult;
+
+/** Runs command lines: finds the command, parses its arguments, runs it, and prints a failure. */
+public final class CommandRunner {
+    private final CommandHost host;
+
+    /** Creates a runner for this shell. */
+    public CommandRunner(CommandHost host) {
+        this.host = host;
+    }
+
+    /** Runs a line and returns its status. A blank line or a comment succeeds. */
+    public ExitStatus run(String line) {
+        try {
+            return run(CommandLineText.words(line));
+        } catch (ShellFailure failure) {
+            return report(host.output(), failure);
+        }
+    }
+
+    /** Runs a command given as words, and returns its status. */
+    public ExitStatus run(List<String> words) {
+        return words.isEmpty() ? ExitStatus.DONE : unlessLost(host.output(), runAndReport(words));
+    }
+
+    private ExitStatus runAndReport(List<String> words) {
+        try {
+            runCommand(words);
+            return ExitStatus.DONE;
+        } catch (ShellFailure failure) {
+            return report(host.output(), explained(failure));
+        } catch (KeeperException e) {
+            return report(host.output(), explained(KeeperFailures.of(e)));
+        } catch (InterruptedException e) {
+            // Do not set the interrupt flag again after Ctrl-C, because it would stop the next command too.
+            return report(host.output(), new ShellFailure(ExitStatus.INTERRUPTED, "Stopped"));
+        }
+    }
+
+    private ShellFailure explained(ShellFailure failure) {
+        return failure.originalKind().equals(KeeperException.Code.QUOTAEXCEEDED.name())
+                ? withFullDisks(failure)
+                : unlessWithoutRoot(failure);
+    }
+
+    /** The protocol has no error for full disks, so Paddock sends that of a quota, and its health has the reason. */
+    private ShellFailure withFullDisks(ShellFailure failure) {
+        try (OtherSession server = host.session().openWithoutRoot()) {
+            return HealthReport.read(server).stream()
+                    .flatMap(report -> report.problems().stream())
+                    .filter(problem -> problem.kind().equals("no-space"))
+                    .findFirst()
+                    .map(problem ->
+                            failure.withMessage(failure.getMessage() + ". " + problem.text() + " " + problem.remedy()))
+                    .orElse(failure);
+        } catch (KeeperException | ShellFailure | InterruptedException unexplained) {
+            // The command has failed anyway, and its own error matters more. Ctrl-C ends only this question.
+            return failure;
+        }
+    }
+
+    /** If the root of the session does not exist, reports that instead of the missing znode. */
+    private ShellFailure unlessWithoutRoot(ShellFailure failure) {
+        boolean isWithoutRoot = failure.kind().equals(KeeperException.Code.NONODE.name())
+                && host.session().isWithoutRoot();
+        return isWithoutRoot ? KeeperFailures.withoutRoot(host.session().chroot()) : failure;
+    }
+
+    /**
+     * Returns the status of a command, or a failure if its output was lost: an incomplete output could be mistaken for
+     * a complete one.
+     */
+    public static ExitStatus unlessLost(Output output, ExitStatus status) {
+        return output.hasLostData()
+                ? report(output, ShellFailure.refused("Standard output could not be written in full"))
+                : status;
+    }
+
+    /** Prints a failure as a remark in the format of the output, and returns its status. */
+    public static ExitStatus report(Output output, ShellFailure failure) {
+        if (failure.getMessage().isEmpty()) {
+            return failure.status();
+        }
+        if (output.isJson()) {
+            output.remark(Json.object("error", Json.string(failure.kind()))
+                    .and("message", Json.string(failure.getMessage()))
+                    .and("status", Json.number(failure.status().code()))
+                    .toString());
+        } else {
+            output.remark(failure.getMessage());
+        }
+        return failure.status();
+    }
+
+    private static ShellFailure unknown(String name) {
+        return ShellFailure.usage("Command not found " + name
+                + NearestName.of(name, CommandTable.names())
+                        .map(nearest -> "; did you mean " + nearest + "?")
+                        .orElse("; 'help' lists the commands"));
+    }
+
+    private void runCommand(List<String> words) throws KeeperException, InterruptedException {
+        String name = words.get(0);
+        ShellCommand command = CommandTable.find(name).orElseThrow(() -> unknown(name));
+        Syntax syntax = command.syntax();
+        try {
+            ParseResult parsed = syntax.parse(words.subList(1, words.size()));
+            if (parsed.isUsageHelpRequested()) {
+                host.output().line(syntax.help());
+                return;
+            }
+            command.run(new Invocation(host, syntax, parsed));
+        } catch (ShellFailure failure) {
+            throw syntax.isTwoForDifferences() && failure.status().equals(ExitStatus.USAGE)
+                    ? failure.withStatus(ExitStatus.REFUSED)
+                    : failure;
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.paddock.shell.command.ensemble;
+
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.output.Json;
+import io.paddock.shell.output.StatText;
+import io.paddock.shell.session.ShellWatchKind;
+import java.nio.charset.StandardCharsets;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.util.ConfigUtils;
+
+/** Prints the configuration of the ensemble. */
+public final class ConfigCommand implements ShellCommand {
+    @Override
+    public Syntax syntax() {
+        return Syntax.named("config", "Prints the configuration of the ensemble.")
+                .flag("print only the version and the client addresses", "-c")
+                .flag("leave a watch for the next change", "-w")
+                .flag("also print the stat", "-s")
+                .example("config", "server.1=host:2888:3888:participant;0.0.0.0:2181 ...")
+                .example("config -c", "for a connect string");
+    }
+
+    @Override
+    public void run(Invocation call) throws KeeperException, InterruptedException {
+        Stat stat = new Stat();
+        byte[] data = call.zooKeeper().getConfig(call.has("-w"), stat);
+        if (call.has("-w")) {
+            call.session().watching(ZooDefs.CONFIG_NODE, ShellWatchKind.DATA);
+        }
+        // A standalone server has no configuration, which zkCli prints as "null".
+        String config = data == null ? "null" : new String(data, StandardCharsets.UTF_8);
+        String shown = call.has("-c")
+                ? ConfigUtils.getClientConfigStr(
+                        withOnePort(config, call.session().usesTls()))
+                : config;
+        if (call.output().isJson()) {
+            Json json = Json.object("config", data == null ? Json.NULL : Json.string(shown));
+            call.output().json(call.has("-s") ? json.and("stat", StatText.json(stat)) : json);
+            return;
+        }
+        call.output().line(shown);
+        if (call.has("-s")) {
+            call.output().line(StatText.text(stat));
+        }
+    }
+
+    /** The client library cannot parse a secure port. Keeps the kind that the session uses, or the only one. */
+    public static String withOnePort(String config, boolean isTls) {
+        return config.replace(";;", ";").replaceAll("(;[^;\\n]+)(;[^;\\n]+)", isTls ? "$2" : "$1");
+    }
+}

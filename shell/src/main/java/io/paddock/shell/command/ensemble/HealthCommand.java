@@ -1,0 +1,166 @@
+package io.paddock.shell.command.ensemble;
+
+import io.paddock.shell.command.EnsembleServers;
+import io.paddock.shell.command.HealthReport;
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.OperatorRequest;
+import io.paddock.shell.command.ServerReport;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.outcome.ExitStatus;
+import io.paddock.shell.outcome.KeeperFailures;
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.output.Json;
+import io.paddock.shell.session.OtherSession;
+import io.paddock.shell.tree.ZnodePaths;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+
+/** Measures a write and a read through each server, and prints the problems that the ensemble reports. */
+public final class HealthCommand implements ShellCommand {
+    private static final String ROW = "%-24s %10s %10s";
+    private static final double NANOS_PER_MS = 1e6;
+
+    /** The result for a server. If the trouble is empty, both succeeded. */
+    private record Result(String server, double writeMs, double readMs, String trouble) {
+        boolean isHealthy() {
+            return trouble.isEmpty();
+        }
+    }
+
+    @Override
+    public Syntax syntax() {
+        return Syntax.named("health", "Measures a write and a read through each server, and lists problems.")
+                .flag("only the summary and the problems with their remedies; writes nothing", "-p", "--problems")
+                .optional(Syntax.PATH, "the znode below which it writes (default: the current one)")
+                .example("health", "exits with 3 if a server fails")
+                .example("health -p", "exits with 1 if Paddock reports a warning");
+    }
+
+    @Override
+    public void run(Invocation call) throws KeeperException, InterruptedException {
+        if (call.has("-p")) {
+            printProblems(call);
+            return;
+        }
+        String parent = call.pathOrHere(0);
+        List<ServerReport> servers = EnsembleServers.ask(call);
+        if (!call.output().isJson()) {
+            call.output().line(String.format(ROW, "SERVER", "WRITE (ms)", "READ (ms)"));
+        }
+        boolean isHealthy = true;
+        for (ServerReport server : servers) {
+            Result result = server.isServing()
+                    ? measure(call, server, parent)
+                    : new Result(server.name(), 0, 0, server.trouble());
+            print(call, result);
+            isHealthy &= result.isHealthy();
+        }
+        List<String> remarks = new ArrayList<>();
+        Optional<HealthReport> report = readProblems(call, servers, remarks);
+        report.ifPresent(found -> remarks.addAll(found.lines()));
+        boolean isSplit = report.filter(HealthReport::isSplit).isPresent();
+        if (isSplit || !call.output().isJson()) {
+            remarks.forEach(call.output()::remark);
+        }
+        if (!isHealthy) {
+            throw ShellFailure.silent(ExitStatus.NO_CONNECTION);
+        }
+        if (isSplit) {
+            throw ShellFailure.silent(ExitStatus.REFUSED);
+        }
+    }
+
+    private static void printProblems(Invocation call) throws KeeperException, InterruptedException {
+        HealthReport report;
+        try (OtherSession server = call.session().openWithoutRoot()) {
+            Optional<HealthReport> found = HealthReport.read(server);
+            if (found.isEmpty()) {
+                throw OperatorRequest.unsupported(server);
+            }
+            report = found.get();
+        }
+        if (call.output().isJson()) {
+            call.output().json(report.json());
+        } else {
+            report.lines().forEach(call.output()::line);
+        }
+        if (!report.isHealthy()) {
+            throw ShellFailure.silent(ExitStatus.REFUSED);
+        }
+    }
+
+    /** Programs parse the table, so the problems are remarks. During an upgrade, only some servers report them. */
+    private static Optional<HealthReport> readProblems(
+            Invocation call, List<ServerReport> servers, List<String> remarks) throws InterruptedException {
+        List<ServerReport> serving =
+                servers.stream().filter(ServerReport::isServing).toList();
+        if (serving.isEmpty()) {
+            remarks.add(
+                    "None of these servers serves clients. Start a majority of the ensemble; the console of a running server shows which servers it reaches.");
+        }
+        for (ServerReport server : serving) {
+            try (OtherSession session = call.session().openWithoutRoot(server.address())) {
+                Optional<HealthReport> report = HealthReport.read(session);
+                if (report.isPresent()) {
+                    return report;
+                }
+            } catch (KeeperException | ShellFailure e) {
+                remarks.add(server.name() + " cannot list the problems of the ensemble: " + e.getMessage());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Result measure(Invocation call, ServerReport server, String parent) throws InterruptedException {
+        String path = ZnodePaths.child(parent, "paddock-health-" + UUID.randomUUID());
+        try (OtherSession session = call.session().open(server.address())) {
+            ZooKeeper zooKeeper = session.zooKeeper();
+            // The first request of a process also loads classes, so it is not measured.
+            zooKeeper.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            long begin = System.nanoTime();
+            zooKeeper.setData(path, new byte[] {1}, -1);
+            long written = System.nanoTime();
+            zooKeeper.getData(path, false, null);
+            long read = System.nanoTime();
+            zooKeeper.delete(path, -1);
+            return new Result(server.name(), (written - begin) / NANOS_PER_MS, (read - written) / NANOS_PER_MS, "");
+        } catch (KeeperException e) {
+            return new Result(server.name(), 0, 0, KeeperFailures.of(e).getMessage());
+        } catch (ShellFailure e) {
+            return new Result(server.name(), 0, 0, e.getMessage());
+        }
+    }
+
+    private static void print(Invocation call, Result result) {
+        if (call.output().isJson()) {
+            call.output()
+                    .json(Json.object("server", Json.string(result.server()))
+                            .and("healthy", Json.bool(result.isHealthy()))
+                            .and("writeMs", Json.string(milliseconds(result, result.writeMs())))
+                            .and("readMs", Json.string(milliseconds(result, result.readMs())))
+                            .and("trouble", Json.string(result.trouble())));
+            return;
+        }
+        call.output()
+                .line(String.format(
+                        ROW,
+                        result.server(),
+                        milliseconds(result, result.writeMs()),
+                        milliseconds(result, result.readMs())));
+        if (!result.isHealthy()) {
+            call.output().remark(result.server() + ": " + result.trouble());
+        }
+    }
+
+    private static String milliseconds(Result result, double value) {
+        return result.isHealthy() ? String.format(Locale.ROOT, "%.1f", value) : "-";
+    }
+}

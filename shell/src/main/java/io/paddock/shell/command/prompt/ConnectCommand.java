@@ -1,0 +1,25 @@
+package io.paddock.shell.command.prompt;
+
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Syntax;
+
+/** Connects to other servers, or starts a new session with the same ones. */
+public final class ConnectCommand implements ShellCommand {
+    @Override
+    public Syntax syntax() {
+        return Syntax.named("connect", "Starts a new session with these servers, or with the current ones.")
+                .optional("host:port", "the servers, optionally with a chroot")
+                .example("connect zk1:2181,zk2:2181/app", "")
+                .example("connect", "a new session with the same servers");
+    }
+
+    @Override
+    public void run(Invocation call) throws InterruptedException {
+        String servers = call.count() > 0 ? call.argument(0) : call.session().servers();
+        call.session().connect(servers);
+        call.session().workingPath().moveTo("/");
+        call.zooKeeper();
+        call.output().remark("Connected to " + servers);
+    }
+}

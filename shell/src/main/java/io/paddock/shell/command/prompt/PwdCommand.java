@@ -1,0 +1,24 @@
+package io.paddock.shell.command.prompt;
+
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.output.Json;
+
+/** Prints the current znode. */
+public final class PwdCommand implements ShellCommand {
+    @Override
+    public Syntax syntax() {
+        return Syntax.named("pwd", "Prints the current znode.").example("pwd", "/app");
+    }
+
+    @Override
+    public void run(Invocation call) {
+        String path = call.session().workingPath().path();
+        if (call.output().isJson()) {
+            call.output().json(Json.object("path", Json.string(path)));
+        } else {
+            call.output().line(path);
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.paddock.shell.command.provision;
+
+import io.paddock.past.Moment;
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.PastRequest;
+import io.paddock.shell.command.PastSubtree;
+import io.paddock.shell.command.Place;
+import io.paddock.shell.command.SavedSubtree;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Subtree;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.file.TargetFile;
+import io.paddock.shell.outcome.FileFailures;
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.provision.DirectoryExport;
+import io.paddock.shell.provision.Export;
+import io.paddock.shell.provision.Marker;
+import io.paddock.shell.provision.Markers;
+import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.SubtreeReader.Detail;
+import io.paddock.shell.tree.ZnodePaths;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.zookeeper.KeeperException;
+
+/** Exports a subtree to a source. */
+public final class ExportCommand implements ShellCommand {
+    @Override
+    public Syntax syntax() {
+        return PastRequest.options(Syntax.named(
+                        "export", "Exports a subtree to a source, from which 'apply' recreates it exactly."))
+                .value("format", "yaml, json, properties or directory (default: by the target's name)", "--format")
+                .choices("format", List.of("yaml", "json", "properties", "directory"))
+                .value("file", "read this backup file instead of a server; the path ignores any chroot", "--from")
+                .flag("omit the ACLs, so that everybody has access", "--open")
+                .flag("allow --open although the subtree has secrets", "--with-secrets")
+                .value("path", "the record that lists the secrets, if it is outside the subtree", "--record")
+                .argument(Syntax.PATH, "the root of the subtree: a path, or HOST:PORT/path")
+                .optional("target", "a file or a directory (default: standard output)")
+                .example("export /app", "YAML on standard output")
+                .example("export /app app.json", "")
+                .example("export /app app/ --format directory", "a file for each znode")
+                .example("export --from a.snapshot /app", "a consistent export from a backup");
+    }
+
+    @Override
+    public void run(Invocation call) throws KeeperException, InterruptedException {
+        Optional<Moment> at = PastRequest.at(call);
+        Optional<String> snapshot = call.value("--from");
+        Optional<String> record = call.value("--record").map(call::absolute);
+        if (snapshot.isPresent()) {
+            String root = call.absolute(call.argument(0));
+            Markers markers = Markers.of(List.of());
+            Predicate<String> isMarker =
+                    path -> ZnodePaths.name(path).equals(Marker.NAME) || record.equals(Optional.of(path));
+            Collection<FetchedZnode> saved = SavedSubtree.read(Path.of(snapshot.get()), root, isMarker, markers)
+                    .znodes();
+            export(call, root, saved, markers.andAmong(saved));
+            return;
+        }
+        try (Place place = Place.of(call, call.argument(0))) {
+            Collection<FetchedZnode> read;
+            Markers markers;
+            if (at.isPresent()) {
+                PastSubtree past = PastSubtree.of(call, place, at.get());
+                read = past.znodes().values();
+                markers = past.markers();
+            } else {
+                read = read(call, place);
+                markers = Markers.of(read).andAbove(place.zooKeeper(), place.path());
+            }
+            if (record.isPresent()) {
+                markers.and(Subtree.read(call, place.zooKeeper(), record.get(), Detail.DATA, child -> false)
+                        .get(record.get()));
+            }
+            export(call, place.path(), read, markers);
+        }
+    }
+
+    private static void export(Invocation call, String root, Collection<FetchedZnode> read, Markers markers)
+            throws InterruptedException {
+        Collection<FetchedZnode> znodes = Subtree.original(call, read, ", or omit the ACLs with --open");
+        znodes.stream().map(FetchedZnode::path).filter(markers::isSecret).forEach(path -> admitSecret(call, path));
+        for (String marker : markers.unreadable()) {
+            call.output()
+                    .remark("Warning: the export does not mark the secrets in " + marker + ", which you may not read");
+        }
+        String target = call.count() > 1 ? call.argument(1) : "";
+        String name = call.value("--format").orElseGet(() -> formatOf(target));
+        if (name.equals("directory")) {
+            if (target.isEmpty()) {
+                throw call.usage("The format directory needs a target directory");
+            }
+            DirectoryExport.write(Path.of(target), root, znodes, markers);
+            return;
+        }
+        Export.Format format = Export.Format.named(name)
+                .orElseThrow(() ->
+                        call.usage("Expected the format yaml, json, properties or directory, not '" + name + "'"));
+        write(call, target, Export.text(format, root, znodes, markers));
+    }
+
+    private static Collection<FetchedZnode> read(Invocation call, Place place)
+            throws KeeperException, InterruptedException {
+        try (ChangeWatch watch = ChangeWatch.on(place.zooKeeper(), place.path())) {
+            Collection<FetchedZnode> read = Subtree.read(
+                            call,
+                            place.zooKeeper(),
+                            place.path(),
+                            Detail.ALL,
+                            path -> !ZnodePaths.isWithin("/zookeeper", path))
+                    .values();
+            if (watch.hasChanged()) {
+                call.output()
+                        .remark("Warning: " + place.path()
+                                + " changed during the export, so the export is a mixture of old"
+                                + " and new data. Stop the writers and export again");
+            }
+            return read;
+        }
+    }
+
+    private static void admitSecret(Invocation call, String path) {
+        if (call.has("--open") && !call.has("--with-secrets")) {
+            throw ShellFailure.refused(
+                    path + " is a secret, which --open would export without an ACL; add --with-secrets to allow that");
+        }
+        call.output().remark("Warning: the export contains the secret " + path);
+    }
+
+    private static String formatOf(String target) {
+        String name = target.substring(target.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+        Optional<Export.Format> format = Export.Format.named(name);
+        boolean isDirectory = target.endsWith("/") || (!target.isEmpty() && Files.isDirectory(Path.of(target)));
+        if (isDirectory) {
+            return "directory";
+        }
+        return target.isEmpty() || format.isPresent() ? format.map(it -> name).orElse("yaml") : "of " + target;
+    }
+
+    private static void write(Invocation call, String target, String text) throws InterruptedException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (target.isEmpty() || TargetFile.isStandardOutput(Path.of(target))) {
+            call.output().bytes(bytes);
+            return;
+        }
+        try {
+            TargetFile.write(Path.of(target), out -> out.write(bytes));
+        } catch (IOException e) {
+            throw ShellFailure.refused("Cannot write " + target + ": " + FileFailures.reason(e));
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.paddock.shell.command.znode;
+
+import io.paddock.shell.outcome.ExitStatus;
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.output.Colour;
+import io.paddock.shell.output.Json;
+import io.paddock.shell.output.Output;
+import io.paddock.shell.provision.Permissions;
+import io.paddock.shell.tree.AclText;
+import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.HiddenAcl;
+import io.paddock.shell.tree.SubtreeReader;
+import io.paddock.shell.tree.SubtreeReader.Detail;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+
+/** The znodes whose ACLs an {@link AclEdit} changes. Only for the thread that runs commands. */
+final class AclPlan {
+    private static final int REQUESTS_MAX = 200;
+
+    private final AclEdit edit;
+    private final List<FetchedZnode> changed = new ArrayList<>();
+
+    /** Fails unless this session may make every change. */
+    AclPlan(AclEdit edit, Collection<FetchedZnode> znodes, Permissions permissions)
+            throws KeeperException, InterruptedException {
+        this.edit = edit;
+        for (FetchedZnode znode : znodes) {
+            List<ACL> after = edit.applyTo(znode.acl());
+            boolean isChanged = !after.equals(znode.acl());
+            if ((isChanged || HiddenAcl.isHidden(edit.matches(znode.acl())))
+                    && !permissions.allows(znode, ZooDefs.Perms.ADMIN)) {
+                throw new ShellFailure(
+                        ExitStatus.NOT_AUTHORISED,
+                        "This session has no admin permission on " + znode.path()
+                                + ": log in with --auth as a user who has it. Nothing was changed");
+            }
+            if (isChanged && after.isEmpty()) {
+                throw ShellFailure.refused(
+                        "The ACL of " + znode.path()
+                                + " would have no entry left: use 'acl replace', or add another identity first. Nothing was changed");
+            }
+            if (isChanged) {
+                changed.add(znode);
+            }
+        }
+    }
+
+    int size() {
+        return changed.size();
+    }
+
+    void print(Output output) {
+        if (output.isJson()) {
+            output.json(Json.object(
+                    "changes", Json.array(changed.stream().map(this::json).toList())));
+        } else {
+            changed.forEach(znode -> print(output, znode));
+            output.line(changed.isEmpty() ? "Nothing to do" : "Plan: " + count(size()) + " to change.");
+        }
+        List<FetchedZnode> frozen = changed.stream()
+                .filter(znode -> hasAdmin(znode.acl()) && !hasAdmin(edit.applyTo(znode.acl())))
+                .toList();
+        if (!frozen.isEmpty()) {
+            output.remark("Warning: afterwards only the super user can change " + count(frozen.size())
+                    + ", such as that of " + frozen.get(0).path());
+        }
+    }
+
+    private void print(Output output, FetchedZnode znode) {
+        List<ACL> after = edit.applyTo(znode.acl());
+        output.line("~ " + znode.path(), Colour.YELLOW);
+        missing(znode.acl(), after).forEach(entry -> output.line("    - " + entry, Colour.RED));
+        missing(after, znode.acl()).forEach(entry -> output.line("    + " + entry, Colour.GREEN));
+    }
+
+    private static List<String> missing(List<ACL> entries, List<ACL> in) {
+        Set<ACL> present = new HashSet<>(in);
+        return entries.stream()
+                .filter(entry -> !present.contains(entry))
+                .map(entry -> AclText.text(List.of(entry)))
+                .toList();
+    }
+
+    private Json json(FetchedZnode znode) {
+        return Json.object("path", Json.string(znode.path()))
+                .and("before", AclText.json(znode.acl()))
+                .and("after", AclText.json(edit.applyTo(znode.acl())));
+    }
+
+    private static boolean hasAdmin(List<ACL> acl) {
+        return acl.stream().anyMatch(entry -> (entry.getPerms() & ZooDefs.Perms.ADMIN) != 0);
+    }
+
+    private static String count(int acls) {
+        return acls + (acls == 1 ? " ACL" : " ACLs");
+    }
+
+    /**
+     * Writes each ACL unless it has changed since it was read. A transaction cannot contain these writes.
+     */
+    void write(ZooKeeper zooKeeper, Output output) throws KeeperException, InterruptedException {
+        int done = 0;
+        try {
+            for (int begin = 0; begin < changed.size(); begin += REQUESTS_MAX) {
+                Map<String, Code> codes =
+                        writePart(zooKeeper, changed.subList(begin, Math.min(changed.size(), begin + REQUESTS_MAX)));
+                done += Collections.frequency(codes.values(), Code.OK);
+                output.progress("Changed " + done + " of " + count(size()));
+                check(codes);
+            }
+        } finally {
+            output.remark("Changed " + (done == size() ? "" : done + " of ") + count(size()));
+        }
+    }
+
+    private Map<String, Code> writePart(ZooKeeper zooKeeper, List<FetchedZnode> planned)
+            throws KeeperException, InterruptedException {
+        // While the user has read the plan, a znode may have been created again, with the same version but another ACL.
+        Map<String, FetchedZnode> current = new SubtreeReader(zooKeeper, Detail.ACL, path -> true, count -> {})
+                .readEach(planned.stream().map(FetchedZnode::path).toList());
+        Map<String, Code> codes = new ConcurrentHashMap<>();
+        CountDownLatch pending = new CountDownLatch(planned.size());
+        for (FetchedZnode znode : planned) {
+            FetchedZnode now = current.get(znode.path());
+            if (now != null && now.acl().equals(znode.acl())) {
+                zooKeeper.setACL(
+                        znode.path(),
+                        edit.applyTo(znode.acl()),
+                        znode.stat().getAversion(),
+                        (code, path, context, stat) -> {
+                            codes.put(znode.path(), Code.get(code));
+                            pending.countDown();
+                        },
+                        null);
+            } else {
+                codes.put(znode.path(), now == null ? Code.NONODE : Code.BADVERSION);
+                pending.countDown();
+            }
+        }
+        pending.await();
+        return new TreeMap<>(codes);
+    }
+
+    /** A znode that has been deleted needs no change. */
+    private static void check(Map<String, Code> codes) throws KeeperException {
+        for (Map.Entry<String, Code> outcome : codes.entrySet()) {
+            if (outcome.getValue() == Code.BADVERSION) {
+                throw ShellFailure.refused("Another client has changed the ACL of " + outcome.getKey()
+                        + " meanwhile: run the command again");
+            }
+            if (outcome.getValue() != Code.OK && outcome.getValue() != Code.NONODE) {
+                throw KeeperException.create(outcome.getValue(), outcome.getKey());
+            }
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.paddock.shell.command.znode;
+
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Subtree;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.output.Json;
+import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.SubtreeReader.Detail;
+import io.paddock.shell.tree.ZnodePaths;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.KeeperException;
+
+/** Prints the number of znodes and bytes in subtrees. */
+public final class DuCommand implements ShellCommand {
+    @Override
+    public Syntax syntax() {
+        return Syntax.named("du", "Prints the number of znodes and bytes below each child.")
+                .flag("print only the total", "-s")
+                .flag("sort by size, largest first", "-S")
+                .optional(Syntax.PATH, "the znode (default: the current one)")
+                .example("du /app", "znodes and bytes per child, and in total")
+                .example("du -S /", "find the largest subtrees");
+    }
+
+    @Override
+    public void run(Invocation call) throws KeeperException, InterruptedException {
+        String root = call.pathOrHere(0);
+        Map<String, Usage> usages = new LinkedHashMap<>();
+        Usage sum = new Usage(root, 0, 0);
+        for (FetchedZnode znode :
+                Subtree.read(call, call.zooKeeper(), root, Detail.STAT).values()) {
+            long bytes = znode.stat().getDataLength();
+            sum = sum.plus(bytes);
+            if (!znode.path().equals(root)) {
+                String relative = ZnodePaths.relative(root, znode.path());
+                int slash = relative.indexOf('/');
+                String child = ZnodePaths.child(root, slash < 0 ? relative : relative.substring(0, slash));
+                usages.put(
+                        child,
+                        usages.getOrDefault(child, new Usage(child, 0, 0)).plus(bytes));
+            }
+        }
+        List<Usage> children = call.has("-s") ? List.of() : List.copyOf(usages.values());
+        if (call.has("-S")) {
+            children = children.stream()
+                    .sorted(Comparator.comparingLong(Usage::bytes).reversed())
+                    .toList();
+        }
+        print(call, children, sum);
+    }
+
+    private static void print(Invocation call, List<Usage> children, Usage sum) {
+        if (call.output().isJson()) {
+            call.output()
+                    .json(sum.json()
+                            .and(
+                                    "children",
+                                    Json.array(
+                                            children.stream().map(Usage::json).toList())));
+            return;
+        }
+        children.forEach(usage -> call.output().line(usage.text()));
+        call.output().line(sum.text());
+    }
+
+    private record Usage(String path, long count, long bytes) {
+        Usage plus(long more) {
+            return new Usage(path, count + 1, bytes + more);
+        }
+
+        String text() {
+            return String.format("%10d %14d  %s", count, bytes, path);
+        }
+
+        Json json() {
+            return Json.object("path", Json.string(path))
+                    .and("count", Json.number(count))
+                    .and("bytes", Json.number(bytes));
+        }
+    }
+}

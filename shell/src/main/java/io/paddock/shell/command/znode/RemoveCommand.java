@@ -1,0 +1,75 @@
+package io.paddock.shell.command.znode;
+
+import io.paddock.shell.command.DoubtfulPath;
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.Place;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Subtree;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.output.Json;
+import io.paddock.shell.session.ServerExtension;
+import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.SubtreeReader.Detail;
+import io.paddock.shell.tree.ZnodePaths;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import org.apache.zookeeper.KeeperException;
+
+/** Deletes znodes, with -r including their descendants, on the same or on other servers. */
+public final class RemoveCommand implements ShellCommand {
+    @Override
+    public Syntax syntax() {
+        return Syntax.named("rm", "Deletes znodes, with -r including their descendants.")
+                .flag("include all descendants", "-r", "-R")
+                .flag("ignore znodes that do not exist", "-f")
+                .argument(Syntax.PATH, "the znode: a path, or HOST:PORT/path")
+                .rest(Syntax.PATH, "more znodes")
+                .example("rm /app/old", "")
+                .example("rm -r /app/old zk2:2181/app/old", "subtrees on two ensembles");
+    }
+
+    @Override
+    public void run(Invocation call) throws KeeperException, InterruptedException {
+        call.argumentsFrom(0).forEach(typed -> DoubtfulPath.check(call, typed));
+        for (String typed : call.argumentsFrom(0)) {
+            try (Place place = Place.of(call, typed)) {
+                remove(call, place);
+            }
+        }
+    }
+
+    private static void remove(Invocation call, Place place) throws KeeperException, InterruptedException {
+        boolean isReserved = place.path().equals("/") || ZnodePaths.isWithin("/zookeeper", place.path());
+        if (isReserved) {
+            throw ShellFailure.refused(place.shown() + " cannot be removed");
+        }
+        try {
+            int count = delete(call, place);
+            if (call.output().isJson()) {
+                call.output()
+                        .json(Json.object("deleted", Json.string(place.shown())).and("count", Json.number(count)));
+            }
+        } catch (KeeperException.NoNodeException notThere) {
+            if (!call.has("-f")) {
+                throw notThere;
+            }
+        }
+    }
+
+    /** Returns the number of deleted znodes. */
+    private static int delete(Invocation call, Place place) throws KeeperException, InterruptedException {
+        boolean isRecursive = call.has("-r");
+        OptionalInt count =
+                isRecursive ? ServerExtension.deleteTree(place.zooKeeper(), place.path()) : OptionalInt.empty();
+        if (count.isPresent()) {
+            return count.getAsInt();
+        }
+        Collection<FetchedZnode> znodes = Subtree.read(
+                        call, place.zooKeeper(), place.path(), Detail.STAT, path -> isRecursive)
+                .values();
+        new SubtreeRemoval(call).write(place.zooKeeper(), SubtreeRemoval.removing(List.copyOf(znodes)), "Removed");
+        return znodes.size();
+    }
+}

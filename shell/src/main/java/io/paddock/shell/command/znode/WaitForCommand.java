@@ -1,0 +1,53 @@
+package io.paddock.shell.command.znode;
+
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.output.Json;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher;
+
+/** Waits until a znode exists, or until it is deleted. */
+public final class WaitForCommand implements ShellCommand {
+    private static final long RETRY_MS = 1_000;
+
+    @Override
+    public Syntax syntax() {
+        return Syntax.named("wait-for", "Waits until a znode exists, or until it is deleted.")
+                .flag("wait until it is deleted", "--gone")
+                .value("ms", "give up after this time, and exit with status 1", "--timeout")
+                .argument(Syntax.PATH, "the znode")
+                .example("wait-for /app/ready", "before starting a program that needs it")
+                .example("wait-for --gone --timeout 60000 /maintenance", "");
+    }
+
+    @Override
+    public void run(Invocation call) throws KeeperException, InterruptedException {
+        String path = call.path(0);
+        boolean isGoneWanted = call.has("--gone");
+        long timeoutMs = call.number("--timeout", Long.MAX_VALUE / 1_000_000);
+        long startNanos = System.nanoTime();
+        Semaphore changed = new Semaphore(0);
+        Watcher watcher = event -> changed.release();
+        while ((call.zooKeeper().exists(path, watcher) == null) != isGoneWanted) {
+            long leftMs = timeoutMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            if (leftMs <= 0) {
+                throw ShellFailure.refused(path + (isGoneWanted ? " still exists" : " still does not exist") + " after "
+                        + timeoutMs + " ms");
+            }
+            call.output().progress("Waiting for " + path + (isGoneWanted ? " to be deleted" : ""));
+            // An expired session loses its watch, so check from time to time.
+            boolean isChanged = changed.tryAcquire(Math.min(leftMs, RETRY_MS), TimeUnit.MILLISECONDS);
+            if (isChanged) {
+                changed.drainPermits();
+            }
+        }
+        call.output().endProgress();
+        if (call.output().isJson()) {
+            call.output().json(Json.object("path", Json.string(path)).and("exists", Json.bool(!isGoneWanted)));
+        }
+    }
+}

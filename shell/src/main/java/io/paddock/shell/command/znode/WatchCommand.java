@@ -1,0 +1,117 @@
+package io.paddock.shell.command.znode;
+
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.output.Json;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooKeeper;
+
+/** Prints changes until it is stopped. */
+public final class WatchCommand implements ShellCommand {
+    @Override
+    public Syntax syntax() {
+        return Syntax.named("watch", "Prints the next change of a znode; with -f all changes of its subtree.")
+                .flag("follow the whole subtree until stopped by Ctrl-C", "-f")
+                .value("count", "exit after this many changes", "-n")
+                .argument(Syntax.PATH, "the znode, which need not exist yet")
+                .example("watch /app/config", "exits after the next change")
+                .example("watch -f /app", "created /app/x, changed /app/x, deleted /app/x ...");
+    }
+
+    @Override
+    public void run(Invocation call) throws KeeperException, InterruptedException {
+        String path = call.path(0);
+        boolean isFollowing = call.has("-f");
+        AddWatchMode mode = isFollowing ? AddWatchMode.PERSISTENT_RECURSIVE : AddWatchMode.PERSISTENT;
+        long left = call.number("-n", isFollowing ? Long.MAX_VALUE : 1);
+        BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
+        Watcher watcher = events::add;
+        ZooKeeper zooKeeper = call.zooKeeper();
+        zooKeeper.addWatch(path, watcher, mode);
+        Optional<MissedChanges> missed = isFollowing ? MissedChanges.begin(zooKeeper, path) : Optional.empty();
+        call.output().remark("Watching " + path + (isFollowing ? " and its descendants" : ""));
+        try {
+            while (left > 0) {
+                WatchedEvent event = events.take();
+                if (event.getState() == KeeperState.Expired) {
+                    zooKeeper = call.zooKeeper();
+                    zooKeeper.addWatch(path, watcher, mode);
+                    left -= printMissed(call, zooKeeper, missed, left);
+                } else if (isChange(event)) {
+                    if (missed.isEmpty() || missed.get().isNew(event.getZxid())) {
+                        print(call, word(event.getType()), event.getPath(), event.getZxid());
+                        left--;
+                    }
+                } else if (event.getState() == KeeperState.SyncConnected && missed.isPresent()) {
+                    left -= printMissed(call, zooKeeper, missed, left);
+                }
+            }
+        } finally {
+            stop(zooKeeper, path, watcher);
+        }
+    }
+
+    /** Prints the changes without a connection, up to a number. Returns how many. */
+    private static long printMissed(Invocation call, ZooKeeper zooKeeper, Optional<MissedChanges> missed, long countMax)
+            throws KeeperException, InterruptedException {
+        try {
+            Optional<List<MissedChanges.Change>> found =
+                    missed.isPresent() ? missed.get().find(zooKeeper) : Optional.empty();
+            if (found.isEmpty()) {
+                call.output().remark("Watching again; changes made in the meantime are not reported");
+                return 0;
+            }
+            found.get().stream()
+                    .limit(countMax)
+                    .forEach(change -> print(call, change.kind(), change.path(), change.zxid()));
+            return found.get().size();
+        } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException lostAgain) {
+            // The next connection finds them.
+            return 0;
+        }
+    }
+
+    private static boolean isChange(WatchedEvent event) {
+        return switch (event.getType()) {
+            case NodeCreated, NodeDeleted, NodeDataChanged, NodeChildrenChanged -> true;
+            case None, DataWatchRemoved, ChildWatchRemoved, PersistentWatchRemoved -> false;
+        };
+    }
+
+    private static void print(Invocation call, String word, String path, long zxid) {
+        if (call.output().isJson()) {
+            call.output()
+                    .json(Json.object("event", Json.string(word))
+                            .and("path", Json.string(path))
+                            .and("zxid", Json.hex(zxid)));
+        } else {
+            call.output().line(word + " " + path);
+        }
+    }
+
+    private static String word(EventType type) {
+        return switch (type) {
+            case NodeCreated -> "created";
+            case NodeDeleted -> "deleted";
+            case NodeDataChanged -> "changed";
+            case NodeChildrenChanged -> "children";
+            default -> type.name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    /** Does not wait for the reply, so that the prompt appears at once after Ctrl-C. */
+    private static void stop(ZooKeeper zooKeeper, String path, Watcher watcher) {
+        zooKeeper.removeWatches(path, watcher, Watcher.WatcherType.Any, true, (rc, p, ctx) -> {}, null);
+    }
+}
