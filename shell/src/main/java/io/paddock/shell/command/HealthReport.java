@@ -23,7 +23,11 @@ public record HealthReport(Map<String, String> values, List<Problem> problems) {
     private static final String PROBLEM = "problem=";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
-    /** @param server empty for a problem of the whole ensemble */
+    /**
+     * One finding.
+     *
+     * @param server empty for a problem of the whole ensemble
+     */
     public record Problem(String severity, String kind, String server, long sinceMs, String text, String remedy) {}
 
     /** Returns nothing if the server is ZooKeeper or an earlier release. */
