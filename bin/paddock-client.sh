@@ -62,7 +62,7 @@ shell_command() {
     split_options ''
     choose_options
     "$JAVA" "${JAVA_OPTIONS[@]}" -XX:ArchiveClassesAtExit="$archive.$$" -cp "$class_path" \
-      io.paddock.shell.StartUpRehearsal </dev/null >/dev/null 2>&1 || true
+      io.paddock.shell.ShellWarmUp </dev/null >/dev/null 2>&1 || true
     if [ -f "$archive.$$" ]; then mv -f "$archive.$$" "$archive"; fi
   fi
   if [ -f "$archive" ]; then DEFAULT_OPTIONS+=("-XX:SharedArchiveFile=$archive"); fi

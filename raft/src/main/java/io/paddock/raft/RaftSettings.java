@@ -34,7 +34,7 @@ public record RaftSettings(
         RaftTimeouts timeouts,
         LogLimits limits,
         Optional<PeerTls> tls,
-        PeerProof proof,
+        PeerAuthentication proof,
         MovedAddresses moved) {
 
     private static final String USUAL_CLUSTER = "paddock";
@@ -78,7 +78,7 @@ public record RaftSettings(
                 timeouts,
                 limits,
                 tls,
-                PeerProof.NONE,
+                PeerAuthentication.NONE,
                 MovedAddresses.NONE);
     }
 

@@ -2,7 +2,7 @@ package io.paddock.server;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.launch.LaunchMain;
-import io.paddock.server.request.wire.Rehearsal;
+import io.paddock.server.request.wire.RequestWarmUp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,8 +30,11 @@ public final class ClassLoadingMain {
         };
         FutureTask<Optional<IOException>> trial = new FutureTask<>(() -> {
             Main.prepareProcess();
-            return TrialEnsemble.run(
-                    Path.of(arguments[0]), SERVERS, config -> TrialStart.serving(config, fatal), Rehearsal::run);
+            return EnsembleWarmUp.run(
+                    Path.of(arguments[0]),
+                    SERVERS,
+                    config -> StandaloneWarmUp.serving(config, fatal),
+                    RequestWarmUp::run);
         });
         new Thread(trial, "trial").start();
         try {

@@ -71,7 +71,7 @@ public final class ImportMain {
         clear(work);
         write(work);
         // That proves that the data is complete, and servers that join find a running ensemble.
-        TrialStart.run(config, work, (reason, cause) -> halt(cause));
+        StandaloneWarmUp.run(config, work, (reason, cause) -> halt(cause));
         moveInPlace(work);
         clear(work);
         locks.forEach(DirectoryLock::close);

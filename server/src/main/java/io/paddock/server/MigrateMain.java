@@ -8,12 +8,12 @@ import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ParsedConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.TlsSettings;
-import io.paddock.server.ensemble.MembershipPlan;
+import io.paddock.server.ensemble.MembershipFactory;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.Printable;
 import io.paddock.server.process.PrintableLog;
 import io.paddock.server.process.SystemErrors;
-import io.paddock.server.security.auth.AccessPlan;
+import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.takeover.MigrateArguments;
@@ -123,10 +123,11 @@ public final class MigrateMain {
                     keys.load(tls);
                 }
             }
-            MembershipPlan.raft(
+            MembershipFactory.raft(
                     config, OptionalInt.empty(), DataDirectory.of(config).log(), keys, MovedAddresses.NONE);
             checkOwnName(config, keys);
-            schemes = AccessPlan.aclSchemes(config, AccessPlan.policy(config, new ServerStatistics()));
+            schemes =
+                    AccessPolicyFactory.aclSchemes(config, AccessPolicyFactory.policy(config, new ServerStatistics()));
         } catch (IOException unusable) {
             return List.of(new MigrationCheck.Finding(MigrationCheck.Level.PREVENTS, SystemErrors.explain(unusable)));
         }

@@ -17,7 +17,7 @@ import io.paddock.server.admin.status.ServerFigures;
 import io.paddock.server.client.ClientListener;
 import io.paddock.server.client.ClientPort;
 import io.paddock.server.client.ClientPorts;
-import io.paddock.server.client.ConnectionPlan;
+import io.paddock.server.client.ConnectionLimitsFactory;
 import io.paddock.server.client.ConnectionTable;
 import io.paddock.server.client.ServerGate;
 import io.paddock.server.client.ServiceLevel;
@@ -38,7 +38,7 @@ import io.paddock.server.ensemble.replica.DivergenceDetector;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.http.OperatorPorts;
-import io.paddock.server.http.api.ChangeFeedPlan;
+import io.paddock.server.http.api.ChangeFeedFactory;
 import io.paddock.server.http.api.CommandBackend;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.RestartHandler;
@@ -50,8 +50,8 @@ import io.paddock.server.request.read.LongReplies;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.PublishedState;
-import io.paddock.server.security.auth.AccessPlan;
 import io.paddock.server.security.auth.AccessPolicy;
+import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
@@ -178,7 +178,7 @@ public final class PaddockServer implements AutoCloseable {
 
     private Ports openOperatorPorts() throws IOException {
         List<ClientPort> clients = ClientPorts.of(config.clientPort(), keys, threads.handshakes());
-        AccessPolicy access = AccessPlan.policy(config, statistics);
+        AccessPolicy access = AccessPolicyFactory.policy(config, statistics);
         ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, EnvironmentListing::ofThisProcess);
         OperatorPorts operators = new OperatorPorts(config, words, threads.loops(), fatal, threads.handshakes());
         scope.own(Part.OPERATOR_PORTS, operators::close);
@@ -210,11 +210,11 @@ public final class PaddockServer implements AutoCloseable {
     }
 
     private Replicated prepareReplication(StateOpener opener, PublishedState published) throws IOException {
-        Optional<ChangeFeed> changes = ChangeFeedPlan.open(config, data, published, this::servesNowOrSoon, fatal);
+        Optional<ChangeFeed> changes = ChangeFeedFactory.open(config, data, published, this::servesNowOrSoon, fatal);
         scope.own(Part.CHANGE_STREAMS, () -> changes.ifPresent(ChangeFeed::endStreams));
         scope.own(Part.CHANGE_FEED, () -> changes.ifPresent(ChangeFeed::close));
         ConnectionTable connections = new ConnectionTable(
-                ConnectionPlan.limits(config), ports.operators().sockets());
+                ConnectionLimitsFactory.limits(config), ports.operators().sockets());
         Replication replication = new Replication(
                 config,
                 membership,
@@ -285,7 +285,7 @@ public final class PaddockServer implements AutoCloseable {
                 published,
                 replication.batcher(),
                 replication.wakeups(),
-                replication.readMarks(config.requests().linearizableReads()),
+                replication.readBarriers(config.requests().linearizableReads()),
                 new RecordLoader(threads.loaders(), threads.scans()),
                 new ServerFeatures(() -> Features.of(config, id, published, changes.isPresent(), replication.past())),
                 reconfigurations,
@@ -417,7 +417,7 @@ public final class PaddockServer implements AutoCloseable {
 
     /** Whether this server serves clients. Any thread. */
     public boolean isServing() {
-        return replicated.replication().leadership().standing() != Leadership.Standing.ALONE;
+        return replicated.replication().leadership().role() != Leadership.ServingRole.ALONE;
     }
 
     /** Ends a session for the program that contains this server, which needs no rights. Waits for the outcome. */

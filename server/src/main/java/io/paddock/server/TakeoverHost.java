@@ -7,7 +7,7 @@ import io.paddock.server.config.DefaultConsole;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.QuietLog;
 import io.paddock.server.process.SystemErrors;
-import io.paddock.server.request.wire.Rehearsal;
+import io.paddock.server.request.wire.RequestWarmUp;
 import io.paddock.server.takeover.Takeover;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ record TakeoverHost(List<String> arguments, FatalHandler fatal) implements Takeo
         QuietLog quiet = new QuietLog();
         Optional<IOException> failure;
         try (quiet) {
-            failure = TrialTakeover.run(folder, servers, Rehearsal::run, fatal);
+            failure = MigrationWarmUp.run(folder, servers, RequestWarmUp::run, fatal);
         }
         failure.ifPresent(cause -> LOG.warn(
                 "a request of the trial has failed, so the real switch may take longer: {}",

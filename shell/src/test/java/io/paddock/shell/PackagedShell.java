@@ -169,8 +169,7 @@ final class PackagedShell {
                 file.getFileName() + "." + ProcessHandle.current().pid());
         List<String> recording = Stream.concat(options.stream(), Stream.of("-XX:ArchiveClassesAtExit=" + unfinished))
                 .toList();
-        int status = new ProcessBuilder(
-                        JavaCommand.withClassPath(classPath, recording, "io.paddock.shell.StartUpRehearsal"))
+        int status = new ProcessBuilder(JavaCommand.withClassPath(classPath, recording, "io.paddock.shell.ShellWarmUp"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start()

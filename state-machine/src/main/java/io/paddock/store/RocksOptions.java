@@ -62,8 +62,8 @@ final class RocksOptions implements AutoCloseable {
      * Limits how fast compactions read. A flush hardly waits for it, because it only reads the new file. Not limited
      * before the first write, as otherwise each start of an empty store would wait for its first flush.
      */
-    private final RateLimiter merging =
-            own(new RateLimiter(MergePace.FASTEST, MERGE_REFILL_MICROS, FAIRNESS, RateLimiterMode.READS_ONLY, false));
+    private final RateLimiter merging = own(new RateLimiter(
+            CompactionThrottle.FASTEST, MERGE_REFILL_MICROS, FAIRNESS, RateLimiterMode.READS_ONLY, false));
 
     /** Guarded by this. */
     private boolean isUrgent;
@@ -194,7 +194,7 @@ final class RocksOptions implements AutoCloseable {
 
     /** Lifts that limit. The first {@link #pace} after the urgency has ended sets it again. */
     synchronized void setUrgent(boolean urgent) {
-        pace(MergePace.FASTEST);
+        pace(CompactionThrottle.FASTEST);
         isUrgent = urgent;
     }
 

@@ -36,7 +36,7 @@ final class RocksStateStore implements Disk {
     private final RocksDB database;
     private final Position opened;
     private final ZnodeCodec znodeCodec = new ZnodeCodec();
-    private final MergePace mergePace = new MergePace(System.nanoTime());
+    private final CompactionThrottle compactionThrottle = new CompactionThrottle(System.nanoTime());
     private final CloseGuard guard;
     private final Set<RocksFrozenTree> frozen = ConcurrentHashMap.newKeySet();
     private final IntegrityChecker checker;
@@ -341,7 +341,7 @@ final class RocksStateStore implements Disk {
 
     private void paceMerging(int written) throws RocksDBException {
         int files = Integer.parseInt(database.getProperty("rocksdb.num-files-at-level0"));
-        options.pace(mergePace.afterWriting(written, files, System.nanoTime()));
+        options.pace(compactionThrottle.afterWriting(written, files, System.nanoTime()));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.paddock.raft.transport;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.paddock.raft.ProofExchange;
+import io.paddock.raft.AuthenticationExchange;
 import io.paddock.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import io.paddock.ratis.thirdparty.com.google.protobuf.MessageLite;
 import java.io.BufferedInputStream;
@@ -55,7 +55,7 @@ final class FrameChannel implements Closeable {
 
     /** Sends a request with the history of this server, unless that is negative. */
     void send(Frame.Kind kind, long callId, long history, MessageLite message) throws IOException {
-        byte[] field = history < 0 ? new byte[0] : HistoryField.of(history);
+        byte[] field = history < 0 ? new byte[0] : ClusterIdField.of(history);
         synchronized (sending) {
             begin(kind, callId, field.length + message.getSerializedSize());
             out.writeRawBytes(field);
@@ -125,8 +125,8 @@ final class FrameChannel implements Closeable {
      *
      * @throws IOException if it does not
      */
-    void authenticate(ProofExchange exchange) throws IOException {
-        new ProofStream(socket, buffered, ProofExchange.LIMIT_MS).conduct(exchange);
+    void authenticate(AuthenticationExchange exchange) throws IOException {
+        new AuthenticationStream(socket, buffered, AuthenticationExchange.LIMIT_MS).conduct(exchange);
     }
 
     /** Is notified while a frame arrives. */

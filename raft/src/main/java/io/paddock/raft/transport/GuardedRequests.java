@@ -59,7 +59,7 @@ record GuardedRequests(PeerGuard guard) {
     }
 
     private void checkClusterId(Frame frame) throws IOException {
-        OptionalLong history = HistoryField.in(frame.body());
+        OptionalLong history = ClusterIdField.in(frame.body());
         if (history.isPresent() && !guard.accepts(history.getAsLong())) {
             throw new IOException("this server has the data of another ensemble");
         }
@@ -67,7 +67,7 @@ record GuardedRequests(PeerGuard guard) {
 
     private static <T> T decode(Parser<T> parser, Frame frame) throws IOException {
         byte[] body = frame.body();
-        int skipped = HistoryField.in(body).isPresent() ? HistoryField.BYTES : 0;
+        int skipped = ClusterIdField.in(body).isPresent() ? ClusterIdField.BYTES : 0;
         return parser.parseFrom(body, skipped, body.length - skipped);
     }
 

@@ -1,7 +1,7 @@
 package io.paddock.raft.transport;
 
-import io.paddock.raft.PeerProof;
-import io.paddock.raft.ProofExchange;
+import io.paddock.raft.AuthenticationExchange;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.ratis.RaftThreads;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -174,12 +174,12 @@ final class PeerListener implements Closeable {
     }
 
     private void authenticate(Socket accepted, FrameChannel channel) throws IOException {
-        PeerProof proof = sockets.proof();
-        if (channel.startsWith(ProofExchange.MAGIC)) {
-            channel.authenticate(ProofExchange.accepting(proof, accepted.getInetAddress()));
+        PeerAuthentication proof = sockets.proof();
+        if (channel.startsWith(AuthenticationExchange.MAGIC)) {
+            channel.authenticate(AuthenticationExchange.accepting(proof, accepted.getInetAddress()));
         } else if (proof.isRequired()) {
-            proof.refused(accepted.getInetAddress(), ProofExchange.MISSING);
-            throw new IOException(ProofExchange.MISSING);
+            proof.refused(accepted.getInetAddress(), AuthenticationExchange.MISSING);
+            throw new IOException(AuthenticationExchange.MISSING);
         }
     }
 

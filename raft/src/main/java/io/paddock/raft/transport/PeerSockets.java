@@ -1,8 +1,8 @@
 package io.paddock.raft.transport;
 
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.AuthenticationExchange;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
-import io.paddock.raft.ProofExchange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -22,7 +22,7 @@ import javax.net.ssl.SSLSocket;
  * @param tls empty for no encryption
  * @param proof how the servers authenticate in addition to that
  */
-public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerProof proof) {
+public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerAuthentication proof) {
 
     private static final int BACKLOG = 50;
     /** Shorter than the limit of the accepting side, because requests for votes wait for the connection. */
@@ -87,12 +87,12 @@ public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerProof proo
             return connectUnproven(address, timeoutMs);
         }
         // Obtaining a Kerberos ticket may take long, and the other server would not wait for it.
-        ProofExchange exchange = ProofExchange.connecting(proof, address.getHostString());
+        AuthenticationExchange exchange = AuthenticationExchange.connecting(proof, address.getHostString());
         byte[] opening = exchange.opening();
         Socket socket = connectUnproven(address, timeoutMs);
         try {
             socket.getOutputStream().write(opening);
-            new ProofStream(socket, socket.getInputStream(), PROOF_MS).conduct(exchange);
+            new AuthenticationStream(socket, socket.getInputStream(), PROOF_MS).conduct(exchange);
             return socket;
         } catch (IOException failed) {
             socket.close();

@@ -3,7 +3,7 @@ package io.paddock.raft.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.Wait;
 import io.paddock.ratis.proto.RaftProtos.TermIndexProto;
 import java.io.DataInputStream;
@@ -61,7 +61,7 @@ class PeerLinkTest {
         return new PeerLink(
                 "peer",
                 "127.0.0.1:" + listener.getLocalPort(),
-                new PeerSockets("", Optional.empty(), PeerProof.NONE),
+                new PeerSockets("", Optional.empty(), PeerAuthentication.NONE),
                 answerMs,
                 BODY_MAX);
     }

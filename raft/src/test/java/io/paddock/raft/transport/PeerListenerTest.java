@@ -3,7 +3,7 @@ package io.paddock.raft.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.FreePorts;
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +30,7 @@ final class PeerListenerTest {
                         List.of(),
                         PeerTls.Mode.REQUIRED,
                         PeerTls.ClientAuth.NEED)),
-                PeerProof.NONE);
+                PeerAuthentication.NONE);
         ServerSocket socket = sockets.listen(0);
         try (PeerListener listener = new PeerListener(null, PeerHandlers.NONE, sockets, socket, 1_000, () -> false)) {
             listener.start();
@@ -43,7 +43,7 @@ final class PeerListenerTest {
     /** Raft restarts within the process. Linux keeps a closed socket listening while a thread waits in it. */
     @Test
     void thePortIsFreeAsSoonAsTheListenerIsClosed() throws IOException {
-        PeerSockets sockets = new PeerSockets("127.0.0.1", Optional.empty(), PeerProof.NONE);
+        PeerSockets sockets = new PeerSockets("127.0.0.1", Optional.empty(), PeerAuthentication.NONE);
         int port = FreePorts.next();
         for (int restart = 0; restart < 200; restart++) {
             try (PeerListener listener =

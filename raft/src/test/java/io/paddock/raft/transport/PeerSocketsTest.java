@@ -3,7 +3,7 @@ package io.paddock.raft.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -25,7 +25,7 @@ final class PeerSocketsTest {
                 List.of(),
                 PeerTls.Mode.REQUIRED,
                 PeerTls.ClientAuth.NEED);
-        PeerSockets sockets = new PeerSockets("127.0.0.1", Optional.of(tls), PeerProof.NONE);
+        PeerSockets sockets = new PeerSockets("127.0.0.1", Optional.of(tls), PeerAuthentication.NONE);
         try (ServerSocket silent = sockets.listen(0)) {
             long begin = System.nanoTime();
 

@@ -152,7 +152,7 @@ public final class OperatorServices implements AutoCloseable {
                 () -> published.store().freeze(),
                 ProductVersion.release(),
                 // A new server has no znodes until it has applied the first entry.
-                () -> replication.leadership().standing() != Leadership.Standing.ALONE && published.zxid() > 0,
+                () -> replication.leadership().role() != Leadership.ServingRole.ALONE && published.zxid() > 0,
                 Executors.newSingleThreadExecutor(new NamedThreads("backup", fatal)));
     }
 

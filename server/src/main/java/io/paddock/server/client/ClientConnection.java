@@ -65,7 +65,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private ChannelHandlerContext context;
     private ConnectionTasks tasks;
     private RequestPipeline pipeline;
-    private ClientProof proof;
+    private ClientAuthentication proof;
     private Dialect dialect;
     private AnswerSender sender;
     private Optional<SessionHandshake> handshake = Optional.empty();
@@ -144,7 +144,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         memory = RequestMemory.of(gate, tasks, this::readLong);
         flow = new FlowControl(gate, pipeline, tasks, this::resume);
         limit = new LimitCheck(gate, pipeline, flow, refusals);
-        proof = new ClientProof(gate.access(), pipeline, address);
+        proof = new ClientAuthentication(gate.access(), pipeline, address);
         Optional<Refusal> refusal = gate.admit(this);
         if (refusal.isPresent()) {
             gate.statistics().count(Counter.CONNECTION_REJECTED);
@@ -479,7 +479,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /** Like ZooKeeper 3.9.5, replies to an authentication at once, before earlier requests are answered. */
-    private void conclude(ClientProof.Conclusion conclusion) {
+    private void conclude(ClientAuthentication.Conclusion conclusion) {
         dispatch();
         conclusion.answer().ifPresent(pipeline::sendFrame);
         if (!conclusion.goesOn()) {

@@ -13,8 +13,8 @@ import io.paddock.server.request.pipeline.RequestPath;
 import io.paddock.server.request.read.QueryAllowance;
 import io.paddock.server.request.wire.FourLetterCommand;
 import io.paddock.server.request.wire.KeeperExtensions;
-import io.paddock.server.security.auth.AccessPlan;
 import io.paddock.server.security.auth.AccessPolicy;
+import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.session.Owner;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -97,7 +97,7 @@ public final class ServerGate implements ClientGate {
                 config.ensemble().reconfigEnabled(),
                 !config.ensemble().isStandalone(),
                 false,
-                AccessPlan.aclSchemes(config, access),
+                AccessPolicyFactory.aclSchemes(config, access),
                 path::format);
         this.readOnlyRules = rules.withReadsOnly();
         this.keeper = new KeeperExtensions(
@@ -176,7 +176,7 @@ public final class ServerGate implements ClientGate {
 
     @Override
     public boolean isServing() {
-        return leadership.standing() != Leadership.Standing.ALONE;
+        return leadership.role() != Leadership.ServingRole.ALONE;
     }
 
     /** Becomes read-only. Returns false if it is already, or if it has just found a leader. The timer's thread. */

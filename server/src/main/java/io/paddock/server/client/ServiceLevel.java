@@ -39,7 +39,7 @@ public final class ServiceLevel {
 
     /** If this server has had no leader for long, asks its clients to connect to another server. */
     public void check() {
-        if (leadership.standing() != Leadership.Standing.ALONE) {
+        if (leadership.role() != Leadership.ServingRole.ALONE) {
             return;
         }
         AdmissionState state = admission.state();

@@ -14,7 +14,7 @@ import io.paddock.server.ensemble.reconfig.EnsembleMirror;
 import io.paddock.server.ensemble.reconfig.ListedFile;
 import io.paddock.server.ensemble.reconfig.ListedMembers;
 import io.paddock.server.ensemble.reconfig.ListedServers;
-import io.paddock.server.ensemble.reconfig.MembersLeader;
+import io.paddock.server.ensemble.reconfig.ReconfigCoordinator;
 import io.paddock.server.ensemble.replica.FormatAgreement;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.process.ProductVersion;
@@ -44,7 +44,7 @@ public final class EnsembleDuties {
     private final Leadership leadership;
     private final RaftNode raft;
 
-    private final MembersLeader members;
+    private final ReconfigCoordinator members;
     private final EnsembleMirror mirror;
     private final ListedMembers listed;
     private final AbsentObservers absent;
@@ -76,7 +76,7 @@ public final class EnsembleDuties {
 
         ListedServers servers = membership.listed();
         this.absent = new AbsentObservers(servers, () -> published.machine().format(), config, peers, worker);
-        this.members = new MembersLeader(
+        this.members = new ReconfigCoordinator(
                 self,
                 settings.syncLimitMs(),
                 raft,
@@ -100,7 +100,7 @@ public final class EnsembleDuties {
     }
 
     /** Changes the members. */
-    public MembersLeader members() {
+    public ReconfigCoordinator members() {
         return members;
     }
 
@@ -112,7 +112,7 @@ public final class EnsembleDuties {
     /** Returns whether the other servers can rely on this one. Any thread. */
     public Presence presence() {
         return new Presence(
-                leadership.standing() != Leadership.Standing.ALONE,
+                leadership.role() != Leadership.ServingRole.ALONE,
                 stopWait.intent(),
                 members.isBusy() || raft.settledMembers().isEmpty(),
                 raft.status().committedIndex());
@@ -123,7 +123,7 @@ public final class EnsembleDuties {
         if (!isStandalone && isReadingFiles.compareAndSet(false, true)) {
             disk.execute(() -> {
                 listedFile.follow(raft);
-                if (leadership.standing() != Leadership.Standing.ALONE) {
+                if (leadership.role() != Leadership.ServingRole.ALONE) {
                     dynamicFile.update();
                 }
                 isReadingFiles.set(false);
@@ -150,7 +150,7 @@ public final class EnsembleDuties {
 
     /** Does what is due. Does nothing on other servers. */
     public void run() {
-        if (leadership.standing() != Leadership.Standing.LEADING) {
+        if (leadership.role() != Leadership.ServingRole.LEADING) {
             return;
         }
 

@@ -131,7 +131,7 @@ public record Membership(
         ListedServers listed = ListedServers.open(
                 data.root(), config.ensemble().members(), config.ensemble().reconfigEnabled());
         RaftSettings raft =
-                MembershipPlan.raft(config, RecordFile.serverAt(data.root()), data.log(), keys, listed.moved());
+                MembershipFactory.raft(config, RecordFile.serverAt(data.root()), data.log(), keys, listed.moved());
         Admission admission = new Admission(
                 new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId()),
                 diskOf(raft, own),
@@ -143,7 +143,7 @@ public record Membership(
         requests.begin(admission);
         SnapshotFiles snapshots = SnapshotFiles.open(data.checkpoints());
         PeerChannel peers =
-                new PeerChannel(MembershipPlan.peers(config, raft), admission, snapshots, requests, loops, fatal);
+                new PeerChannel(MembershipFactory.peers(config, raft), admission, snapshots, requests, loops, fatal);
         listed.takeOwnHostFrom(peers::ownHost);
         ListedFile file = new ListedFile(config.ensemble(), listed, peers::listedAre);
         try (startupPorts) {
@@ -152,7 +152,7 @@ public record Membership(
             admission.start(peers);
             awaitRaft(admission, file, startupPorts);
             return new Membership(
-                    MembershipPlan.withLines(raft, listed.listed(), own.isKnownToBeNew()),
+                    MembershipFactory.withLines(raft, listed.listed(), own.isKnownToBeNew()),
                     listed,
                     file,
                     snapshots,

@@ -21,7 +21,7 @@ import io.paddock.server.ensemble.protocol.Release;
 import io.paddock.server.ensemble.protocol.Responder;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.SessionReport;
-import io.paddock.server.ensemble.reconfig.MembersLeader;
+import io.paddock.server.ensemble.reconfig.ReconfigCoordinator;
 import io.paddock.server.ensemble.replica.LeaderContact;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.process.ProductVersion;
@@ -52,7 +52,7 @@ public final class PeerRequestHandler implements PeerHandler {
             SessionDuties sessions,
             Leadership leadership,
             PublishedState published,
-            MembersLeader members,
+            ReconfigCoordinator members,
             Supplier<Presence> presence,
             Supplier<ServerStats> stats,
             OperatorQuestion.Handler inquiries) {}
@@ -72,7 +72,7 @@ public final class PeerRequestHandler implements PeerHandler {
      * @param onWaiting runs when this server has had no leader for some seconds
      */
     public PeerRequestHandler(ServerConfig config, Responder earlyAnswers, Runnable onWaiting) {
-        this.batchBytesMax = MembershipPlan.forwardedBytesMax(config);
+        this.batchBytesMax = MembershipFactory.forwardedBytesMax(config);
         this.earlyAnswers = earlyAnswers;
         this.onWaiting = onWaiting;
     }

@@ -18,7 +18,7 @@ import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.ensemble.replica.PublishedTree;
 import io.paddock.server.ensemble.replica.Replica;
 import io.paddock.server.ensemble.replica.ReplicaEvents;
-import io.paddock.server.ensemble.replica.RestoreTrial;
+import io.paddock.server.ensemble.replica.RestoreDryRun;
 import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.ensemble.replica.StateRestorer;
 import io.paddock.server.ensemble.replica.VerifiedSnapshots;
@@ -28,7 +28,7 @@ import io.paddock.server.process.OnDemandThreads;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.audit.AuditLog;
-import io.paddock.server.request.read.ReadMarks;
+import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.state.ClientWakeups;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.EntryLog;
@@ -68,7 +68,7 @@ public final class Replication {
     private final SessionDuties sessions;
     private final UnusedZnodes unused;
     private final StateRestorer restorer;
-    private final RestoreTrial trial;
+    private final RestoreDryRun trial;
     private final ExecutorService pastThread;
     private final PastKeeper past;
     private final Replica replica;
@@ -108,7 +108,7 @@ public final class Replication {
         int tickMs = config.ensemble().tickTimeMs();
         time = new EnsembleTime(membership.id(), tickMs, membership.peers());
         batcher = new WriteBatcher(
-                BatchPlan.settings(config, membership.id(), membership.incarnation()),
+                BatchSettingsFactory.settings(config, membership.id(), membership.incarnation()),
                 new RaftLog(),
                 membership.peers()::send,
                 published::costOf,
@@ -183,13 +183,13 @@ public final class Replication {
                 fatal);
     }
 
-    private RestoreTrial trial(LimitSettings limits, DataDirectory data, StateOpener opener) {
-        return new RestoreTrial(
+    private RestoreDryRun trial(LimitSettings limits, DataDirectory data, StateOpener opener) {
+        return new RestoreDryRun(
                 new PublishedTree(published),
                 () -> published.machine().position(),
                 data.trialStore(),
                 opener::openToFill,
-                new RestoreTrial.Limits(limits.frameBytesMax(), limits.clientBytesMax()));
+                new RestoreDryRun.Limits(limits.frameBytesMax(), limits.clientBytesMax()));
     }
 
     private final class RaftLog implements EntryLog {
@@ -283,7 +283,7 @@ public final class Replication {
     /** Does the work of each tick. The timer's thread. */
     public void tick() {
         time.compare(raft);
-        sessions.run(leadership.standing(), raft.term());
+        sessions.run(leadership.role(), raft.term());
     }
 
     /** Whether the ensemble had no transaction yet when this server last became its leader. */
@@ -307,7 +307,7 @@ public final class Replication {
     }
 
     /** Verifies snapshots. */
-    public RestoreTrial trial() {
+    public RestoreDryRun trial() {
         return trial;
     }
 
@@ -317,8 +317,8 @@ public final class Replication {
     }
 
     /** Lets reads wait for a marker in the log if they are linearizable. */
-    public ReadMarks readMarks(boolean isLinearizable) {
-        return isLinearizable ? ReadMarks.through(batcher, membership.owner(), wakeups) : ReadMarks.off();
+    public ReadBarriers readBarriers(boolean isLinearizable) {
+        return isLinearizable ? ReadBarriers.through(batcher, membership.owner(), wakeups) : ReadBarriers.off();
     }
 
     /** Whether this server leads or follows. */

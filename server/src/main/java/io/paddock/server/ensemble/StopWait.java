@@ -86,10 +86,10 @@ final class StopWait {
             return Optional.empty();
         }
         StopCheck check = ask(peers.others());
-        if (leadership.standing() == Leadership.Standing.LEADING) {
+        if (leadership.role() == Leadership.ServingRole.LEADING) {
             return Optional.of(giveUpLeadership(check, voters));
         }
-        if (leadership.standing() == Leadership.Standing.ALONE && isUseless(check, voters)) {
+        if (leadership.role() == Leadership.ServingRole.ALONE && isUseless(check, voters)) {
             return Optional.empty();
         }
         return check.obstacle(voters).or(() -> {

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 final class Agreement {
 
     /** An earlier adoption comes first. The rest is the order of ZooKeeper's elections. */
-    private static final Comparator<Stance> NEWEST = Comparator.comparing(Stance::adoptedIn)
-            .thenComparingLong(Stance::epoch)
-            .thenComparingLong(Stance::zxid)
-            .thenComparingInt(Stance::server);
+    private static final Comparator<AcceptorState> NEWEST = Comparator.comparing(AcceptorState::adoptedIn)
+            .thenComparingLong(AcceptorState::epoch)
+            .thenComparingLong(AcceptorState::zxid)
+            .thenComparingInt(AcceptorState::server);
 
     private Agreement() {}
 
@@ -40,37 +40,38 @@ final class Agreement {
         GIVE_UP
     }
 
-    record Step(Action action, Stance stance) {}
+    record Step(Action action, AcceptorState stance) {}
 
     /** Returns the next step of the server with the stance {@code own}. */
-    static Step next(Stance own, Collection<Stance> others) {
+    static Step next(AcceptorState own, Collection<AcceptorState> others) {
         // While a majority is fenced, ZooKeeper cannot have served. A later epoch then comes from going back alone.
-        List<Stance> decided = others.stream()
+        List<AcceptorState> decided = others.stream()
                 .filter(other -> other.isDecided() && other.voters().equals(own.voters()))
                 .toList();
-        for (Stance one : decided) {
+        for (AcceptorState one : decided) {
             if (isMajority(own, decided, other -> other.seal().equals(one.seal()))) {
                 return new Step(Action.DECIDE, one);
             }
         }
-        Optional<Stance> later =
+        Optional<AcceptorState> later =
                 others.stream().filter(other -> outdates(other, own)).findFirst();
         if (later.isPresent()) {
             return new Step(Action.GIVE_UP, later.get());
         }
-        List<Stance> known = Stream.concat(Stream.of(own), others.stream()).toList();
-        List<Stance> valid = known.stream()
+        List<AcceptorState> known =
+                Stream.concat(Stream.of(own), others.stream()).toList();
+        List<AcceptorState> valid = known.stream()
                 .filter(stance -> known.stream().noneMatch(other -> outdates(other, stance)))
                 .toList();
-        List<Stance> voters = valid.stream()
+        List<AcceptorState> voters = valid.stream()
                 .filter(stance -> stance.voters().equals(own.voters())
                         && own.voters().ids().contains(stance.server()))
                 .toList();
-        Optional<Stance> chosen = valid.stream()
-                .filter(Stance::isDecided)
+        Optional<AcceptorState> chosen = valid.stream()
+                .filter(AcceptorState::isDecided)
                 .findFirst()
                 .or(() -> voters.stream()
-                        .filter(Stance::hasAdopted)
+                        .filter(AcceptorState::hasAdopted)
                         .filter(one -> isMajority(
                                 own, voters, other -> other.adoptedIn().equals(one.adoptedIn())))
                         .findFirst());
@@ -81,15 +82,15 @@ final class Agreement {
     }
 
     /** A transaction of a later epoch needs a majority of ZooKeepers, so one of those that were fenced has gone back. */
-    static boolean outdates(Stance witness, Stance stance) {
+    static boolean outdates(AcceptorState witness, AcceptorState stance) {
         return stance.seal()
                 .filter(seal -> witness.zxid() >>> Integer.SIZE > seal.epoch())
                 .isPresent();
     }
 
-    private static Step vote(Stance own, List<Stance> voters) {
+    private static Step vote(AcceptorState own, List<AcceptorState> voters) {
         Ballot ballot = voters.stream()
-                .map(Stance::promised)
+                .map(AcceptorState::promised)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         if (!ballot.equals(own.promised())) {
@@ -99,7 +100,7 @@ final class Agreement {
             // If the others are gone, new ones follow this ballot or begin a later one.
             return new Step(Action.WAIT, own);
         }
-        List<Stance> alike = voters.stream()
+        List<AcceptorState> alike = voters.stream()
                 .filter(one -> voters.stream().anyMatch(one::contradicts))
                 .map(objector -> voters.stream()
                         .filter(other -> other.seal().equals(objector.seal()))
@@ -110,8 +111,8 @@ final class Agreement {
         return alike.contains(own) ? voteIn(ballot, own, alike) : new Step(Action.WAIT, own);
     }
 
-    private static Step voteIn(Ballot ballot, Stance own, List<Stance> voters) {
-        Optional<Stance> source = voters.stream()
+    private static Step voteIn(Ballot ballot, AcceptorState own, List<AcceptorState> voters) {
+        Optional<AcceptorState> source = voters.stream()
                 .filter(other -> other.hasAdopted() && other.adoptedIn().equals(ballot))
                 .findFirst();
         if (source.isPresent()) {
@@ -133,8 +134,11 @@ final class Agreement {
         return new Step(isPromised ? Action.PROPOSE : Action.WAIT, own);
     }
 
-    private static boolean isMajority(Stance own, List<Stance> voters, Predicate<Stance> counts) {
+    private static boolean isMajority(AcceptorState own, List<AcceptorState> voters, Predicate<AcceptorState> counts) {
         return Quorum.of(own.voters())
-                .isMetBy(voters.stream().filter(counts).map(Stance::server).toList());
+                .isMetBy(voters.stream()
+                        .filter(counts)
+                        .map(AcceptorState::server)
+                        .toList());
     }
 }

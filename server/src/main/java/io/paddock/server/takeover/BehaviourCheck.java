@@ -3,7 +3,7 @@ package io.paddock.server.takeover;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ZooKeeperVersion;
 import io.paddock.server.request.wire.ZooKeeperProbe;
-import io.paddock.server.security.auth.AccessPlan;
+import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import io.paddock.server.takeover.MigrationCheck.Finding;
@@ -191,10 +191,10 @@ final class BehaviourCheck {
         findings.addAll(new SettingsComparison(config, source).run());
         MissingFeatures missing = new MissingFeatures(source);
         findings.addAll(missing.inSettings());
-        if (AccessPlan.acceptsSaslPasswords(config.auth())) {
+        if (AccessPolicyFactory.acceptsSaslPasswords(config.auth())) {
             missing.blockedPasswords().ifPresent(findings::add);
         }
-        AccessPlan.usersUnknownToZooKeeper(config.auth()).forEach(text -> add(Level.PREVENTS, text));
+        AccessPolicyFactory.usersUnknownToZooKeeper(config.auth()).forEach(text -> add(Level.PREVENTS, text));
     }
 
     private static String text(Path file) throws IOException {

@@ -25,14 +25,14 @@ public final class MigrationAnswers implements Responder, MigrationQuestion.Hand
     private static final int SPARE_HEAP_SHARE = 16;
 
     private final DataDirectory data;
-    private final Supplier<Optional<Stance>> own;
-    private final Consumer<Stance> learner;
+    private final Supplier<Optional<AcceptorState>> own;
+    private final Consumer<AcceptorState> learner;
 
     /**
      * @param own returns the state of this server, if it has taken part in a migration
      * @param learner receives the state of a server that asks
      */
-    MigrationAnswers(DataDirectory data, Supplier<Optional<Stance>> own, Consumer<Stance> learner) {
+    MigrationAnswers(DataDirectory data, Supplier<Optional<AcceptorState>> own, Consumer<AcceptorState> learner) {
         this.data = data;
         this.own = own;
         this.learner = learner;
@@ -43,7 +43,7 @@ public final class MigrationAnswers implements Responder, MigrationQuestion.Hand
         return new MigrationAnswers(data, () -> decisionIn(data), other -> {});
     }
 
-    private static Optional<Stance> decisionIn(DataDirectory data) {
+    private static Optional<AcceptorState> decisionIn(DataDirectory data) {
         try {
             return new TakeoverFiles(data).decision();
         } catch (IOException failed) {
@@ -59,8 +59,8 @@ public final class MigrationAnswers implements Responder, MigrationQuestion.Hand
 
     @Override
     public Optional<String> exchange(String line) {
-        Stance.parse(line).ifPresent(learner);
-        return own.get().map(Stance::text);
+        AcceptorState.parse(line).ifPresent(learner);
+        return own.get().map(AcceptorState::text);
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.process.Printable;
 import io.paddock.server.process.SystemErrors;
-import io.paddock.server.security.auth.AccessPlan;
+import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.zookeeper.Fence;
 import io.paddock.server.storage.zookeeper.HistoryChangedException;
@@ -82,7 +82,7 @@ public final class MigrationCheck {
         notices.forEach(
                 notice -> add(notice.level() == Notice.Level.WARNING ? Level.CHANGES : Level.OK, notice.text()));
         if (checkFolders()) {
-            checkData(AccessPlan.usableSchemes(config, schemes));
+            checkData(AccessPolicyFactory.usableSchemes(config, schemes));
         }
         return List.copyOf(findings);
     }

@@ -131,7 +131,7 @@ public final class MigrationSteps {
 
     /** Stops Paddock, if a dry run succeeds, and gives its data to ZooKeeper. */
     public void goBack(FatalHandler fatal) throws IOException, InterruptedException {
-        WayBack back = new WayBack(config, ZooKeeperProfile.read(files, arguments), fatal);
+        MigrationRollback back = new MigrationRollback(config, ZooKeeperProfile.read(files, arguments), fatal);
         boolean mayLeaveEmpty = arguments.has(MigrateArguments.WITHOUT_DATA);
         if (DirectoryLock.isHeld(files.data().root())) {
             try {

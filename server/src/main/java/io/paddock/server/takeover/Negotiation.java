@@ -42,21 +42,21 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     private final EarlyPeerChannel peers;
     private final Set<Integer> others;
     private final TakeoverProgress progress;
-    private final Map<Integer, Stance> stances = new ConcurrentHashMap<>();
+    private final Map<Integer, AcceptorState> stances = new ConcurrentHashMap<>();
     /** The first state that each server has shown, which is its own if it had a copy. */
-    private final Map<Integer, Seal> firstSeals = new ConcurrentSkipListMap<>();
+    private final Map<Integer, StateId> firstSeals = new ConcurrentSkipListMap<>();
 
     private final Map<Integer, CompletableFuture<?>> questions = new HashMap<>();
     private final Map<Integer, String> tlsFailures = new ConcurrentSkipListMap<>();
     private final Semaphore changes = new Semaphore(0);
-    private volatile Stance own;
+    private volatile AcceptorState own;
     private volatile Optional<SnapshotFiles> adopted = Optional.empty();
     private volatile long changedNanos = System.nanoTime();
 
     /** @param own the stance on disk */
     Negotiation(
             TakeoverFiles files,
-            Stance own,
+            AcceptorState own,
             SealedStates states,
             EarlyPeerChannel peers,
             Set<Integer> others,
@@ -70,7 +70,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     }
 
     /** Returns the chosen state, without a time limit. */
-    Seal run() throws IOException, InterruptedException {
+    StateId run() throws IOException, InterruptedException {
         offer(own);
         peers.listen(this);
         while (!own.isDecided()) {
@@ -97,8 +97,8 @@ final class Negotiation implements EarlyPeerChannel.Answers {
 
     /** Returns whether the step has changed this server's stance. */
     private boolean take(Agreement.Step step) throws IOException {
-        Stance subject = step.stance();
-        Optional<Stance> next = switch (step.action()) {
+        AcceptorState subject = step.stance();
+        Optional<AcceptorState> next = switch (step.action()) {
             case WAIT -> Optional.empty();
             case PROMISE -> Optional.of(subject);
             case PROPOSE ->
@@ -119,8 +119,8 @@ final class Negotiation implements EarlyPeerChannel.Answers {
         return next.isPresent();
     }
 
-    private Optional<Stance> adopt(Stance source) throws IOException {
-        Optional<Seal> rebuilt = states.rebuild(source);
+    private Optional<AcceptorState> adopt(AcceptorState source) throws IOException {
+        Optional<StateId> rebuilt = states.rebuild(source);
         if (rebuilt.isPresent() && !rebuilt.equals(source.seal()) && own.seal().isEmpty()) {
             return rebuilt.map(own::objecting);
         }
@@ -129,9 +129,9 @@ final class Negotiation implements EarlyPeerChannel.Answers {
                 : Optional.empty();
     }
 
-    private Stance decide(Stance source) throws IOException {
-        Seal chosen = source.seal().orElseThrow();
-        Optional<Seal> rebuilt = states.rebuild(source);
+    private AcceptorState decide(AcceptorState source) throws IOException {
+        StateId chosen = source.seal().orElseThrow();
+        Optional<StateId> rebuilt = states.rebuild(source);
         rebuilt.ifPresent(seal -> firstSeals.putIfAbsent(own.server(), seal));
         if (!rebuilt.equals(source.seal())) {
             LOG.info("this server gets the state from the leader");
@@ -151,7 +151,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
         return own.deciding(chosen);
     }
 
-    private void offer(Stance stance) throws IOException {
+    private void offer(AcceptorState stance) throws IOException {
         if (stance.hasAdopted()) {
             adopted = Optional.of(SnapshotFiles.open(files.sealed(stance.seal().orElseThrow())));
         }
@@ -169,7 +169,8 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     private void ask(int other) {
         questions.put(
                 other, peers.call(other, new ExchangeAcceptorState(own.text())).handle((answer, failure) -> {
-                    Optional<Stance> stance = failure == null ? answer.flatMap(Stance::parse) : Optional.empty();
+                    Optional<AcceptorState> stance =
+                            failure == null ? answer.flatMap(AcceptorState::parse) : Optional.empty();
                     if (stance.isEmpty()) {
                         LOG.debug("server {} has not switched", other, failure);
                         stances.remove(other);
@@ -189,7 +190,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
                 .map(Throwable::getMessage);
     }
 
-    private void learn(Stance stance) {
+    private void learn(AcceptorState stance) {
         if (others.contains(stance.server())) {
             stance.seal().ifPresent(seal -> firstSeals.putIfAbsent(stance.server(), seal));
         }
@@ -200,7 +201,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     }
 
     private String obstacle() {
-        for (Stance other : stances.values()) {
+        for (AcceptorState other : stances.values()) {
             if (!other.voters().equals(own.voters())) {
                 return "Server " + other.server() + " lists the voters " + other.voters() + ", but this server lists "
                         + own.voters() + ".";
@@ -209,7 +210,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
         Set<Integer> missing = new TreeSet<>(own.voters().ids());
         missing.remove(own.server());
         missing.removeAll(stances.keySet());
-        for (Stance other : stances.values()) {
+        for (AcceptorState other : stances.values()) {
             if (other.isDecided() && Agreement.outdates(own, other)) {
                 return "This machine has gone back since server " + other.server()
                         + " switched. It joins when a majority runs Paddock without it."

@@ -40,11 +40,11 @@ final class SealedStates {
     }
 
     /** Stores the state of this server's ZooKeeper. */
-    Seal sealOwn(Stance own) throws IOException {
+    StateId sealOwn(AcceptorState own) throws IOException {
         follower.readToTheEnd();
         try (ZooKeeperCopy copy = follower.take().orElseThrow()) {
             copy.applyHeld();
-            Seal seal = new Seal(own.epoch(), own.zxid(), copy.timeMs(), complete(copy, own.zxid()));
+            StateId seal = new StateId(own.epoch(), own.zxid(), copy.timeMs(), complete(copy, own.zxid()));
             save(copy, seal);
             return seal;
         }
@@ -63,7 +63,7 @@ final class SealedStates {
         return state.digest();
     }
 
-    private void save(ZooKeeperCopy copy, Seal seal) throws IOException {
+    private void save(ZooKeeperCopy copy, StateId seal) throws IOException {
         SnapshotFiles snapshots = SnapshotFiles.open(files.sealed(seal));
         Path target = snapshots.unfinished();
         copy.save(seal.firstZxid(), seal.timeMs(), target);
@@ -75,8 +75,8 @@ final class SealedStates {
      *
      * @return the stored state, whose digest may differ; nothing if the transactions do not continue the copy
      */
-    Optional<Seal> rebuild(Stance source) throws IOException {
-        Seal seal = source.seal().orElseThrow();
+    Optional<StateId> rebuild(AcceptorState source) throws IOException {
+        StateId seal = source.seal().orElseThrow();
         if (has(seal)) {
             return source.seal();
         }
@@ -97,7 +97,7 @@ final class SealedStates {
                 isGapless = ownZxid + tail.get().size() == seal.zxid();
                 copy.continueWith(tail.get());
             }
-            Seal result = new Seal(seal.epoch(), seal.zxid(), seal.timeMs(), complete(copy, seal.zxid()));
+            StateId result = new StateId(seal.epoch(), seal.zxid(), seal.timeMs(), complete(copy, seal.zxid()));
             if (!result.equals(seal)
                     && !(copy.appliedZxid() == seal.zxid() && (isGapless || hasLogged(source, ownZxid)))) {
                 LOG.info("the data of this ZooKeeper does not lead to that of server {}", source.server());
@@ -109,13 +109,13 @@ final class SealedStates {
     }
 
     /** Across an election, the copy may have transactions that the ensemble has dropped. */
-    private boolean hasLogged(Stance source, long zxid) {
+    private boolean hasLogged(AcceptorState source, long zxid) {
         return tailOf(source, zxid - 1)
                 .filter(tail -> !tail.isEmpty() && tail.get(0).zxid() == zxid)
                 .isPresent();
     }
 
-    private Optional<List<LoggedTransaction>> tailOf(Stance source, long afterZxid) {
+    private Optional<List<LoggedTransaction>> tailOf(AcceptorState source, long afterZxid) {
         try {
             return peers.call(source.server(), new FetchTransactions(afterZxid)).join();
         } catch (CompletionException failed) {
@@ -125,8 +125,8 @@ final class SealedStates {
     }
 
     /** Copies the whole state of another server. Returns false if that fails. */
-    boolean fetch(Stance source) throws IOException {
-        Seal seal = source.seal().orElseThrow();
+    boolean fetch(AcceptorState source) throws IOException {
+        StateId seal = source.seal().orElseThrow();
         SnapshotFiles snapshots = SnapshotFiles.open(files.sealed(seal));
         Path target = snapshots.unfinished();
         LOG.info("copying the state of server {}", source.server());
@@ -142,11 +142,11 @@ final class SealedStates {
         return true;
     }
 
-    private boolean has(Seal seal) throws IOException {
+    private boolean has(StateId seal) throws IOException {
         return SnapshotFiles.open(files.sealed(seal)).newest().isPresent();
     }
 
-    private static boolean isSealedBy(Seal seal, Path checkpoint) {
+    private static boolean isSealedBy(StateId seal, Path checkpoint) {
         Position position = WriteBehindStore.readPosition(checkpoint);
         return position.digest() == seal.digest()
                 && position.zxid() == seal.firstZxid()
@@ -154,7 +154,7 @@ final class SealedStates {
     }
 
     /** Gives the server the chosen state, if this machine has it. The folder of the log is created last. */
-    static void install(TakeoverFiles files, Seal seal) throws IOException {
+    static void install(TakeoverFiles files, StateId seal) throws IOException {
         DataDirectory data = files.data();
         if (DurableFiles.exists(data.log())) {
             return;

@@ -5,7 +5,7 @@ import io.paddock.raft.FatalHandler;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.server.config.Role;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.ensemble.MembershipPlan;
+import io.paddock.server.ensemble.MembershipFactory;
 import io.paddock.server.ensemble.peer.EarlyPeerChannel;
 import io.paddock.server.ensemble.peer.PeerSettings;
 import io.paddock.server.process.EventLoops;
@@ -103,7 +103,7 @@ public final class Takeover {
         List<DirectoryLock> locks = files.data().lock();
         try (follower) {
             files.data().refuseGoingBack();
-            Optional<Stance> decision = files.decision();
+            Optional<AcceptorState> decision = files.decision();
             SealedStates.install(
                     files, decision.isPresent() ? decision.get().seal().orElseThrow() : agree());
         } finally {
@@ -111,11 +111,11 @@ public final class Takeover {
         }
     }
 
-    private Seal agree() throws IOException, InterruptedException, DirectoriesChanged {
+    private StateId agree() throws IOException, InterruptedException, DirectoriesChanged {
         // Before the pause: this reads keys, and loads the code for the network.
         PeerSettings settings = peerSettings(config);
         try (EventLoops loops = EventLoops.start(1)) {
-            Optional<Stance> stored = files.stance();
+            Optional<AcceptorState> stored = files.stance();
             if (stored.isPresent() && !fence.isUp()) {
                 throw new IOException(DataDirectory.ZOOKEEPER_FENCE
                         + " was deleted during the switch, so ZooKeeper may have newer data: run '"
@@ -127,7 +127,7 @@ public final class Takeover {
                 readConfig();
                 settings = config.equals(first) ? settings : peerSettings(config);
             }
-            Stance own = stored.isPresent() ? stored.get() : fence(settings);
+            AcceptorState own = stored.isPresent() ? stored.get() : fence(settings);
             if (stored.isPresent() && !own.hasAdopted()) {
                 follower.readToTheEnd();
             }
@@ -141,9 +141,9 @@ public final class Takeover {
     }
 
     static PeerSettings peerSettings(ServerConfig of) throws IOException {
-        return MembershipPlan.peers(
+        return MembershipFactory.peers(
                 of,
-                MembershipPlan.raft(
+                MembershipFactory.raft(
                         of, OptionalInt.empty(), DataDirectory.of(of).log(), new KeyFiles(), MovedAddresses.NONE));
     }
 
@@ -272,7 +272,7 @@ public final class Takeover {
     }
 
     /** If this fails, no other server has counted on the fence, so ZooKeeper may continue. */
-    private Stance fence(PeerSettings settings) throws IOException, InterruptedException {
+    private AcceptorState fence(PeerSettings settings) throws IOException, InterruptedException {
         fence.raise();
         try {
             // A ZooKeeper that was starting fails at the fence in a moment.
@@ -288,7 +288,7 @@ public final class Takeover {
             report(verdict, copy);
             long zxid = copy.lastZxid();
             long epoch = Math.max(folders.currentEpoch(), zxid >>> Integer.SIZE);
-            Stance first = Stance.first(settings.serverId(), settings.voters(), epoch, zxid);
+            AcceptorState first = AcceptorState.first(settings.serverId(), settings.voters(), epoch, zxid);
             files.store(first);
             return first;
         } catch (IOException failed) {

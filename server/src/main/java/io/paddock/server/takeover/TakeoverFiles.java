@@ -151,29 +151,29 @@ public record TakeoverFiles(DataDirectory data) {
     }
 
     /** Returns the folder whose checkpoint is the state with this seal. */
-    Path sealed(Seal seal) {
+    Path sealed(StateId seal) {
         return data.takeover()
                 .resolve("state-" + seal.epoch() + "-" + seal.timeMs() + "-" + Long.toHexString(seal.digest()));
     }
 
-    Optional<Stance> stance() throws IOException {
-        Optional<Stance> decided = decision();
+    Optional<AcceptorState> stance() throws IOException {
+        Optional<AcceptorState> decided = decision();
         return decided.isPresent() ? decided : read(data.takeover().resolve("stance"));
     }
 
-    Optional<Stance> decision() throws IOException {
+    Optional<AcceptorState> decision() throws IOException {
         return read(data.root().resolve(DECISION));
     }
 
-    private static Optional<Stance> read(Path file) throws IOException {
+    private static Optional<AcceptorState> read(Path file) throws IOException {
         if (!DurableFiles.exists(file)) {
             return Optional.empty();
         }
         String text = new String(Files.readAllBytes(file), StandardCharsets.US_ASCII);
-        return Optional.of(Stance.parse(text).orElseThrow(() -> new IOException(file + " is damaged")));
+        return Optional.of(AcceptorState.parse(text).orElseThrow(() -> new IOException(file + " is damaged")));
     }
 
-    void store(Stance stance) throws IOException {
+    void store(AcceptorState stance) throws IOException {
         Path file = stance.isDecided()
                 ? data.root().resolve(DECISION)
                 : data.takeover().resolve("stance");
@@ -182,6 +182,6 @@ public record TakeoverFiles(DataDirectory data) {
 
     /** Returns whether this server has helped to choose the first state, and has not served yet. So it is known to be new. */
     public boolean isFounder() throws IOException {
-        return isInProgress() && decision().filter(Stance::hasAdopted).isPresent();
+        return isInProgress() && decision().filter(AcceptorState::hasAdopted).isPresent();
     }
 }

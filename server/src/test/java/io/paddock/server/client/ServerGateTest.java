@@ -19,7 +19,7 @@ import io.paddock.server.process.SocketBudget;
 import io.paddock.server.request.pipeline.OneServer;
 import io.paddock.server.request.wire.OpCode;
 import io.paddock.server.request.write.ServerRequester;
-import io.paddock.server.security.auth.AccessPlan;
+import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.session.Owner;
 import io.paddock.session.SessionTable;
 import io.paddock.tree.Bytes;
@@ -67,12 +67,12 @@ class ServerGateTest {
         leadership = new Leadership(ID, server.batcher(), statistics, () -> {});
         gate = new ServerGate(
                 config,
-                new ConnectionTable(ConnectionPlan.limits(config), new SocketBudget(1_000)),
+                new ConnectionTable(ConnectionLimitsFactory.limits(config), new SocketBudget(1_000)),
                 server.path(),
                 leadership,
                 ID,
                 1,
-                AccessPlan.policy(config, statistics),
+                AccessPolicyFactory.policy(config, statistics),
                 statistics,
                 server.budget(),
                 new ServerGate.FourLetterThreads(Runnable::run, Runnable::run));
@@ -283,8 +283,8 @@ class ServerGateTest {
     void aSmallHeapLimitsTheConnectionsUnlessMaxCnxnsIsSet() {
         ProcessLimits process = new ProcessLimits(1 << 20, 0, ProcessLimits.UNLIMITED, 128 << 20, 128 << 20);
 
-        assertThat(ConnectionPlan.connectionsMax(0, process)).isEqualTo(16_384);
-        assertThat(ConnectionPlan.connectionsMax(50_000, process)).isEqualTo(50_000);
+        assertThat(ConnectionLimitsFactory.connectionsMax(0, process)).isEqualTo(16_384);
+        assertThat(ConnectionLimitsFactory.connectionsMax(50_000, process)).isEqualTo(50_000);
     }
 
     /** Opens a connection that has a session. */

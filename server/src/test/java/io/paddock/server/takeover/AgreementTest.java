@@ -27,8 +27,8 @@ class AgreementTest {
     private static final class Run {
         private final Random random;
         private final Voters voters;
-        private final Map<Integer, List<Stance>> histories = new TreeMap<>();
-        private final Map<Integer, Map<Integer, Stance>> views = new TreeMap<>();
+        private final Map<Integer, List<AcceptorState>> histories = new TreeMap<>();
+        private final Map<Integer, Map<Integer, AcceptorState>> views = new TreeMap<>();
         /** The digest that the copy of a server leads to. Without one, it fetches each proposal. */
         private final Map<Integer, Integer> trees = new TreeMap<>();
 
@@ -45,12 +45,13 @@ class AgreementTest {
 
         /** Stands for a ZooKeeper that has stopped. No server has a transaction of epoch 2. */
         private void fence(int server) {
-            Stance first = Stance.first(server, voters, 1 + random.nextInt(2), 1L << 32 | random.nextInt(4));
+            AcceptorState first =
+                    AcceptorState.first(server, voters, 1 + random.nextInt(2), 1L << 32 | random.nextInt(4));
             histories.putIfAbsent(server, new ArrayList<>(List.of(first)));
             views.putIfAbsent(server, new TreeMap<>());
         }
 
-        private Stance now(int server) {
+        private AcceptorState now(int server) {
             return histories.get(server).get(histories.get(server).size() - 1);
         }
 
@@ -58,7 +59,7 @@ class AgreementTest {
             int server = 1 + random.nextInt(voters.ids().size());
             int other = 1 + random.nextInt(voters.ids().size());
             fence(server);
-            List<Stance> sent = histories.getOrDefault(other, List.of());
+            List<AcceptorState> sent = histories.getOrDefault(other, List.of());
             if (random.nextInt(8) == 0) {
                 views.get(server).remove(other);
             } else if (other != server && !sent.isEmpty()) {
@@ -68,14 +69,14 @@ class AgreementTest {
         }
 
         private void step(int server) {
-            Stance own = now(server);
+            AcceptorState own = now(server);
             Agreement.Step step = Agreement.next(own, views.get(server).values());
-            Stance next = switch (step.action()) {
+            AcceptorState next = switch (step.action()) {
                 case WAIT -> own;
                 case PROMISE -> step.stance();
                 case PROPOSE ->
                     own.adopting(own.seal()
-                            .orElse(new Seal(
+                            .orElse(new StateId(
                                     own.epoch(),
                                     own.zxid(),
                                     trees.isEmpty() ? server : 0,
@@ -89,10 +90,10 @@ class AgreementTest {
             }
         }
 
-        private Stance adopt(Stance own, Seal proposal) {
+        private AcceptorState adopt(AcceptorState own, StateId proposal) {
             Integer tree = trees.get(own.server());
             return tree != null && own.seal().isEmpty() && tree != proposal.digest()
-                    ? own.objecting(new Seal(proposal.epoch(), proposal.zxid(), 0, tree))
+                    ? own.objecting(new StateId(proposal.epoch(), proposal.zxid(), 0, tree))
                     : own.adopting(proposal);
         }
 
@@ -131,20 +132,20 @@ class AgreementTest {
                     .allMatch(server -> run.now(server).isDecided());
             run.connect(all);
 
-            Seal chosen = run.now(1).seal().orElseThrow();
-            List<Stance> last = all.stream().map(run::now).toList();
+            StateId chosen = run.now(1).seal().orElseThrow();
+            List<AcceptorState> last = all.stream().map(run::now).toList();
             assertThat(last)
                     .as("seed %d", seed)
                     .allMatch(stance -> stance.isDecided() && stance.seal().equals(Optional.of(chosen)));
-            assertThat(last.stream().filter(Stance::hasAdopted))
+            assertThat(last.stream().filter(AcceptorState::hasAdopted))
                     .as("seed %d", seed)
-                    .extracting(Stance::server)
+                    .extracting(AcceptorState::server)
                     .matches(servers -> run.voters.isQuorumWhere(servers::contains));
             assertThat(last.stream()
                             .filter(stance -> stance.epoch() < chosen.epoch()
                                     || (stance.epoch() == chosen.epoch() && stance.zxid() <= chosen.zxid())))
                     .as("seed %d", seed)
-                    .extracting(Stance::server)
+                    .extracting(AcceptorState::server)
                     .matches(servers -> run.voters.isQuorumWhere(servers::contains));
         }
     }
@@ -158,7 +159,7 @@ class AgreementTest {
             for (int server : all) {
                 run.trees.put(server, run.random.nextInt(3));
                 if (isLevel) {
-                    run.histories.put(server, new ArrayList<>(List.of(Stance.first(server, run.voters, 1, 9))));
+                    run.histories.put(server, new ArrayList<>(List.of(AcceptorState.first(server, run.voters, 1, 9))));
                 }
             }
             for (int left = run.random.nextInt(RANDOM_STEPS); left > 0; left--) {
@@ -167,7 +168,7 @@ class AgreementTest {
 
             run.connect(all);
 
-            Seal chosen = run.now(1).seal().orElseThrow();
+            StateId chosen = run.now(1).seal().orElseThrow();
             assertThat(all.stream().map(run::now))
                     .as("seed %d", seed)
                     .allMatch(stance -> stance.isDecided() && stance.seal().equals(Optional.of(chosen)));
@@ -181,19 +182,21 @@ class AgreementTest {
 
     @Test
     void aServerThatWentBackAloneJoinsTheMajorityThatStayed() {
-        List<Stance> stayed = Stream.of(2, 3)
-                .map(server -> Stance.first(server, THREE, 4, 9).deciding(new Seal(4, 9, 0, 7)))
+        List<AcceptorState> stayed = Stream.of(2, 3)
+                .map(server -> AcceptorState.first(server, THREE, 4, 9).deciding(new StateId(4, 9, 0, 7)))
                 .toList();
 
-        assertThat(Agreement.next(Stance.first(1, THREE, 9, 9L << 32), stayed).action())
+        assertThat(Agreement.next(AcceptorState.first(1, THREE, 9, 9L << 32), stayed)
+                        .action())
                 .isEqualTo(Agreement.Action.DECIDE);
     }
 
     @Test
     void aStateIsIgnoredOnceZooKeeperHasServedAgain() {
-        Stance old =
-                Stance.first(1, THREE, 4, 4L << 32).promising(new Ballot(1, 1)).adopting(new Seal(4, 4L << 32, 0, 7));
-        Stance later = Stance.first(2, THREE, 5, 5L << 32 | 1);
+        AcceptorState old = AcceptorState.first(1, THREE, 4, 4L << 32)
+                .promising(new Ballot(1, 1))
+                .adopting(new StateId(4, 4L << 32, 0, 7));
+        AcceptorState later = AcceptorState.first(2, THREE, 5, 5L << 32 | 1);
 
         assertThat(Agreement.next(old, List.of(later)).action()).isEqualTo(Agreement.Action.GIVE_UP);
         assertThat(Agreement.next(later, List.of(old.deciding(old.seal().orElseThrow())))
@@ -203,38 +206,41 @@ class AgreementTest {
 
     @Test
     void observersAndServersWithOtherVotersMakeNoMajority() {
-        Stance own = Stance.first(3, THREE, 1, 9);
+        AcceptorState own = AcceptorState.first(3, THREE, 1, 9);
 
         assertThat(Agreement.next(
                                 own,
-                                List.of(Stance.first(4, THREE, 1, 1), Stance.first(2, Voters.of(Set.of(2, 3)), 1, 1)))
+                                List.of(
+                                        AcceptorState.first(4, THREE, 1, 1),
+                                        AcceptorState.first(2, Voters.of(Set.of(2, 3)), 1, 1)))
                         .action())
                 .isEqualTo(Agreement.Action.WAIT);
     }
 
     @Test
     void theStateOfAnAcceptorHasItsDocumentedForm() {
-        Stance first = Stance.first(2, THREE, 4, 17);
-        Stance decided = first.promising(new Ballot(5, 3))
-                .adopting(new Seal(4, 18, 1000, -7))
-                .deciding(new Seal(4, 18, 1000, -7));
+        AcceptorState first = AcceptorState.first(2, THREE, 4, 17);
+        AcceptorState decided = first.promising(new Ballot(5, 3))
+                .adopting(new StateId(4, 18, 1000, -7))
+                .deciding(new StateId(4, 18, 1000, -7));
 
         assertThat(first.text()).isEqualTo("1 2 1,2,3 4 17 0 -1 0 -1 0");
         assertThat(decided.text()).isEqualTo("1 2 1,2,3 4 17 5 3 5 3 1 4 18 1000 -7");
-        assertThat(Stance.parse(decided.text())).contains(decided);
-        assertThat(Stance.parse("1 2 1@7*10,2@7*0 4 17 0 -1 0 -1 0"))
-                .contains(Stance.first(2, new Voters(Map.of(1, new Vote(7, 10), 2, new Vote(7, 0))), 4, 17));
+        assertThat(AcceptorState.parse(decided.text())).contains(decided);
+        assertThat(AcceptorState.parse("1 2 1@7*10,2@7*0 4 17 0 -1 0 -1 0"))
+                .contains(AcceptorState.first(2, new Voters(Map.of(1, new Vote(7, 10), 2, new Vote(7, 0))), 4, 17));
         assertThat(List.of("", "2 2 1 4 17 0 -1 0 -1 0", "1 2 x 4 17 0 -1 0 -1 0", "1 2 1 4 17 0 -1 0 -1 1"))
-                .allMatch(text -> Stance.parse(text).isEmpty());
+                .allMatch(text -> AcceptorState.parse(text).isEmpty());
     }
 
     @Test
     void goingBackPrefersALaterTermToALongerLog() {
         long overflowed = 8L << 32 | 5;
 
-        assertThat(WayBack.zxidFor(overflowed - 100, 3)).isGreaterThan(WayBack.zxidFor(overflowed, 2));
-        assertThat(WayBack.zxidFor(overflowed, 2))
-                .isGreaterThan(WayBack.zxidFor(overflowed - 1, 2))
+        assertThat(MigrationRollback.zxidFor(overflowed - 100, 3))
+                .isGreaterThan(MigrationRollback.zxidFor(overflowed, 2));
+        assertThat(MigrationRollback.zxidFor(overflowed, 2))
+                .isGreaterThan(MigrationRollback.zxidFor(overflowed - 1, 2))
                 .isGreaterThan(overflowed);
     }
 }

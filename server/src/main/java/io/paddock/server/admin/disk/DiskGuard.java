@@ -82,7 +82,7 @@ public final class DiskGuard implements AutoCloseable {
         // A server without a leader takes no writes, and its TLS handshakes would delay those that find one.
         this.voters = new VoterDisks(
                 membership.id(),
-                id -> leadership.standing() == Leadership.Standing.ALONE
+                id -> leadership.role() == Leadership.ServingRole.ALONE
                         ? CompletableFuture.failedFuture(new IOException("this server has no leader"))
                         : peers.status(id).thenApply(DiskGuard::spareBytesIn));
         this.reclaimer = new SpaceReclaimer(replication, new Owner(membership.id(), 0), published);

@@ -59,7 +59,7 @@ final class SpaceReclaimer {
         if (space.isTight() && past.shrink()) {
             return 0;
         }
-        if (!space.isTight() || !space.hasRoomForSnapshot() || leadership.standing() == Leadership.Standing.ALONE) {
+        if (!space.isTight() || !space.hasRoomForSnapshot() || leadership.role() == Leadership.ServingRole.ALONE) {
             return 0;
         }
         return switch (phase) {

@@ -4,8 +4,8 @@ import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.FormatFeature;
 import io.paddock.machine.CoordinationMachine;
-import io.paddock.server.storage.backup.TrialVerdict;
-import io.paddock.server.storage.backup.TrialVerdict.Stage;
+import io.paddock.server.storage.backup.DryRunVerdict;
+import io.paddock.server.storage.backup.DryRunVerdict.Stage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -48,13 +48,13 @@ final class RestoreAttempt {
      * @param verdicts by server, with nothing for one that did not answer
      */
     Optional<Conclusion> take(
-            SortedMap<Integer, Optional<TrialVerdict>> verdicts, CoordinationMachine machine, long nowNanos) {
+            SortedMap<Integer, Optional<DryRunVerdict>> verdicts, CoordinationMachine machine, long nowNanos) {
         boolean isAnyBehind = false;
         runningNanos.keySet().retainAll(verdicts.keySet());
-        for (Map.Entry<Integer, Optional<TrialVerdict>> answer : verdicts.entrySet()) {
+        for (Map.Entry<Integer, Optional<DryRunVerdict>> answer : verdicts.entrySet()) {
             int server = answer.getKey();
             if (answer.getValue().isPresent()) {
-                TrialVerdict verdict = answer.getValue().get();
+                DryRunVerdict verdict = answer.getValue().get();
                 if (verdict.stage() == Stage.REFUSED) {
                     return Optional.of(refusal("server " + server + " cannot restore it: " + verdict.reason()));
                 }
@@ -68,7 +68,7 @@ final class RestoreAttempt {
         return mustWait ? Optional.empty() : obstacleInFormat3.map(obstacle -> conclude(machine, obstacle));
     }
 
-    private void note(int server, TrialVerdict verdict, long nowNanos) {
+    private void note(int server, DryRunVerdict verdict, long nowNanos) {
         if (verdict.stage() == Stage.RUNNING) {
             runningNanos.put(server, nowNanos);
         } else if (verdict.stage() == Stage.PASSED) {

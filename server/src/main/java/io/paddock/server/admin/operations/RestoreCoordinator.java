@@ -4,7 +4,7 @@ import io.paddock.machine.CoordinationMachine;
 import io.paddock.server.admin.operations.RestoreAttempt.Conclusion;
 import io.paddock.server.request.state.TreeGrants.Grant;
 import io.paddock.server.storage.backup.CurrentTree;
-import io.paddock.server.storage.backup.TrialVerdict;
+import io.paddock.server.storage.backup.DryRunVerdict;
 import io.paddock.server.storage.backup.UploadedFile;
 import io.paddock.store.StoreException;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public final class RestoreCoordinator {
 
     private final CurrentTree tree;
     private final Supplier<CoordinationMachine> machine;
-    private final LongFunction<SortedMap<Integer, Optional<TrialVerdict>>> verdicts;
+    private final LongFunction<SortedMap<Integer, Optional<DryRunVerdict>>> verdicts;
     private final Predicate<byte[]> proposer;
     private final Executor worker;
     private final Set<Long> unfinished = ConcurrentHashMap.newKeySet();
@@ -47,7 +47,7 @@ public final class RestoreCoordinator {
     public RestoreCoordinator(
             CurrentTree tree,
             Supplier<CoordinationMachine> machine,
-            LongFunction<SortedMap<Integer, Optional<TrialVerdict>>> verdicts,
+            LongFunction<SortedMap<Integer, Optional<DryRunVerdict>>> verdicts,
             Predicate<byte[]> proposer,
             Executor worker) {
         this.tree = tree;

@@ -119,7 +119,7 @@ public final class LiveStatus implements ServerStatus {
         if (gate.isReadOnly()) {
             return ServerMode.READ_ONLY;
         }
-        if (leadership.standing() == Leadership.Standing.LEADING) {
+        if (leadership.role() == Leadership.ServingRole.LEADING) {
             return ServerMode.LEADER;
         }
         return raft.isObserver() ? ServerMode.OBSERVER : ServerMode.FOLLOWER;
@@ -203,7 +203,7 @@ public final class LiveStatus implements ServerStatus {
 
     @Override
     public List<SessionStatus> sessions() {
-        boolean isLeader = leadership.standing() == Leadership.Standing.LEADING;
+        boolean isLeader = leadership.role() == Leadership.ServingRole.LEADING;
         long nowMs = System.currentTimeMillis();
         return read(machine -> {
             List<SessionStatus> all = new ArrayList<>();
@@ -328,7 +328,7 @@ public final class LiveStatus implements ServerStatus {
 
     @Override
     public LeaderFigures leader() {
-        if (leadership.standing() != Leadership.Standing.LEADING) {
+        if (leadership.role() != Leadership.ServingRole.LEADING) {
             return new LeaderFigures(0, 0, 0, 0);
         }
         List<PeerState> peers = raft.status().peers();

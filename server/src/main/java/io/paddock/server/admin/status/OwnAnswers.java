@@ -9,7 +9,7 @@ import io.paddock.server.ensemble.protocol.ListWatchers;
 import io.paddock.server.ensemble.protocol.OperatorQuestion;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.backup.Backups;
-import io.paddock.server.storage.backup.TrialVerdict;
+import io.paddock.server.storage.backup.DryRunVerdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -21,14 +21,14 @@ import java.util.function.Supplier;
 public final class OwnAnswers implements OperatorQuestion.Handler {
     private final SessionOverview overview;
     private final Backups backups;
-    private final LongFunction<TrialVerdict> dryRun;
+    private final LongFunction<DryRunVerdict> dryRun;
     private final Supplier<DescribeLoad.Reply> load;
 
     /** @param dryRun returns this server's verdict on a version of the uploaded backup, without blocking */
     public OwnAnswers(
             SessionOverview overview,
             Backups backups,
-            LongFunction<TrialVerdict> dryRun,
+            LongFunction<DryRunVerdict> dryRun,
             Supplier<DescribeLoad.Reply> load) {
         this.overview = overview;
         this.backups = backups;
@@ -79,7 +79,7 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
     }
 
     @Override
-    public TrialVerdict verdict(long version) {
+    public DryRunVerdict verdict(long version) {
         return dryRun.apply(version);
     }
 }

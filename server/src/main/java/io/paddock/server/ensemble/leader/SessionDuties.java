@@ -80,7 +80,7 @@ public final class SessionDuties implements EntryApplier.SessionListener {
     }
 
     /** Reports or expires sessions, depending on this server's role. */
-    public void run(Leadership.Standing standing, long term) {
+    public void run(Leadership.ServingRole standing, long term) {
         List<Heard> heard = heardHere();
         switch (standing) {
             case LEADING -> {

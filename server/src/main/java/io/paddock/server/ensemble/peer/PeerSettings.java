@@ -2,7 +2,7 @@ package io.paddock.server.ensemble.peer;
 
 import io.paddock.quorum.Voters;
 import io.paddock.raft.MovedAddresses;
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
 import io.paddock.raft.RaftMember;
 import java.util.Map;
@@ -38,7 +38,7 @@ public record PeerSettings(
         long silenceMs,
 
         Optional<PeerTls> tls,
-        PeerProof proof,
+        PeerAuthentication proof,
         MovedAddresses moved) {
 
     /** The default for the longest message. */

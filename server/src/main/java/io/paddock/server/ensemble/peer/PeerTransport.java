@@ -110,7 +110,7 @@ final class PeerTransport {
                         connections.add(channel);
                         settings.tls().ifPresent(tls -> addAcceptingTls(channel, tls));
                         addIdleDetection(channel, settings.silenceMs());
-                        channel.pipeline().addLast(ProofHandler.accepting(settings.proof(), handshakes));
+                        channel.pipeline().addLast(SaslHandler.accepting(settings.proof(), handshakes));
                         channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
                         channel.pipeline().addLast(new SignsOfLife(new PeerMessage.Pong(), pingMs()));
                         channel.pipeline().addLast(unknown.tracker(sent -> false));
@@ -179,8 +179,8 @@ final class PeerTransport {
             try {
                 InetSocketAddress resolved =
                         new InetSocketAddress(InetAddress.getByName(address.host()), address.port());
-                Optional<ProofHandler> proof = settings.proof().isOffered()
-                        ? Optional.of(ProofHandler.connecting(settings.proof(), address.host(), handshakes))
+                Optional<SaslHandler> proof = settings.proof().isOffered()
+                        ? Optional.of(SaslHandler.connecting(settings.proof(), address.host(), handshakes))
                         : Optional.empty();
                 // On the loop, so that a failure is reported with its cause before the handler sees the channel close.
                 onLoop(() -> connect(resolved, address, proof, handler, failed));
@@ -193,7 +193,7 @@ final class PeerTransport {
     private void connect(
             InetSocketAddress resolved,
             PeerAddress address,
-            Optional<ProofHandler> proof,
+            Optional<SaslHandler> proof,
             ChannelHandler handler,
             Consumer<Throwable> failed) {
         new Bootstrap()

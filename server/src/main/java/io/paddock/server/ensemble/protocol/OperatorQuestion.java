@@ -1,7 +1,7 @@
 package io.paddock.server.ensemble.protocol;
 
 import io.paddock.clients.SessionClient;
-import io.paddock.server.storage.backup.TrialVerdict;
+import io.paddock.server.storage.backup.DryRunVerdict;
 import java.util.List;
 
 /** A question that a server asks on behalf of an operator. Only a started server answers it. */
@@ -44,6 +44,6 @@ public sealed interface OperatorQuestion<R> extends Question<R>
         ListBackups.Reply backups();
 
         /** Answers {@link VerifyUpload}. */
-        TrialVerdict verdict(long version);
+        DryRunVerdict verdict(long version);
     }
 }

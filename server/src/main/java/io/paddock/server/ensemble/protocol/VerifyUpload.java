@@ -1,11 +1,11 @@
 package io.paddock.server.ensemble.protocol;
 
-import io.paddock.server.storage.backup.TrialVerdict;
+import io.paddock.server.storage.backup.DryRunVerdict;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Asks whether a server can restore this version of the uploaded backup. The first question starts the dry run. */
-public record VerifyUpload(long version) implements OperatorQuestion<TrialVerdict> {
+public record VerifyUpload(long version) implements OperatorQuestion<DryRunVerdict> {
     private static final String STAGE = "stage";
     private static final String REASON = "reason";
 
@@ -24,22 +24,22 @@ public record VerifyUpload(long version) implements OperatorQuestion<TrialVerdic
     }
 
     @Override
-    public TrialVerdict answerWith(Handler handler) {
+    public DryRunVerdict answerWith(Handler handler) {
         return handler.verdict(version);
     }
 
     @Override
-    public byte[] encodeReply(TrialVerdict reply) {
+    public byte[] encodeReply(DryRunVerdict reply) {
         return ReplyLines.of(Map.of(STAGE, WireNames.of(reply.stage()), REASON, reply.reason()), Stream.empty())
                 .encode();
     }
 
     @Override
-    public TrialVerdict decodeReply(byte[] bytes) {
+    public DryRunVerdict decodeReply(byte[] bytes) {
         ReplyLines lines = ReplyLines.decode(bytes);
         String name = lines.field(STAGE).orElse("");
-        TrialVerdict.Stage stage = WireNames.find(TrialVerdict.Stage.values(), WireNames::of, name)
+        DryRunVerdict.Stage stage = WireNames.find(DryRunVerdict.Stage.values(), WireNames::of, name)
                 .orElseThrow(() -> new IllegalArgumentException("unknown stage of a dry run: " + name));
-        return new TrialVerdict(stage, lines.field(REASON).orElse(""));
+        return new DryRunVerdict(stage, lines.field(REASON).orElse(""));
     }
 }

@@ -1,6 +1,6 @@
 package io.paddock.server.ensemble.protocol;
 
-import io.paddock.server.storage.backup.TrialVerdict;
+import io.paddock.server.storage.backup.DryRunVerdict;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ final class WireNames {
         };
     }
 
-    static String of(TrialVerdict.Stage stage) {
+    static String of(DryRunVerdict.Stage stage) {
         return switch (stage) {
             case BEHIND -> "BEHIND";
             case RUNNING -> "RUNNING";

@@ -73,7 +73,7 @@ public final class AbsentObservers {
     }
 
     /** Adds those to Raft that have begun to answer. */
-    public void run(RaftNode raft, MembersLeader changes) {
+    public void run(RaftNode raft, ReconfigCoordinator changes) {
         Optional<List<RaftMember>> members = raft.settledMembers();
         if (!areAllowed() || members.isEmpty() || changes.isBusy()) {
             return;
@@ -102,7 +102,7 @@ public final class AbsentObservers {
                 });
     }
 
-    private void add(EnsembleText stored, MembersLeader changes) {
+    private void add(EnsembleText stored, ReconfigCoordinator changes) {
         try {
             changes.change(new ChangeRequest(true, stored.version(), stored.members()));
         } finally {

@@ -65,7 +65,7 @@ public final class EnsembleMirror {
     }
 
     /** Checks the znode, and writes it if necessary. */
-    public void run(RaftNode raft, MembersLeader changes) {
+    public void run(RaftNode raft, ReconfigCoordinator changes) {
         if (raft.term() != term) {
             // Another server may have been the leader in between.
             term = raft.term();

@@ -69,7 +69,7 @@ public final class ListedMembers {
     }
 
     /** Checks from time to time whether the members match the list. */
-    public void run(RaftNode raft, MembersLeader changes) {
+    public void run(RaftNode raft, ReconfigCoordinator changes) {
         Optional<List<RaftMember>> members = raft.settledMembers();
         List<EnsembleMember> listed = servers.listed();
         long now = System.nanoTime();
@@ -90,7 +90,7 @@ public final class ListedMembers {
         });
     }
 
-    private void bring(List<RaftMember> members, List<EnsembleMember> listed, MembersLeader changes) {
+    private void bring(List<RaftMember> members, List<EnsembleMember> listed, ReconfigCoordinator changes) {
         String roster = RaftMember.roster(RaftMembers.raft(listed));
         EnsembleText stored = config.read().ensemble();
         if (!RaftMembers.areSame(RaftMembers.raft(stored.members()), members)) {

@@ -44,7 +44,7 @@ public final class Reconfigurations implements EnsembleChanger {
     private final PeerChannel peers;
     private final ExecutorService worker;
     private final RaftNode raft;
-    private final MembersLeader members;
+    private final ReconfigCoordinator members;
 
     /**
      * @param self this server's id
@@ -59,7 +59,7 @@ public final class Reconfigurations implements EnsembleChanger {
             ConfigNode config,
             PeerChannel peers,
             RaftNode raft,
-            MembersLeader members,
+            ReconfigCoordinator members,
             ExecutorService worker) {
         this.self = self;
         this.standaloneEnabled = standaloneEnabled;
@@ -110,7 +110,7 @@ public final class Reconfigurations implements EnsembleChanger {
                 yield Optional.of(new Command.SetEnsemble(Bytes.of(lines.getBytes(StandardCharsets.UTF_8))));
             }
             case BUSY, OUTDATED, NO_QUORUM, NO_RIGHT, WRONG ->
-                refused(MembersLeader.error(answer, wanted.configId() != -1));
+                refused(ReconfigCoordinator.error(answer, wanted.configId() != -1));
         };
     }
 

@@ -6,7 +6,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftSettings;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.ensemble.MembershipPlan;
+import io.paddock.server.ensemble.MembershipFactory;
 import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.peer.PeerAddress;
 import io.paddock.server.ensemble.peer.StatusClient;
@@ -55,9 +55,9 @@ final class InventoryReader implements AutoCloseable {
 
     InventoryReader(ServerConfig config) throws IOException {
         data = DataDirectory.of(config);
-        raft = MembershipPlan.raft(config, RecordFile.serverAt(data.root()), data.log(), keys, MovedAddresses.NONE);
+        raft = MembershipFactory.raft(config, RecordFile.serverAt(data.root()), data.log(), keys, MovedAddresses.NONE);
         loops = EventLoops.start(1);
-        client = new StatusClient(MembershipPlan.peers(config, raft), loops);
+        client = new StatusClient(MembershipFactory.peers(config, raft), loops);
     }
 
     /** @throws IOException if the state of the local server is unknown */

@@ -11,7 +11,7 @@ public record BatchProposer(Leadership leadership, WriteBatcher batcher, PeerCha
     /** Whether the leader got the batch; it may still be lost. */
     @Override
     public boolean test(byte[] batch) {
-        if (leadership.standing() != Leadership.Standing.LEADING) {
+        if (leadership.role() != Leadership.ServingRole.LEADING) {
             return peers.send(batch);
         }
         boolean isTaken = batcher.addForwarded(batch);

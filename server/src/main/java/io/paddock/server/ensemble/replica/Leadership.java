@@ -13,14 +13,14 @@ import org.slf4j.LoggerFactory;
 /**
  * The role of this server: LEADING, FOLLOWING a leader that it can reach, or ALONE. Directs the batcher's writes accordingly.
  *
- * <p>Guarded by itself; {@link #standing} may be asked by any thread at any time.
+ * <p>Guarded by itself; {@link #role} may be asked by any thread at any time.
  */
 public final class Leadership {
 
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
     /** A server's role, as clients see it. */
-    public enum Standing {
+    public enum ServingRole {
         /** This server knows no leader, cannot reach it, or is held back. */
         ALONE,
         /** Another server leads, and can be reached. */
@@ -46,7 +46,7 @@ public final class Leadership {
     @GuardedBy("this")
     private boolean isHeldBack;
 
-    private volatile Standing standing = Standing.ALONE;
+    private volatile ServingRole role = ServingRole.ALONE;
     private volatile long sinceNanos = System.nanoTime();
 
     /**
@@ -63,8 +63,8 @@ public final class Leadership {
     }
 
     /** The current role. */
-    public Standing standing() {
-        return standing;
+    public ServingRole role() {
+        return role;
     }
 
     /** When that role began, in {@link System#nanoTime}. */
@@ -83,7 +83,7 @@ public final class Leadership {
     }
 
     public synchronized void leaderChanged(OptionalInt newLeader) {
-        if (standing == Standing.ALONE && leader.isEmpty() && newLeader.isPresent()) {
+        if (role == ServingRole.ALONE && leader.isEmpty() && newLeader.isPresent()) {
             statistics.measured(Timing.ELECTION_TIME, sinceMs());
         }
         leader = newLeader;
@@ -122,12 +122,12 @@ public final class Leadership {
 
     @GuardedBy("this")
     private void update() {
-        Standing now = now();
-        if (now != standing) {
+        ServingRole now = now();
+        if (now != role) {
             LOG.info("server {} is now {} (leader: {})", self, now, leader.isPresent() ? leader.getAsInt() : "none");
             measure(now);
             sinceNanos = System.nanoTime();
-            standing = now;
+            role = now;
         }
         switch (now) {
             case LEADING -> batcher.lead();
@@ -137,12 +137,12 @@ public final class Leadership {
         onChange.run();
     }
 
-    private void measure(Standing next) {
-        if (next == Standing.ALONE) {
+    private void measure(ServingRole next) {
+        if (next == ServingRole.ALONE) {
             statistics.count(Counter.LOOKING_COUNT);
-        } else if (standing == Standing.ALONE) {
+        } else if (role == ServingRole.ALONE) {
             statistics.measured(Timing.UNAVAILABLE_TIME, sinceMs());
-            if (next == Standing.LEADING) {
+            if (next == ServingRole.LEADING) {
                 statistics.measured(Timing.LEADER_UNAVAILABLE_TIME, sinceMs());
             }
         }
@@ -153,13 +153,13 @@ public final class Leadership {
     }
 
     @GuardedBy("this")
-    private Standing now() {
+    private ServingRole now() {
         if (leader.isEmpty()) {
-            return Standing.ALONE;
+            return ServingRole.ALONE;
         }
         if (leader.getAsInt() == self) {
-            return isReady ? Standing.LEADING : Standing.ALONE;
+            return isReady ? ServingRole.LEADING : ServingRole.ALONE;
         }
-        return leader.equals(reached) && !isHeldBack ? Standing.FOLLOWING : Standing.ALONE;
+        return leader.equals(reached) && !isHeldBack ? ServingRole.FOLLOWING : ServingRole.ALONE;
     }
 }

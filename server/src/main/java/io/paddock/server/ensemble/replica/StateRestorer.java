@@ -53,7 +53,7 @@ public final class StateRestorer {
 
     /** Provides the result of an earlier trial. */
     public interface Trials {
-        /** See {@link RestoreTrial#take}. */
+        /** See {@link RestoreDryRun#take}. */
         Optional<PreparedTree> take(long version, Path target) throws IOException;
     }
 

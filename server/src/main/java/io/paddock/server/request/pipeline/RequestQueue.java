@@ -6,7 +6,7 @@ import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.Room;
 import io.paddock.server.request.UnloadedRecords;
 import io.paddock.server.request.read.ClientReads;
-import io.paddock.server.request.read.ReadMarks;
+import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.read.ReadPaths;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.state.PublishedState;
@@ -73,7 +73,7 @@ final class RequestQueue {
     private int portionLeft;
 
     /** The shared parts that a queue needs. */
-    record Parts(PublishedState state, ReadMarks marks, RecordLoader loader, MemoryBudget budget) {}
+    record Parts(PublishedState state, ReadBarriers marks, RecordLoader loader, MemoryBudget budget) {}
 
     /**
      * @param onAnswered runs, with the lock held, after reads were answered that had waited for the disk or for memory

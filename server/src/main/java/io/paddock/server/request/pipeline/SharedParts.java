@@ -4,7 +4,7 @@ import io.paddock.budget.MemoryBudget;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.read.LongReplies;
-import io.paddock.server.request.read.ReadMarks;
+import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.ClientWakeups;
@@ -28,7 +28,7 @@ public record SharedParts(
         PublishedState state,
         WriteBatcher batcher,
         ClientWakeups wakeups,
-        ReadMarks marks,
+        ReadBarriers marks,
         RecordLoader loader,
         ServerFeatures features,
         EnsembleChanger ensemble,

@@ -1,6 +1,6 @@
 package io.paddock.server.security.auth;
 
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import java.io.IOException;
 import java.util.Map;
 import javax.security.auth.Subject;
@@ -33,7 +33,7 @@ record DigestLogin(String user, String password) implements PeerLogin {
     }
 
     @Override
-    public PeerProof.Side connect(String host) throws IOException {
+    public PeerAuthentication.Side connect(String host) throws IOException {
         SaslClient client = Sasl.createSaslClient(
                 new String[] {DigestUsers.MECHANISM},
                 null,

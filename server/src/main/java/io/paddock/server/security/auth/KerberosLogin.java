@@ -1,6 +1,6 @@
 package io.paddock.server.security.auth;
 
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import java.io.IOException;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
@@ -51,7 +51,7 @@ final class KerberosLogin implements PeerLogin {
     }
 
     @Override
-    public PeerProof.Side connect(String host) throws IOException {
+    public PeerAuthentication.Side connect(String host) throws IOException {
         if (!isValid(subject)) {
             subject = KerberosService.subjectOf(jaas);
         }

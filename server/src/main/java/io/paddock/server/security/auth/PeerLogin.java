@@ -1,6 +1,6 @@
 package io.paddock.server.security.auth;
 
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import java.io.IOException;
 
 /** The credentials with which this server authenticates to other servers. Thread-safe. */
@@ -10,5 +10,5 @@ interface PeerLogin {
      *
      * @throws IOException if the credentials cannot be used
      */
-    PeerProof.Side connect(String host) throws IOException;
+    PeerAuthentication.Side connect(String host) throws IOException;
 }

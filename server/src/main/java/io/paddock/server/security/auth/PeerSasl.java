@@ -1,6 +1,6 @@
 package io.paddock.server.security.auth;
 
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.server.config.PeerAuthSettings;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * SASL between servers, with the JAAS sections that ZooKeeper uses: one for the servers that connect to this one, and
  * one with this server's own credentials. Thread-safe.
  */
-public final class PeerSasl implements PeerProof {
+public final class PeerSasl implements PeerAuthentication {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerSasl.class);
 
@@ -54,10 +54,10 @@ public final class PeerSasl implements PeerProof {
      * @param memberHosts the hosts of the ensemble, to which Kerberos principals must belong
      * @throws IOException if a section is missing or invalid, or if the login fails
      */
-    public static PeerProof open(PeerAuthSettings settings, String jaasFile, Collection<String> memberHosts)
+    public static PeerAuthentication open(PeerAuthSettings settings, String jaasFile, Collection<String> memberHosts)
             throws IOException {
         if (!settings.isEnabled()) {
-            return PeerProof.NONE;
+            return PeerAuthentication.NONE;
         }
         Set<String> hosts = memberHosts.stream().map(PeerSasl::lowerCase).collect(Collectors.toUnmodifiableSet());
         JaasFile accepting = section(settings.acceptingSection(), jaasFile);

@@ -1,6 +1,6 @@
 package io.paddock.server.security.auth;
 
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import java.io.IOException;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
@@ -9,7 +9,7 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 
 /** The side of a SASL conversation that authenticates to another server. Used by one thread at a time. */
-final class SaslClientSide implements PeerProof.Side {
+final class SaslClientSide implements PeerAuthentication.Side {
 
     private static final byte[] NOTHING = {};
 

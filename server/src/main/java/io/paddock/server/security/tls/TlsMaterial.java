@@ -82,7 +82,7 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
     /** Returns the reason if a server with these settings would refuse this server's certificate for {@code host}. */
     public Optional<String> mismatchWith(String host) throws IOException {
         try {
-            return settings.verifiesHostnames() ? TrialHandshake.mismatch(key, settings, host) : Optional.empty();
+            return settings.verifiesHostnames() ? HandshakeCheck.mismatch(key, settings, host) : Optional.empty();
         } catch (GeneralSecurityException e) {
             throw new IOException(
                     "cannot check the certificate in " + settings.keyStore().file(), e);
@@ -102,7 +102,7 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
                 .findFirst()
                 .orElseThrow(() -> new IOException("this JVM has no key manager for X.509"));
         try {
-            TrialHandshake.run(key, settings);
+            HandshakeCheck.run(key, settings);
         } catch (SSLException e) {
             throw new IOException(
                     "no client could connect with the key in "

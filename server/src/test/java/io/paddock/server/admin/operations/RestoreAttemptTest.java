@@ -8,8 +8,8 @@ import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.server.admin.operations.RestoreAttempt.Conclusion;
-import io.paddock.server.storage.backup.TrialVerdict;
-import io.paddock.server.storage.backup.TrialVerdict.Stage;
+import io.paddock.server.storage.backup.DryRunVerdict;
+import io.paddock.server.storage.backup.DryRunVerdict.Stage;
 import io.paddock.store.StoreSettings;
 import io.paddock.store.WriteBehindStore;
 import java.nio.file.Path;
@@ -27,10 +27,10 @@ final class RestoreAttemptTest {
 
     private static final long UPLOAD = 300;
     private static final long VERSION = 305;
-    private static final Optional<TrialVerdict> SILENT = Optional.empty();
-    private static final Optional<TrialVerdict> PASSED = verdict(Stage.PASSED, "");
-    private static final Optional<TrialVerdict> RUNNING = verdict(Stage.RUNNING, "");
-    private static final Optional<TrialVerdict> BEHIND = verdict(Stage.BEHIND, "");
+    private static final Optional<DryRunVerdict> SILENT = Optional.empty();
+    private static final Optional<DryRunVerdict> PASSED = verdict(Stage.PASSED, "");
+    private static final Optional<DryRunVerdict> RUNNING = verdict(Stage.RUNNING, "");
+    private static final Optional<DryRunVerdict> BEHIND = verdict(Stage.BEHIND, "");
 
     private final RestoreAttempt attempt = new RestoreAttempt(UPLOAD, VERSION, 0);
     private WriteBehindStore store;
@@ -56,11 +56,11 @@ final class RestoreAttemptTest {
         machine.finish(machine.decide(entry, 1, machine.position().index() + 1));
     }
 
-    private static Optional<TrialVerdict> verdict(Stage stage, String reason) {
-        return Optional.of(new TrialVerdict(stage, reason));
+    private static Optional<DryRunVerdict> verdict(Stage stage, String reason) {
+        return Optional.of(new DryRunVerdict(stage, reason));
     }
 
-    private Optional<Conclusion> round(int seconds, Optional<TrialVerdict> first, Optional<TrialVerdict> second) {
+    private Optional<Conclusion> round(int seconds, Optional<DryRunVerdict> first, Optional<DryRunVerdict> second) {
         return attempt.take(new TreeMap<>(Map.of(1, first, 2, second)), machine, TimeUnit.SECONDS.toNanos(seconds));
     }
 

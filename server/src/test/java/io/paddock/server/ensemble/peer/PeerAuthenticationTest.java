@@ -2,8 +2,8 @@ package io.paddock.server.ensemble.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.raft.PeerProof;
-import io.paddock.raft.ProofExchange;
+import io.paddock.raft.AuthenticationExchange;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.server.config.PeerAuthSettings;
 import io.paddock.server.security.auth.PeerSasl;
 import java.io.DataOutputStream;
@@ -63,8 +63,9 @@ class PeerAuthenticationTest {
     })
     void onlyAWrongPasswordOrTheLackOfARequiredOneIsRefused(
             String credentials, boolean isOffered, boolean isRequired, boolean isAccepted) throws IOException {
-        PeerProof accepting = proof(new PeerAuthSettings(true, true, isRequired, "Right", "QuorumServer", "zk/_HOST"));
-        PeerProof connecting =
+        PeerAuthentication accepting =
+                proof(new PeerAuthSettings(true, true, isRequired, "Right", "QuorumServer", "zk/_HOST"));
+        PeerAuthentication connecting =
                 proof(new PeerAuthSettings(true, isOffered, false, credentials, "QuorumServer", "zk/_HOST"));
         try (TestPeer first = start(1, accepting);
                 TestPeer second = start(2, connecting)) {
@@ -84,7 +85,7 @@ class PeerAuthenticationTest {
                 Socket stranger = new Socket(
                         InetAddress.getLoopbackAddress(), addresses.get(1).port())) {
             DataOutputStream out = new DataOutputStream(stranger.getOutputStream());
-            out.writeInt(ProofExchange.MAGIC);
+            out.writeInt(AuthenticationExchange.MAGIC);
             out.writeByte(0);
             out.writeInt(Integer.MAX_VALUE);
 
@@ -93,11 +94,11 @@ class PeerAuthenticationTest {
         }
     }
 
-    private TestPeer start(int id, PeerProof proof) throws IOException {
+    private TestPeer start(int id, PeerAuthentication proof) throws IOException {
         return TestPeer.start(TestPeer.settings(id, "test", addresses, proof), folder);
     }
 
-    private static PeerProof proof(PeerAuthSettings settings) throws IOException {
+    private static PeerAuthentication proof(PeerAuthSettings settings) throws IOException {
         return PeerSasl.open(settings, System.getProperty(PROPERTY), List.of("127.0.0.1"));
     }
 }

@@ -8,7 +8,7 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.quorum.Voters;
 import io.paddock.raft.MovedAddresses;
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
 import io.paddock.raft.Wait;
 import io.paddock.server.process.EventLoops;
@@ -140,7 +140,7 @@ class PeerTransportTest {
                 PeerSettings.FRAME_BYTES_MAX,
                 10_000,
                 Optional.of(tls),
-                PeerProof.NONE,
+                PeerAuthentication.NONE,
                 MovedAddresses.NONE);
     }
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.quorum.Voters;
 import io.paddock.raft.MovedAddresses;
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.ensemble.admission.Admission;
@@ -95,15 +95,15 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     }
 
     static PeerSettings settings(int id, String cluster, Map<Integer, PeerAddress> all) {
-        return settings(id, cluster, all, PeerProof.NONE);
+        return settings(id, cluster, all, PeerAuthentication.NONE);
     }
 
-    static PeerSettings settings(int id, String cluster, Map<Integer, PeerAddress> all, PeerProof proof) {
+    static PeerSettings settings(int id, String cluster, Map<Integer, PeerAddress> all, PeerAuthentication proof) {
         return settings(id, cluster, all, all.keySet(), proof);
     }
 
     static PeerSettings settings(
-            int id, String cluster, Map<Integer, PeerAddress> all, Set<Integer> voters, PeerProof proof) {
+            int id, String cluster, Map<Integer, PeerAddress> all, Set<Integer> voters, PeerAuthentication proof) {
         Map<Integer, PeerAddress> others = new HashMap<>(all);
         others.remove(id);
         return new PeerSettings(

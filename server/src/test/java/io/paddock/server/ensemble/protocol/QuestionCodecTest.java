@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.clients.SessionClient;
 import io.paddock.server.metrics.Load;
+import io.paddock.server.storage.backup.DryRunVerdict;
 import io.paddock.server.storage.backup.SavedBackup;
-import io.paddock.server.storage.backup.TrialVerdict;
 import io.paddock.server.storage.zookeeper.LoggedTransaction;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
@@ -63,10 +63,10 @@ final class QuestionCodecTest {
                     "unreadable-backups",
                     new ListBackups(),
                     new ListBackups.Reply("/b", Optional.of("no access"), List.of())),
-            verdict("restore-behind", TrialVerdict.Stage.BEHIND),
-            verdict("restore-running", TrialVerdict.Stage.RUNNING),
-            verdict("restore-passed", TrialVerdict.Stage.PASSED),
-            verdict("restore-refused", TrialVerdict.Stage.REFUSED),
+            verdict("restore-behind", DryRunVerdict.Stage.BEHIND),
+            verdict("restore-running", DryRunVerdict.Stage.RUNNING),
+            verdict("restore-passed", DryRunVerdict.Stage.PASSED),
+            verdict("restore-refused", DryRunVerdict.Stage.REFUSED),
             new Example<>("acceptor-state", new ExchangeAcceptorState(STATE), STATE),
             new Example<>(
                     "transactions", new FetchTransactions(17), List.of(new LoggedTransaction(Bytes.of(new byte[] {8, 9
@@ -88,8 +88,8 @@ final class QuestionCodecTest {
         }
     }
 
-    private static Example<TrialVerdict> verdict(String name, TrialVerdict.Stage stage) {
-        return new Example<>(name, new VerifyUpload(9), new TrialVerdict(stage, "a reason"));
+    private static Example<DryRunVerdict> verdict(String name, DryRunVerdict.Stage stage) {
+        return new Example<>(name, new VerifyUpload(9), new DryRunVerdict(stage, "a reason"));
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.command.Batch;
 import io.paddock.command.CommandCodec;
-import io.paddock.server.ensemble.replica.Leadership.Standing;
+import io.paddock.server.ensemble.replica.Leadership.ServingRole;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.write.BatchSettings;
 import io.paddock.server.request.write.WriteBatcher;
@@ -28,16 +28,16 @@ class LeadershipTest {
             (delayNanos, task) -> {},
             fault -> {});
     private final ServerStatistics statistics = new ServerStatistics();
-    private final List<Standing> seen = new ArrayList<>();
+    private final List<ServingRole> seen = new ArrayList<>();
     private final Leadership leadership = new Leadership(SELF, batcher, statistics, this::note);
 
     private void note() {
-        seen.add(leadership.standing());
+        seen.add(leadership.role());
     }
 
     @Test
     void aServerStartsWithoutALeaderAndRefusesForwardedBatches() {
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         assertThat(leadership.leader()).isEmpty();
         assertThat(batcher.addForwarded(BATCH)).isFalse();
     }
@@ -45,29 +45,29 @@ class LeadershipTest {
     @Test
     void aServerLeadsOnlyAfterItHasAppliedAllEarlierTerms() {
         leadership.leaderChanged(OptionalInt.of(SELF));
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         leadership.ready();
-        assertThat(leadership.standing()).isEqualTo(Standing.LEADING);
+        assertThat(leadership.role()).isEqualTo(ServingRole.LEADING);
         assertThat(batcher.addForwarded(BATCH)).isTrue();
-        assertThat(seen).containsExactly(Standing.ALONE, Standing.LEADING);
+        assertThat(seen).containsExactly(ServingRole.ALONE, ServingRole.LEADING);
     }
 
     @Test
     void readinessMayBeReportedBeforeTheLeaderIsKnown() {
         leadership.ready();
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         leadership.leaderChanged(OptionalInt.of(SELF));
-        assertThat(leadership.standing()).isEqualTo(Standing.LEADING);
+        assertThat(leadership.role()).isEqualTo(ServingRole.LEADING);
     }
 
     @Test
     void aServerFollowsOnlyALeaderThatItReaches() {
         leadership.leaderChanged(OptionalInt.of(OTHER));
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         leadership.channelUp(OTHER + 1);
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         leadership.channelUp(OTHER);
-        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+        assertThat(leadership.role()).isEqualTo(ServingRole.FOLLOWING);
     }
 
     @Test
@@ -75,9 +75,9 @@ class LeadershipTest {
         leadership.leaderChanged(OptionalInt.of(OTHER));
         leadership.channelUp(OTHER);
         leadership.channelDown(OTHER + 1);
-        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+        assertThat(leadership.role()).isEqualTo(ServingRole.FOLLOWING);
         leadership.channelDown(OTHER);
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
     }
 
     @Test
@@ -85,13 +85,13 @@ class LeadershipTest {
         leadership.leaderChanged(OptionalInt.of(SELF));
         leadership.ready();
         leadership.lost();
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         assertThat(batcher.addForwarded(BATCH)).isFalse();
         leadership.leaderChanged(OptionalInt.of(OTHER));
         leadership.channelUp(OTHER);
-        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+        assertThat(leadership.role()).isEqualTo(ServingRole.FOLLOWING);
         leadership.leaderChanged(OptionalInt.empty());
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
     }
 
     @Test
@@ -108,12 +108,12 @@ class LeadershipTest {
         LeaderContact contact = new LeaderContact();
         contact.up(OTHER);
         leadership.leaderChanged(OptionalInt.of(OTHER));
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
 
         contact.reportTo(leadership);
-        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+        assertThat(leadership.role()).isEqualTo(ServingRole.FOLLOWING);
         contact.down(OTHER);
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
     }
 
     @Test
@@ -125,7 +125,7 @@ class LeadershipTest {
 
         contact.reportTo(leadership);
 
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
     }
 
     @Test
@@ -133,10 +133,10 @@ class LeadershipTest {
         leadership.holdBack(true);
         leadership.leaderChanged(OptionalInt.of(OTHER));
         leadership.channelUp(OTHER);
-        assertThat(leadership.standing()).isEqualTo(Standing.ALONE);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         assertThat(leadership.reachesLeader()).isTrue();
 
         leadership.holdBack(false);
-        assertThat(leadership.standing()).isEqualTo(Standing.FOLLOWING);
+        assertThat(leadership.role()).isEqualTo(ServingRole.FOLLOWING);
     }
 }

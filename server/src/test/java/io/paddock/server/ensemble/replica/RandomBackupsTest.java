@@ -7,7 +7,7 @@ import io.paddock.command.Command;
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.server.ensemble.replica.RestoringServer.Seen;
-import io.paddock.server.storage.backup.TrialVerdict;
+import io.paddock.server.storage.backup.DryRunVerdict;
 import io.paddock.store.StoreCheck;
 import io.paddock.store.StoreSettings;
 import io.paddock.tree.ZnodeStat;
@@ -51,9 +51,9 @@ final class RandomBackupsTest {
             try (RestoringServer server = new RestoringServer(folder.resolve("s" + digests.size()), caches, TIME_MS)) {
                 long upload = server.upload(file);
                 if (digests.isEmpty()) {
-                    assertThat(server.verify(new RestoreTrial.Limits(0xfffff, Long.MAX_VALUE))
+                    assertThat(server.verify(new RestoreDryRun.Limits(0xfffff, Long.MAX_VALUE))
                                     .stage())
-                            .isEqualTo(TrialVerdict.Stage.PASSED);
+                            .isEqualTo(DryRunVerdict.Stage.PASSED);
                 }
                 server.apply(ControlCodec.encode(new ControlRecord.RestoreVerified(server.version())));
 

@@ -16,8 +16,8 @@ import io.paddock.machine.Decision;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.storage.backup.CurrentTree;
+import io.paddock.server.storage.backup.DryRunVerdict;
 import io.paddock.server.storage.backup.TreePart;
-import io.paddock.server.storage.backup.TrialVerdict;
 import io.paddock.server.storage.backup.UploadedFile;
 import io.paddock.session.Owner;
 import io.paddock.store.FrozenTree;
@@ -51,7 +51,7 @@ final class RestoringServer implements AutoCloseable {
     private final long timeMs;
     private StateStore store;
     private CoordinationMachine machine;
-    private Optional<RestoreTrial> trial = Optional.empty();
+    private Optional<RestoreDryRun> trial = Optional.empty();
     private int stores;
     private long index;
     private long sequence;
@@ -144,16 +144,16 @@ final class RestoringServer implements AutoCloseable {
     }
 
     /** Runs the trial of the upload, and checks that a refusal leaves no files. */
-    TrialVerdict verify(RestoreTrial.Limits limits) {
+    DryRunVerdict verify(RestoreDryRun.Limits limits) {
         trial = Optional.of(
-                new RestoreTrial(CurrentTree.in(store), machine::position, trialDirectory(), this::open, limits));
-        assertThat(trial().verdictOn(version(), Runnable::run).stage()).isEqualTo(TrialVerdict.Stage.RUNNING);
-        TrialVerdict verdict = trial().verdictOn(version(), Runnable::run);
-        assertThat(Files.exists(trialDirectory())).isEqualTo(verdict.stage() == TrialVerdict.Stage.PASSED);
+                new RestoreDryRun(CurrentTree.in(store), machine::position, trialDirectory(), this::open, limits));
+        assertThat(trial().verdictOn(version(), Runnable::run).stage()).isEqualTo(DryRunVerdict.Stage.RUNNING);
+        DryRunVerdict verdict = trial().verdictOn(version(), Runnable::run);
+        assertThat(Files.exists(trialDirectory())).isEqualTo(verdict.stage() == DryRunVerdict.Stage.PASSED);
         return verdict;
     }
 
-    RestoreTrial trial() {
+    RestoreDryRun trial() {
         return trial.orElseThrow();
     }
 

@@ -9,9 +9,9 @@ import io.paddock.command.Command;
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.server.storage.backup.CurrentTree;
+import io.paddock.server.storage.backup.DryRunVerdict;
+import io.paddock.server.storage.backup.DryRunVerdict.Stage;
 import io.paddock.server.storage.backup.PreparedTree;
-import io.paddock.server.storage.backup.TrialVerdict;
-import io.paddock.server.storage.backup.TrialVerdict.Stage;
 import io.paddock.server.storage.backup.UploadNeeds;
 import io.paddock.store.Position;
 import io.paddock.store.StoreCheck;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StateRestorerTest {
 
     private static final long TIME_MS = 1_800_000_000_000L;
-    private static final RestoreTrial.Limits LIMITS = new RestoreTrial.Limits(0xfffff, 100_000);
+    private static final RestoreDryRun.Limits LIMITS = new RestoreDryRun.Limits(0xfffff, 100_000);
     /** The caches with which servers fill a store. */
     private static final StoreSettings FILLING =
             StoreSettings.DEFAULT.withCaches(4 << 20, 1 << 20).withGenerations(4 << 20, 2_000, 8 << 20);
@@ -55,9 +55,9 @@ final class StateRestorerTest {
         server.close();
     }
 
-    private TrialVerdict verdictOn(ForgedBackup backup) throws IOException {
+    private DryRunVerdict verdictOn(ForgedBackup backup) throws IOException {
         server.upload(backup.bytes());
-        TrialVerdict verdict = server.verify(LIMITS);
+        DryRunVerdict verdict = server.verify(LIMITS);
         server.write(new Command.DeleteTree("/zookeeper/restore", 1_000));
         return verdict;
     }
@@ -90,7 +90,7 @@ final class StateRestorerTest {
 
         assertThat(verdictOn(containers).reason()).contains("paddock.clientBytesMax allows 100000");
         assertThat(verdictOn(new ForgedBackup().with("/zeros", 3 << 20, 0)))
-                .isEqualTo(new TrialVerdict(
+                .isEqualTo(new DryRunVerdict(
                         Stage.REFUSED, "the znode /zeros is larger than a jute.maxbuffer of 1048575 bytes allows"));
     }
 
@@ -101,8 +101,8 @@ final class StateRestorerTest {
             many.with("/n" + i).with("/n" + i + "/child");
         }
 
-        assertThat(verdictOn(new ForgedBackup().with("/a"))).isEqualTo(new TrialVerdict(Stage.PASSED, ""));
-        assertThat(verdictOn(many)).isEqualTo(new TrialVerdict(Stage.PASSED, "so many znodes"));
+        assertThat(verdictOn(new ForgedBackup().with("/a"))).isEqualTo(new DryRunVerdict(Stage.PASSED, ""));
+        assertThat(verdictOn(many)).isEqualTo(new DryRunVerdict(Stage.PASSED, "so many znodes"));
         assertThat(verdictOn(new ForgedBackup().withAcl("/a", "\ud83d\ude00")).reason())
                 .contains("beyond U+FFFF");
     }

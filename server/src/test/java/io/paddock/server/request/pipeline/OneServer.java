@@ -22,7 +22,7 @@ import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.read.LongReplies;
-import io.paddock.server.request.read.ReadMarks;
+import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.ClientWakeups;
@@ -89,7 +89,7 @@ public final class OneServer {
 
     /** A server over a new store, which keeps so much of it in memory. */
     public OneServer(Path directory, long cacheBytes) {
-        this(directory, cacheBytes, (batching, wakeups) -> ReadMarks.off());
+        this(directory, cacheBytes, (batching, wakeups) -> ReadBarriers.off());
     }
 
     /** One whose reads wait for marks. */
@@ -97,10 +97,10 @@ public final class OneServer {
         return new OneServer(
                 directory,
                 cacheBytes,
-                (batching, wakeups) -> ReadMarks.through(batching, new Owner(SERVER, 0), wakeups));
+                (batching, wakeups) -> ReadBarriers.through(batching, new Owner(SERVER, 0), wakeups));
     }
 
-    private OneServer(Path directory, long cacheBytes, BiFunction<WriteBatcher, ClientWakeups, ReadMarks> marks) {
+    private OneServer(Path directory, long cacheBytes, BiFunction<WriteBatcher, ClientWakeups, ReadBarriers> marks) {
         this.directory = directory;
         StoreSettings settings = StoreSettings.DEFAULT.withCaches(cacheBytes, cacheBytes);
         store = WriteBehindStore.open(directory, settings, failure -> {});

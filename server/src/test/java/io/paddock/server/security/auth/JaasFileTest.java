@@ -113,7 +113,7 @@ class JaasFileTest {
     void usersThatZooKeeperIgnoresAreNamed() throws IOException, ConfigException {
         String file = SAMPLE.replace("user_bob", "User_bob").replace("Server {", "server {");
 
-        assertThat(AccessPlan.usersUnknownToZooKeeper(settings(file.getBytes(StandardCharsets.UTF_8))))
+        assertThat(AccessPolicyFactory.usersUnknownToZooKeeper(settings(file.getBytes(StandardCharsets.UTF_8))))
                 .satisfiesExactly(
                         first -> assertThat(first).endsWith("name it Server"),
                         second -> assertThat(second).contains("User_bob, which ZooKeeper ignores"));
@@ -123,7 +123,7 @@ class JaasFileTest {
     void aProviderWithoutUsersOrCertificatesAuthenticatesNobody() throws IOException, ConfigException {
         ServerConfig config = new ConfigFixture().parseMore("").config();
 
-        assertThat(AccessPlan.usableSchemes(config, Set.of("sasl", "x509", "digest")))
+        assertThat(AccessPolicyFactory.usableSchemes(config, Set.of("sasl", "x509", "digest")))
                 .containsExactly("digest");
     }
 

@@ -3,7 +3,7 @@ package io.paddock.server.security.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.raft.PeerProof;
+import io.paddock.raft.PeerAuthentication;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigFixture;
 import io.paddock.server.config.PeerAuthSettings;
@@ -40,7 +40,7 @@ class PeerSaslTest {
 
     @Test
     void withoutTheSettingNoJaasFileIsNeeded() throws IOException, ConfigException {
-        assertThat(PeerSasl.open(settings(""), "", List.of())).isSameAs(PeerProof.NONE);
+        assertThat(PeerSasl.open(settings(""), "", List.of())).isSameAs(PeerAuthentication.NONE);
     }
 
     @ParameterizedTest

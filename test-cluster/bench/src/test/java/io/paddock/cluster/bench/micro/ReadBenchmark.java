@@ -14,7 +14,7 @@ import io.paddock.server.request.pipeline.RequestPath;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.pipeline.SharedParts;
 import io.paddock.server.request.read.LongReplies;
-import io.paddock.server.request.read.ReadMarks;
+import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.ClientWakeups;
@@ -90,7 +90,7 @@ public class ReadBenchmark {
                 published,
                 batcher,
                 new ClientWakeups(published.lock()),
-                ReadMarks.off(),
+                ReadBarriers.off(),
                 new RecordLoader(loaders, loaders),
                 new ServerFeatures(TreeMap::new),
                 (wanted, identities, then) -> then.accept(Optional.empty()),

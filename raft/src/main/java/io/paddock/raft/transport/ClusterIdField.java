@@ -1,0 +1,36 @@
+package io.paddock.raft.transport;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.OptionalLong;
+
+/**
+ * The sender's history at the beginning of a request. It has the form of a fixed64 field with the number 1000, which no
+ * message of Ratis has, so releases without it skip it.
+ */
+final class ClusterIdField {
+
+    static final int BYTES = 2 + Long.BYTES;
+
+    private static final byte TAG_LOW = (byte) 0xc1;
+    private static final byte TAG_HIGH = 0x3e;
+
+    private ClusterIdField() {}
+
+    static byte[] of(long history) {
+        return ByteBuffer.allocate(BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(TAG_LOW)
+                .put(TAG_HIGH)
+                .putLong(history)
+                .array();
+    }
+
+    /** Returns the history in the body of a request, unless the sender has put none there. */
+    static OptionalLong in(byte[] body) {
+        return body.length >= BYTES && body[0] == TAG_LOW && body[1] == TAG_HIGH
+                ? OptionalLong.of(
+                        ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN).getLong(2))
+                : OptionalLong.empty();
+    }
+}

@@ -1,0 +1,114 @@
+package io.paddock.server;
+
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.storage.PrivateFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Runs new servers in this process, on free ports of the loopback address, and serves a few requests, so that Java loads
+ * their code. After an exception, the process must end.
+ */
+final class EnsembleWarmUp {
+
+    private static final int PORTS_PER_SERVER = 2;
+
+    private EnsembleWarmUp() {}
+
+    /** Starts one server and waits until it serves. */
+    interface Starter {
+        PaddockServer serve(ServerConfig config) throws IOException, InterruptedException;
+    }
+
+    /** Sends requests to a local port. */
+    interface Client {
+        void run(int port) throws IOException;
+    }
+
+    /**
+     * Returns the failure of the client, if any. That does no harm, and a busy machine may cause it.
+     *
+     * @param servers 2 for an ensemble, so that a leader and a follower run
+     */
+    static Optional<IOException> run(Path folder, int servers, Starter starter, Client client) throws IOException {
+        PrivateFiles.claimFolder(folder);
+        String members = servers == 1 ? "" : members(servers);
+        ExecutorService threads = Executors.newFixedThreadPool(servers, work -> new Thread(work, "trial"));
+        try {
+            CompletionService<PaddockServer> starts = new ExecutorCompletionService<>(threads);
+            for (int id = 1; id <= servers; id++) {
+                ServerConfig config = configure(folder, id, members);
+                Future<?> unused = starts.submit(() -> starter.serve(config));
+            }
+            List<PaddockServer> serving = new ArrayList<>();
+            while (serving.size() < servers) {
+                serving.add(starts.take().get());
+            }
+            return useAndClose(serving, client);
+        } catch (ConfigException | ExecutionException | InterruptedException failed) {
+            throw new IOException("a trial with empty servers failed: " + failed.getMessage(), failed);
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    private static Optional<IOException> useAndClose(List<PaddockServer> serving, Client client) {
+        try {
+            for (PaddockServer server : serving) {
+                client.run(server.clientAddress().getPort());
+            }
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(failed);
+        } finally {
+            serving.forEach(PaddockServer::close);
+        }
+    }
+
+    private static String members(int servers) throws IOException {
+        List<ServerSocket> ports = new ArrayList<>();
+        try {
+            StringBuilder lines = new StringBuilder();
+            for (int id = 1; id <= servers; id++) {
+                lines.append("server.").append(id).append("=127.0.0.1");
+                for (int i = 0; i < PORTS_PER_SERVER; i++) {
+                    ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                    ports.add(port);
+                    lines.append(':').append(port.getLocalPort());
+                }
+                lines.append('\n');
+            }
+            return lines.toString();
+        } finally {
+            for (ServerSocket port : ports) {
+                port.close();
+            }
+        }
+    }
+
+    private static ServerConfig configure(Path folder, int id, String members) throws IOException, ConfigException {
+        Path data = Files.createDirectory(folder.resolve("server-" + id));
+        Files.writeString(data.resolve("myid"), id + "\n");
+        Path file = Files.writeString(
+                data.resolve("zoo.cfg"),
+                "clientPort=0\nclientPortAddress=127.0.0.1\ninitLimit=10\nsyncLimit=5\n" + members);
+        Properties settings = new Properties();
+        settings.setProperty("zookeeper.dataDir", data.toString());
+        return ConfigLoader.load(new String[] {file.toString()}, settings).config();
+    }
+}

@@ -1,0 +1,48 @@
+package io.paddock.server;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.takeover.Takeover;
+import io.paddock.server.takeover.TakeoverFiles;
+import io.paddock.server.takeover.TakeoverProgress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Runs a whole takeover of an empty ZooKeeper in this process, on free ports of the loopback address, and serves a few
+ * requests. Java needs seconds to load and compile that code, which clients would otherwise wait for. After an exception,
+ * the process must end.
+ */
+final class MigrationWarmUp implements Takeover.Host {
+
+    private final ServerConfig config;
+    private final FatalHandler fatal;
+
+    private MigrationWarmUp(ServerConfig config, FatalHandler fatal) {
+        this.config = config;
+        this.fatal = fatal;
+    }
+
+    /** See {@link EnsembleWarmUp#run}. */
+    static Optional<IOException> run(Path folder, int servers, EnsembleWarmUp.Client client, FatalHandler fatal)
+            throws IOException {
+        return EnsembleWarmUp.run(folder, servers, config -> new MigrationWarmUp(config, fatal).serve(), client);
+    }
+
+    private PaddockServer serve() throws IOException, InterruptedException {
+        new TakeoverFiles(DataDirectory.of(config)).beginTrial();
+        new Takeover(config, this, new TakeoverProgress(line -> {}), fatal).run();
+        return StandaloneWarmUp.serving(config, fatal);
+    }
+
+    @Override
+    public ServerConfig currentConfig() {
+        return config;
+    }
+
+    /** This is the trial. */
+    @Override
+    public void trySwitch(Path folder) {}
+}

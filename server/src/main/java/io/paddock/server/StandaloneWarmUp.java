@@ -1,0 +1,54 @@
+package io.paddock.server;
+
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.config.HostPort;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Properties;
+import java.util.concurrent.CountDownLatch;
+
+/** Starts a standalone server in this process, on a free port of the loopback address, and stops it again. */
+final class StandaloneWarmUp {
+
+    private StandaloneWarmUp() {}
+
+    static void run(ServerConfig of, DataDirectory data, FatalHandler fatal) throws IOException {
+        int id = of.ensemble().serverId();
+        PrivateFiles.claimFolder(data.root());
+        Files.writeString(data.root().resolve("myid"), (id == EnsembleSettings.NO_ID ? 1 : id) + "\n");
+        Properties settings = new Properties();
+        settings.setProperty("zookeeper.dataDir", data.root().toString());
+        settings.setProperty("zookeeper.dataLogDir", data.logRoot().toString());
+        settings.setProperty("zookeeper.clientPort", "0");
+        settings.setProperty("zookeeper.clientPortAddress", "127.0.0.1");
+        settings.setProperty("paddock.clusterName", of.ensemble().clusterName());
+        try {
+            serving(ConfigLoader.load(new String[0], settings).config(), fatal).close();
+        } catch (ConfigException | InterruptedException wrong) {
+            throw new IOException("a trial start failed: " + wrong, wrong);
+        }
+    }
+
+    /** Starts a server and waits until it serves. */
+    static PaddockServer serving(ServerConfig config, FatalHandler fatal) throws IOException, InterruptedException {
+        CountDownLatch serves = new CountDownLatch(1);
+        StartListener listener = new StartListener() {
+            @Override
+            public void waitingForPeers() {}
+
+            @Override
+            public void serving(HostPort address) {
+                serves.countDown();
+            }
+        };
+        PaddockServer server = PaddockServer.start(config, fatal, listener);
+        serves.await();
+        return server;
+    }
+}

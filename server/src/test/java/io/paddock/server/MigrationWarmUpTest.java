@@ -1,0 +1,39 @@
+package io.paddock.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MigrationWarmUpTest {
+
+    @Test
+    void aRequestThatTimesOutEndsOnlyTheTrial(@TempDir Path folder) throws IOException {
+        List<Integer> ports = new ArrayList<>();
+        List<Throwable> fatal = new CopyOnWriteArrayList<>();
+        EnsembleWarmUp.Client impatient = port -> {
+            ports.add(port);
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                socket.setSoTimeout(1);
+                assertThat(socket.getInputStream().read()).isNegative();
+            }
+        };
+
+        Optional<IOException> failure =
+                MigrationWarmUp.run(folder.resolve("trial"), 2, impatient, (reason, cause) -> fatal.add(cause));
+
+        assertThat(failure).isPresent();
+        assertThat(fatal).isEmpty();
+        assertThatThrownBy(() -> impatient.run(ports.get(0))).isInstanceOf(ConnectException.class);
+    }
+}
