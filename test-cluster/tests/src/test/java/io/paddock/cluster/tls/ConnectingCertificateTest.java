@@ -101,6 +101,7 @@ final class ConnectingCertificateTest {
                 .withSteadyLeader()
                 .withConfig("sslQuorum", "true")
                 .withConfig("portUnification", "true")
+                .withConfig("ssl.enabledProtocols", "TLSv1.3,TLSv1.2")
                 .withConfig("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
         if (lines.contains("clientHostnameVerification")) {
             settings = settings.withConfig("fips-mode", "false");
