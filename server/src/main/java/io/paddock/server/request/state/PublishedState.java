@@ -103,7 +103,7 @@ public final class PublishedState {
         }
     }
 
-    /** Returns the state machine. Thread-safe; its own methods say which threads may call them. */
+    /** Returns the state machine. Thread-safe; its own methods state which threads may call them. */
     public CoordinationMachine machine() {
         return current.machine();
     }
