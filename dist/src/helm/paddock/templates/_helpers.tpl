@@ -77,6 +77,7 @@ sslQuorum=true
 ssl.quorum.keyStore.location=/conf/keys.pem
 ssl.quorum.trustStore.location=/tls/ca.crt
 ssl.quorum.trustStore.type=PEM
+ssl.quorum.clientHostnameVerification=false
 sslQuorumReloadCertFiles=true
 {{- end }}
 {{- end }}

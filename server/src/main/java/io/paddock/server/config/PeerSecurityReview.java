@@ -22,12 +22,11 @@ record PeerSecurityReview(ServerConfig config, SettingSource source) {
                             + " remove it when all servers run with sslQuorum=true");
         }
         warnOfAuthentication(peers);
-        warnOfHostCheck(peers.tls());
+        warnOfHostCheck(peers);
     }
 
     private void warnOfAuthentication(PeerTlsSettings peers) {
-        boolean needsCertificate = peers.tls().needsCertificate() && !peers.acceptsBoth();
-        if (needsCertificate || config.peerAuth().isRequired() || (peers.isNone() && listensOnlyOnLoopback())) {
+        if (needsCertificate(peers) || config.peerAuth().isRequired() || (peers.isNone() && listensOnlyOnLoopback())) {
             return;
         }
         source.add(Notice.warning("nothing authenticates the servers, so anybody who reaches the Raft port or the peer"
@@ -41,17 +40,23 @@ record PeerSecurityReview(ServerConfig config, SettingSource source) {
                         .allMatch(member -> member.peerAddress().isLoopback());
     }
 
-    /** Following ZooKeeper here could split an ensemble during its upgrade from a release without this check. */
-    private void warnOfHostCheck(TlsSettings tls) {
-        if (tls.needsCertificate()
-                && tls.verifiesHostnames()
-                && source.find(HOST_CHECK).isEmpty()
-                && source.text("fips-mode").equalsIgnoreCase("false")) {
+    /**
+     * ZooKeeper 3.9.7 makes this check by default, also in FIPS mode. Following it could split an ensemble during its
+     * upgrade from a release without the check.
+     */
+    private void warnOfHostCheck(PeerTlsSettings peers) {
+        if (needsCertificate(peers)
+                && peers.tls().verifiesHostnames()
+                && source.find(HOST_CHECK).isEmpty()) {
             warn(
-                    "fips-mode",
-                    "is false, so ZooKeeper would check the host name of a server that connects; set " + HOST_CHECK
-                            + " to true or false");
+                    "sslQuorum",
+                    "accepts a trusted certificate from any host, unlike in ZooKeeper 3.9.7; set " + HOST_CHECK
+                            + " to true or false (docs/security.md)");
         }
+    }
+
+    private static boolean needsCertificate(PeerTlsSettings peers) {
+        return peers.tls().needsCertificate() && !peers.acceptsBoth();
     }
 
     private void warn(String name, String text) {

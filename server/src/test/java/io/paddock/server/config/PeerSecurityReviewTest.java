@@ -39,7 +39,6 @@ class PeerSecurityReviewTest {
     @ParameterizedTest
     @CsvSource({
         TLS + SASL + " portUnification=true,portUnification lets other servers connect in plain text",
-        TLS + " fips-mode=false,set ssl.quorum.clientHostnameVerification",
         "portUnification=true,portUnification has no effect",
         "ssl.quorum.clientHostnameVerification=true,clientHostnameVerification has no effect",
         "ssl.clientHostnameVerification=true,clientHostnameVerification has no effect"
@@ -48,6 +47,23 @@ class PeerSecurityReviewTest {
         assertThat(parse(lines + MEMBERS).notices())
                 .anyMatch(notice ->
                         notice.level() == Notice.Level.WARNING && notice.text().contains(text));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',true",
+        "fips-mode=true,true",
+        "fips-mode=false,true",
+        "ssl.quorum.clientHostnameVerification=false,false",
+        "ssl.quorum.clientHostnameVerification=true,false",
+        "ssl.quorum.hostnameVerification=false,false",
+        "ssl.quorum.clientAuth=none,false",
+        "portUnification=true,false"
+    })
+    void aServerWarnsIfOnlyZooKeeperWouldRefuseAPeerForItsHost(String lines, boolean warns) throws ConfigException {
+        assertThat(parse(lines + TLS + MEMBERS).notices())
+                .filteredOn(notice -> notice.text().contains("set ssl.quorum.clientHostnameVerification"))
+                .hasSize(warns ? 1 : 0);
     }
 
     @Test
