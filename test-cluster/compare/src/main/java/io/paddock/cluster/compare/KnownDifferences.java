@@ -17,9 +17,9 @@ public final class KnownDifferences {
     private static final String INTRODUCTION = """
             # Compatibility with ZooKeeper 3.9.7
 
-            Clients, configuration files and monitoring written for ZooKeeper work with Paddock. This page lists every intended difference, grouped by who is affected. Any other difference is a defect.
+            Clients, configuration files and monitoring written for ZooKeeper work with Paddock. This page lists every intended difference, grouped by who is affected. Any other difference is a defect. You need it only if you come from ZooKeeper.
 
-            `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. The page is generated from that list.
+            `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. `SettingsDifferentialTest` does the same for settings. The page is generated from that list.
             """;
 
     private static final String MISSING = """
