@@ -12,8 +12,10 @@ import io.paddock.store.ReadView;
 import io.paddock.tree.Znode;
 import io.paddock.watch.WatchKind;
 import io.paddock.watch.WatchTable;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -74,9 +76,17 @@ final class WatchCatchUp {
         List<String> all = paths.get(wish);
         List<String> portion = all.subList(next, Math.min(all.size(), next + PORTION));
         Wish wanted = Wish.values()[wish];
-        Set<ColdKey> cold = wanted == Wish.PERSISTENT || wanted == Wish.RECURSIVE ? Set.of() : cold(portion, view);
+        // The cache may evict a znode at any time, so each is looked up only once.
+        List<Znode> znodes = new ArrayList<>(portion.size());
+        Set<ColdKey> cold = new HashSet<>();
+        for (String path : portion) {
+            znodeFor(wanted, path, view)
+                    .ifPresentOrElse(znodes::add, () -> cold.add(new ColdKey(ColdKey.Part.ZNODE, path)));
+        }
         if (cold.isEmpty()) {
-            portion.forEach(path -> set(wanted, path, view));
+            for (int i = 0; i < portion.size(); i++) {
+                set(wanted, portion.get(i), znodes.get(i));
+            }
             next += portion.size();
             skipEmpty();
         }
@@ -90,20 +100,16 @@ final class WatchCatchUp {
         }
     }
 
-    private static Set<ColdKey> cold(List<String> portion, ReadView view) {
-        Set<ColdKey> cold = new HashSet<>();
-        for (String path : portion) {
-            if (ReadPaths.znode(view, path).isEmpty()) {
-                cold.add(new ColdKey(ColdKey.Part.ZNODE, path));
-            }
-        }
-        return cold;
+    /** Returns nothing if the znode is not in memory. Persistent watches do not depend on it. */
+    private static Optional<Znode> znodeFor(Wish wanted, String path, ReadView view) {
+        return wanted == Wish.PERSISTENT || wanted == Wish.RECURSIVE
+                ? Optional.of(Znode.ABSENT)
+                : ReadPaths.znode(view, path);
     }
 
-    private void set(Wish wanted, String path, ReadView view) {
+    private void set(Wish wanted, String path, Znode znode) {
         switch (wanted) {
             case DATA -> {
-                Znode znode = znode(path, view);
                 if (!znode.exists()) {
                     addEvent(Change.Kind.DELETED, path);
                 } else if (znode.stat().mzxid() > relativeZxid) {
@@ -113,7 +119,6 @@ final class WatchCatchUp {
                 }
             }
             case CREATION -> {
-                Znode znode = znode(path, view);
                 if (znode.exists()) {
                     addEventIfReadable(Change.Kind.CREATED, path, znode);
                 } else {
@@ -121,7 +126,6 @@ final class WatchCatchUp {
                 }
             }
             case CHILDREN -> {
-                Znode znode = znode(path, view);
                 if (!znode.exists()) {
                     addEvent(Change.Kind.DELETED, path);
                 } else if (znode.stat().pzxid() > relativeZxid) {
@@ -133,10 +137,6 @@ final class WatchCatchUp {
             case PERSISTENT -> watches.add(path, WatchKind.PERSISTENT, client);
             case RECURSIVE -> watches.add(path, WatchKind.PERSISTENT_RECURSIVE, client);
         }
-    }
-
-    private static Znode znode(String path, ReadView view) {
-        return ReadPaths.znode(view, path).orElseThrow();
     }
 
     /** The watch is used up in either case, as by a change while the client is connected. */

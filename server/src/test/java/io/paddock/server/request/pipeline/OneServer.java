@@ -325,6 +325,11 @@ public final class OneServer {
         return new Client();
     }
 
+    /** Returns the pipeline of a new client with a session. */
+    public RequestPipeline connectedClient() {
+        return client().pipeline();
+    }
+
     /** Makes a session, whose id it returns. */
     public long makeSession() {
         return client().pipeline().sessionId();
