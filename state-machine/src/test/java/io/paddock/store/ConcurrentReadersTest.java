@@ -32,6 +32,7 @@ final class ConcurrentReadersTest {
     private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final int ENTRIES = 4000;
     private static final int READERS = 3;
+    private static final int PATHS_MAX = 20;
 
     private final ReadWriteLock publishLock = new ReentrantReadWriteLock();
     private final AtomicBoolean isOver = new AtomicBoolean();
@@ -85,7 +86,12 @@ final class ConcurrentReadersTest {
     private int readUntilOver(StateStore store, StoreModel model, Random random) {
         int reads = 0;
         while (!isOver.get()) {
-            read(store, model, anyPath(random));
+            read(
+                    store,
+                    model,
+                    Stream.generate(() -> anyPath(random))
+                            .limit(1 + random.nextInt(PATHS_MAX))
+                            .toList());
             readNames(store, model, anyPath(random), random);
             reads++;
         }
@@ -101,7 +107,7 @@ final class ConcurrentReadersTest {
     }
 
     /** One read, as a server does it: with what was loaded without the lock, it begins anew. */
-    private void read(StateStore store, StoreModel model, String path) {
+    private void read(StateStore store, StoreModel model, List<String> paths) {
         Set<ColdKey> cold = new HashSet<>();
         Optional<StateStore.Loaded> loaded = Optional.empty();
         boolean isDone = false;
@@ -109,7 +115,7 @@ final class ConcurrentReadersTest {
             publishLock.readLock().lock();
             try {
                 Optional<ReadView> view = loaded.isEmpty() ? Optional.of(store.view()) : store.view(loaded.get());
-                Set<ColdKey> missing = view.isEmpty() ? Set.of() : StoreComparison.compare(view.get(), model, path);
+                Set<ColdKey> missing = view.isEmpty() ? Set.of() : firstMissing(view.get(), model, paths);
                 cold.addAll(missing);
                 isDone = view.isPresent() && missing.isEmpty();
             } finally {
@@ -120,6 +126,15 @@ final class ConcurrentReadersTest {
                         loaded.isEmpty() ? store.load(cold) : store.loadMore(loaded.get(), cold, Long.MAX_VALUE));
             }
         }
+    }
+
+    /** Stops at the first path that lacks something, so that the records of earlier paths pass through many loads. */
+    private static Set<ColdKey> firstMissing(ReadView view, StoreModel model, List<String> paths) {
+        return paths.stream()
+                .map(path -> StoreComparison.compare(view, model, path))
+                .filter(missing -> !missing.isEmpty())
+                .findFirst()
+                .orElse(Set.of());
     }
 
     /** Each page has exactly the names that are published at its moment. */
