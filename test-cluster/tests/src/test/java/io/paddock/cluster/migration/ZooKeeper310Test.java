@@ -124,7 +124,7 @@ final class ZooKeeper310Test {
                 .withConfig("reconfigEnabled", "true")
                 .withConfig(
                         "DigestAuthenticationProvider.superDigest",
-                        DigestAuthenticationProvider.generateDigest("root:secret"));
+                        DigestAuthenticationProvider.generateDigest("super:secret"));
     }
 
     private static void extendLine(ServerProcess server, int id, String ports) throws IOException {
@@ -141,7 +141,7 @@ final class ZooKeeper310Test {
     private static String reconfigure(String servers, String joining) throws Exception {
         ZooKeeperAdmin admin = new ZooKeeperAdmin(servers, Site.SESSION_TIMEOUT_MS, event -> {});
         try {
-            admin.addAuthInfo("digest", "root:secret".getBytes(UTF_8));
+            admin.addAuthInfo("digest", "super:secret".getBytes(UTF_8));
             return serverLines(admin.reconfigure(joining, null, null, -1, null)).toString();
         } catch (KeeperException.BadArgumentsException rejected) {
             return rejected.code().name();
