@@ -142,6 +142,13 @@ while [ -z "$status" ]; do
     ended=yes
   fi
 done
+# A drop-in for the unit of 0.3.0, which had Type=forking, still has --daemon. NOTIFY_SOCKET alone may be another service's.
+if [ -n "${PADDOCK_SYSTEMD_UNIT:-}" ] && [ -n "${NOTIFY_SOCKET:-}" ]; then
+  case $status in
+    '' | 'failed: '*) ;;
+    *) systemd-notify --ready "--pid=$pid" ;;
+  esac
+fi
 case $status in
   serving*)
     printf 'Paddock serves on %s (process %s, log %s).\n' "${status#serving }" "$pid" "$log_file"

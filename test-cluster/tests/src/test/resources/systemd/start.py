@@ -20,8 +20,11 @@ with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as notifications, journal.
     notifications.bind("\0" + name)
     main = subprocess.Popen(sys.argv[2:], stdout=output, stderr=output, env={**os.environ, "NOTIFY_SOCKET": "@" + name})
     while main.poll() is None:
-        if select.select([notifications], [], [], 0.1)[0] and b"READY=1" in notifications.recv(4096):
-            print("MainPID=" + str(main.pid))
+        if not select.select([notifications], [], [], 0.1)[0]:
+            continue
+        fields = dict(line.split("=", 1) for line in notifications.recv(4096).decode().splitlines())
+        if fields.get("READY") == "1":
+            print("MainPID=" + fields.get("MAINPID", str(main.pid)))
             sys.exit(0)
 print(journal.read_text())
 sys.exit(main.returncode or 1)

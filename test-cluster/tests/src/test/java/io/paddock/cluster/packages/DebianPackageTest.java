@@ -93,6 +93,24 @@ final class DebianPackageTest {
     }
 
     @Test
+    void aDropInWithTheCommandOfTheForkingUnitStillStartsTheService() throws Exception {
+        assumeRoot();
+        configure(root.resolve("var/lib/forking"));
+        List<String> command = start();
+        command.set(command.indexOf("--systemd"), "--daemon");
+
+        ChildCommand.Result started = ChildCommand.run(command, TIMEOUT);
+
+        long pid = Long.parseLong(Files.readString(root.resolve("run/paddock/paddock.pid")));
+        ProcessHandle server = ProcessHandle.of(pid).orElseThrow();
+        try {
+            assertThat(started.output()).contains("MainPID=" + pid);
+        } finally {
+            server.destroyForcibly();
+        }
+    }
+
+    @Test
     void onlyAnInvalidConfigurationEndsTheRestarts() throws Exception {
         assumeRoot();
         Path config = root.resolve("etc/paddock/zoo.cfg");
@@ -155,6 +173,7 @@ final class DebianPackageTest {
         for (String folder : List.of("run/paddock", "var/log/paddock")) {
             succeed(List.of("install", "-d", "-o", USER, root.resolve(folder).toString()));
         }
+        Files.deleteIfExists(root.resolve("var/log/paddock/paddock.log"));
         prepareFolders();
         List<String> start =
                 new ArrayList<>(List.of("python3", "src/test/resources/systemd/start.py", root + "/journal"));
@@ -169,8 +188,8 @@ final class DebianPackageTest {
 
     /** Returns a command of the unit, with the unit's environment. */
     private static List<String> command(String key) throws IOException {
-        List<String> command = new ArrayList<>(
-                List.of("env", "--chdir=/", "USER=" + USER, "PADDOCK_HEAP=128m", setting("Environment")));
+        List<String> command = new ArrayList<>(List.of("env", "--chdir=/", "USER=" + USER, "PADDOCK_HEAP=128m"));
+        command.addAll(List.of(setting("Environment").split(" ")));
         command.addAll(List.of(setting(key).split(" ")));
         return command;
     }
