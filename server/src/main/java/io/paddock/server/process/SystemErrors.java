@@ -21,8 +21,8 @@ public final class SystemErrors {
 
     private static final Pattern PATH = Pattern.compile("(/[^:()'\"]*[^:()'\" ])");
 
-    /** Netty's prefix before the text of the system. */
-    private static final Pattern SYSTEM_CALL = Pattern.compile("\\w+\\(\\.\\.\\) failed with error\\(-\\d+\\): ");
+    /** Netty's prefix before the text of the system. Without the word boundary, a long word takes quadratic time. */
+    private static final Pattern SYSTEM_CALL = Pattern.compile("\\b\\w+\\(\\.\\.\\) failed with error\\(-\\d+\\): ");
 
     private static final String ROOT = "root";
 

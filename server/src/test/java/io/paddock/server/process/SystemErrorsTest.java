@@ -10,12 +10,21 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class SystemErrorsTest {
 
     @TempDir
     private Path folder;
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aMessageThatQuotesALongNameTakesLinearTime() {
+        String message = "y".repeat(1 << 20);
+
+        assertThat(SystemErrors.explain(new IOException(message))).hasSameSizeAs(message);
+    }
 
     @Test
     void aReasonThatALibraryHidesIsFound() {

@@ -27,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.data.StatPersisted;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +115,12 @@ public final class SnapshotConversion {
             znodes.finish();
             save(store, target);
         } catch (SnapshotReader.UnusableException unusable) {
-            throw InvalidBackupException.impossible(String.valueOf(unusable.getMessage()));
+            String reason = String.valueOf(unusable.getMessage());
+            throw InvalidBackupException.impossible(
+                    reason.startsWith(BinaryInputArchive.UNREASONBLE_LENGTH)
+                            ? "it is corrupt, or has a value above jute.maxbuffer=" + fieldBytesMax + " (" + reason
+                                    + ")"
+                            : reason);
         } catch (UncheckedIOException failed) {
             throw failed.getCause();
         }

@@ -1,6 +1,7 @@
 package io.paddock.server.storage.zookeeper;
 
 import io.paddock.acl.Acl;
+import io.paddock.backupfile.InvalidBackupException;
 import io.paddock.machine.StateBuilder;
 import io.paddock.path.ZnodePath;
 import io.paddock.session.Owner;
@@ -113,7 +114,8 @@ final class StoredTree implements TreeSink {
         endGroup();
         group = ZnodePath.parentOf(path);
         if (!state.znode(group).exists()) {
-            throw new IllegalArgumentException("the snapshot has " + path + " before its parent");
+            throw new IllegalArgumentException(InvalidBackupException.impossible(path, "comes before its parent")
+                    .getMessage());
         }
         addChildren(group, 1);
     }

@@ -58,13 +58,28 @@ final class SnapshotConversionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/zookeeper,0,repeated", "relative,0,invalid", "/no/parent,0,before its parent", "/large,2000,length"})
+    @CsvSource({
+        "/zookeeper,0,repeated",
+        "relative,0,invalid",
+        "/no/parent,0,before its parent",
+        "/large,2000,jute.maxbuffer"
+    })
     void anImpossibleZnodeIsRejected(String path, int bytes, String reason) throws IOException {
         Path file = snapshot("wrong", znode(path, 0, bytes));
 
         assertThatThrownBy(() -> conversion("a", MIB).toBackup(file, 1000))
                 .isInstanceOf(InvalidBackupException.class)
                 .hasMessageContaining(reason);
+    }
+
+    @Test
+    void aRejectionQuotesOnlyTheBeginningOfALongPath() throws IOException {
+        Path file = snapshot("wrong", znode("/no/" + "y".repeat(100_000), 0, 0));
+
+        assertThatThrownBy(() -> conversion("a", MIB).toBackup(file, MIB))
+                .message()
+                .hasSizeLessThan(2000)
+                .contains("/no/yyy", "before its parent");
     }
 
     @Test
