@@ -63,9 +63,11 @@ final class Agreement {
         List<AcceptorState> valid = known.stream()
                 .filter(stance -> known.stream().noneMatch(other -> outdates(other, stance)))
                 .toList();
+        if (decided.isEmpty() && maySplit(own, valid)) {
+            return new Step(Action.WAIT, own);
+        }
         List<AcceptorState> voters = valid.stream()
-                .filter(stance -> stance.voters().equals(own.voters())
-                        && own.voters().ids().contains(stance.server()))
+                .filter(stance -> stance.voters().equals(own.voters()) && isVoter(stance))
                 .toList();
         Optional<AcceptorState> chosen = valid.stream()
                 .filter(AcceptorState::isDecided)
@@ -79,6 +81,25 @@ final class Agreement {
             return new Step(Action.DECIDE, chosen.get());
         }
         return voters.contains(own) ? vote(own, voters) : new Step(Action.WAIT, own);
+    }
+
+    /** Quorums by different groups or weights need not overlap, and each founder counts by its own lines. */
+    private static boolean maySplit(AcceptorState own, List<AcceptorState> known) {
+        List<Integer> founders = known.stream()
+                .filter(AcceptorState::isDecided)
+                .map(AcceptorState::server)
+                .toList();
+        return isVoter(own)
+                && !Quorum.of(own.voters()).meetsEveryQuorum(founders)
+                && known.stream()
+                        .filter(Agreement::isVoter)
+                        .map(AcceptorState::voters)
+                        .anyMatch(other ->
+                                (other.hasGroups() || own.voters().hasGroups()) && !other.equals(own.voters()));
+    }
+
+    private static boolean isVoter(AcceptorState state) {
+        return state.voters().ids().contains(state.server());
     }
 
     /** A transaction of a later epoch needs a majority of ZooKeepers, so one of those that were fenced has gone back. */

@@ -243,4 +243,30 @@ class AgreementTest {
                 .isGreaterThan(MigrationRollback.zxidFor(overflowed - 1, 2))
                 .isGreaterThan(overflowed);
     }
+
+    @Test
+    void aQuorumByOtherWeightsNeitherProposesNorFounds() {
+        AcceptorState heavy = AcceptorState.first(1, Voters.decode("1@1*10,2@1*1,3@1*1"), 1, 7);
+        AcceptorState second = AcceptorState.first(2, THREE, 1, 5);
+        AcceptorState third = AcceptorState.first(3, THREE, 1, 5);
+        AcceptorState serving = heavy.deciding(new StateId(1, 7, 0, 0));
+
+        assertThat(List.of(
+                        Agreement.next(heavy, List.of(second, third)),
+                        Agreement.next(third, List.of(heavy, second)),
+                        Agreement.next(third, List.of(serving, second))))
+                .extracting(Agreement.Step::action)
+                .containsOnly(Agreement.Action.WAIT);
+    }
+
+    @Test
+    void aLateServerWithNewerWeightsJoinsIfItsQuorumsNeedAFounder() {
+        List<AcceptorState> founders = Stream.of(1, 2)
+                .map(id -> AcceptorState.first(id, Voters.decode("1@1*10,2@1*1,3@1*1"), 1, 7)
+                        .deciding(new StateId(1, 7, 0, 0)))
+                .toList();
+
+        assertThat(Agreement.next(AcceptorState.first(3, THREE, 1, 5), founders).action())
+                .isEqualTo(Agreement.Action.DECIDE);
+    }
 }

@@ -193,6 +193,37 @@ final class GroupsTest {
         });
     }
 
+    /** With one pod, Altinity's manifest still has a group and a weight. */
+    @Test
+    @Tag("nightly")
+    void aStandaloneServerWithAGroupGrowsAndLaterLosesItsWeight() throws Exception {
+        run(heavyFirst(ServerKind.PADDOCK).withConfig("standaloneEnabled", "true"), ensemble -> {
+            ServerProcess first = ensemble.server(1);
+            String whole = read(first.config());
+            Files.writeString(
+                    first.config(), whole.replaceAll("server\\.[23]=.*", "").replace("=1:2:3", "=1"));
+            start(ensemble, 1);
+            create(first, "/standalone");
+            first.stop();
+            Files.writeString(first.config(), whole);
+            start(ensemble, 1);
+            start(ensemble, 2, 3);
+            awaitOutput(ensemble.server(3), "but not server 1.", "health", "-p");
+
+            for (ServerProcess server : ensemble.servers()) {
+                Files.writeString(server.config(), read(server.config()).replaceAll("(group|weight)\\.1=.*", ""));
+            }
+            awaitOutput(ensemble.server(3), "can lose 1 ", "health", "-p");
+            first.kill9();
+            first.wipe();
+            Files.writeString(first.config(), whole);
+            start(ensemble, 1);
+            create(first, "/standalone/grown");
+            kill(ensemble, 2, 3);
+            awaitOutage(ensemble, 1);
+        });
+    }
+
     private static EnsembleSettings heavyFirst(ServerKind kind) {
         return EnsembleSettings.of(kind, 3)
                 .withConfig("standaloneEnabled", "false")
