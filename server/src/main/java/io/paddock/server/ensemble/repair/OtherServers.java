@@ -43,10 +43,10 @@ record OtherServers(int self, Quorum quorum, Map<Integer, PeerStatus> running) {
                 .toList();
     }
 
-    /** Returns a voter that is fit to lead. */
+    /** Returns a voter that is fit to lead. One of weight 0 could transfer the leadership back. */
     Optional<Integer> successor() {
         return quorum.voters().stream()
-                .filter(voter -> isReady(voter) && !isDamaged(voter))
+                .filter(voter -> quorum.current().weightOf(voter) > 0 && isReady(voter) && !isDamaged(voter))
                 .findFirst();
     }
 
