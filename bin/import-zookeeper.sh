@@ -2,7 +2,7 @@
 # Imports the znodes of a stopped ZooKeeper server, with their ACLs, versions and times. ZooKeeper's files stay unchanged.
 #   import-zookeeper.sh [CONFIG]
 # CONFIG is that server's zoo.cfg; without it, its data is under ./data. For an ensemble, import only the leader, or the server
-# that was stopped last. Start that one first, and then the others without data (docs/migrate.md).
+# that was stopped last. Start that one first, and then the others without data (docs/operate/migrate.md).
 # All sessions end; migrate.sh keeps them.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. Every server needs metricsProvider.className in its zoo.cfg, see docs/metrics.md. Add this
+# Alert rules for Prometheus. Every server needs metricsProvider.className in its zoo.cfg, see docs/reference/metrics.md. Add this
 # to prometheus.yml:
 #
 #   rule_files: [prometheus-alerts.yaml]
@@ -16,7 +16,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           action: Start the server. If it does not start, it prints the reason and the remedy.
-          docs: docs/monitor.md#the-server-does-not-start-or-waits
+          docs: docs/reference/log-messages.md#the-server-does-not-start-or-waits
 
       - alert: PaddockNoLeader
         expr: raft_leader_id == -1
@@ -25,7 +25,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no leader and serves no writes"
           action: Start the servers that are down, or restore the network between them. The log names the silent ones.
-          docs: docs/monitor.md#the-server-does-not-start-or-waits
+          docs: docs/reference/log-messages.md#the-server-does-not-start-or-waits
 
       - alert: PaddockServerLags
         expr: >-
@@ -36,7 +36,7 @@ groups:
         annotations:
           summary: "Server {{ $labels.server }} is {{ $value }} log entries behind the leader"
           action: Check whether that server runs, and then its disk, its load and its network.
-          docs: docs/monitor.md#disks-and-files
+          docs: docs/reference/log-messages.md#disks-and-files
 
       - alert: PaddockSlowFsync
         expr: rate(fsynctime_sum[5m]) / rate(fsynctime_count[5m]) > 50
@@ -45,7 +45,7 @@ groups:
         annotations:
           summary: "An fsync on {{ $labels.instance }} takes {{ $value | humanize }} ms on average"
           action: Every write waits for the disk. Find out what else uses it, or move the log to a disk of its own (dataLogDir).
-          docs: docs/monitor.md#disks-and-files
+          docs: docs/reference/log-messages.md#disks-and-files
 
       - alert: PaddockStatesDiffer
         expr: increase(digest_mismatches_count[1h]) > 0
@@ -53,7 +53,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has found servers with different data"
           action: The log names the servers that differ from the majority, and how to replace their data.
-          docs: docs/monitor.md#the-ensemble
+          docs: docs/reference/log-messages.md#the-ensemble
 
       - alert: PaddockDiskNearlyFull
         expr: data_dir_free_bytes < 2 * 1024 ^ 3
@@ -62,7 +62,7 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B left"
           action: Free some space or enlarge the disk, before the ensemble rejects writes that add data.
-          docs: docs/troubleshooting.md#recover
+          docs: docs/operate/troubleshooting.md#recover
 
       - alert: PaddockClientMemoryNearlyUsed
         expr: client_memory_bytes / client_memory_bytes_max > 0.7
@@ -71,7 +71,7 @@ groups:
         annotations:
           summary: "Clients use {{ $value | humanizePercentage }} of their memory on {{ $labels.instance }}"
           action: From 75 % on, the server refuses watches and ephemerals of clients with many. Raise PADDOCK_HEAP or paddock.clientBytesMax.
-          docs: docs/limits.md#memory
+          docs: docs/reference/limits.md#memory
 
       - alert: PaddockBackupOld
         expr: backup_age_seconds > 2 * backup_interval_seconds
@@ -80,7 +80,7 @@ groups:
         annotations:
           summary: "The last backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} old"
           action: The log has the reason, after "could not save a backup".
-          docs: docs/backups.md#scheduled-backups
+          docs: docs/operate/backups.md#scheduled-backups
 
       - alert: PaddockRefusesConnections
         expr: increase(connection_rejected[5m]) > 0
@@ -88,7 +88,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses connections"
           action: The log names the clients, the limit that they exceed and the remedy.
-          docs: docs/monitor.md#clients-are-refused
+          docs: docs/reference/log-messages.md#clients-are-refused
 
       - alert: PaddockRequestsWait
         expr: outstanding_requests > 5000
@@ -97,7 +97,7 @@ groups:
         annotations:
           summary: "{{ $value }} requests wait on {{ $labels.instance }}"
           action: Check the leader's disk (fsynctime) and load. Find out which clients write most with the command "cons".
-          docs: docs/metrics.md
+          docs: docs/reference/metrics.md
 
       - alert: PaddockClockWrong
         expr: abs(clock_ahead_ms) > 1000
@@ -106,7 +106,7 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.instance }} differs from the others by {{ $value }} ms"
           action: Synchronise the clocks, for example with chrony.
-          docs: docs/monitor.md#the-ensemble
+          docs: docs/reference/log-messages.md#the-ensemble
 
       - alert: PaddockUpgradeUnfinished
         expr: format < format_supported
@@ -115,4 +115,4 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} still writes the format of the previous release"
           action: When you are sure that you stay with the new release, run "bin/shell.sh upgrade finalize".
-          docs: docs/upgrades.md
+          docs: docs/operate/upgrades.md

@@ -45,7 +45,7 @@ heap: ""
 jvmOptions: []
 logLevel: info
 
-# More lines for zoo.cfg, such as maxSessionTimeout: 60000. See docs/settings.md. They are visible in the pod's specification.
+# More lines for zoo.cfg, such as maxSessionTimeout: 60000. See docs/reference/settings.md. They are visible in the pod's specification.
 config:
   tickTime: 2000
   # Clients behind one proxy or node share an address.

@@ -31,7 +31,7 @@ record PeerSecurityReview(ServerConfig config, SettingSource source) {
         }
         source.add(Notice.warning("nothing authenticates the servers, so anybody who reaches the Raft port or the peer"
                 + " port can change all data; use sslQuorum=true with ssl.quorum.clientAuth=need and without"
-                + " portUnification, or quorum.auth.serverRequireSasl=true (docs/security.md)"));
+                + " portUnification, or quorum.auth.serverRequireSasl=true (docs/operate/security.md)"));
     }
 
     private boolean listensOnlyOnLoopback() {
@@ -51,7 +51,7 @@ record PeerSecurityReview(ServerConfig config, SettingSource source) {
             warn(
                     "sslQuorum",
                     "accepts a trusted certificate from any host, unlike in ZooKeeper 3.9.7; set " + HOST_CHECK
-                            + " to true or false (docs/security.md)");
+                            + " to true or false (docs/operate/security.md)");
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * All settings of Paddock and of ZooKeeper 3.9.7, from the resource {@code settings.txt}. The server takes defaults and
- * ranges from it, the migration how ZooKeeper reads each setting, and {@code docs/settings.md} its text.
+ * ranges from it, the migration how ZooKeeper reads each setting, and {@code docs/reference/settings.md} its text.
  */
 public final class SettingTable {
     private static final Map<String, SettingDefinition> BY_NAME = read();

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Translates the images' variables for Java, and the memory limit, into the variables of the start scripts. */
 record ContainerJvm(Environment environment, Host host, List<String> warnings) {
-    /** A server needs this much, and one and a half times its heap (docs/limits.md#memory). */
+    /** A server needs this much, and one and a half times its heap (docs/reference/limits.md#memory). */
     private static final long OVERHEAD_MB = 200;
 
     private static final long HEAP_MB_MIN = 64;

@@ -190,7 +190,8 @@ public record DataDirectory(Path root, Path logRoot) {
             if (files.anyMatch(file -> file.getFileName().toString().matches("(snapshot|log)\\..*"))) {
                 throw new IOException(data + " holds the data of a ZooKeeper server: take over with '"
                         + Launcher.migrateCommand() + " switch', or import it with "
-                        + Launcher.importCommand() + " (docs/migrate.md). To start without it, set another dataDir");
+                        + Launcher.importCommand()
+                        + " (docs/operate/migrate.md). To start without it, set another dataDir");
             }
         }
     }

@@ -64,7 +64,7 @@ record AcceptorState(
         return !adoptedIn.equals(Ballot.NONE);
     }
 
-    /** Returns one line of numbers, see docs/formats.md. */
+    /** Returns one line of numbers, see docs/internals/formats.md. */
     String text() {
 
         List<Object> fields = new ArrayList<>(List.of(

@@ -53,7 +53,7 @@ final class JoinObstacle {
         if (!report.membership().includes(self)) {
             throw new MigrationSteps.Failure(
                     "The ensemble has switched, but its membership does not include server " + self
-                            + ", because the voters' files lack that line. Paddock keeps running here, and serves when you have added it (docs/ensembles.md).");
+                            + ", because the voters' files lack that line. Paddock keeps running here, and serves when you have added it (docs/operate/ensembles.md).");
         }
         return "Server " + leader + " leads. Waiting until this server has its data.";
     }

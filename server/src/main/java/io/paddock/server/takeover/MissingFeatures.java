@@ -50,7 +50,7 @@ final class MissingFeatures {
                             "Paddock lacks " + feature.setting() + "=" + value + ": " + feature.consequence())));
         }
         String newer = version.isBefore("3.10.0") ? "" : ", the metrics op_count_* and those of TTL znodes";
-        findings.add(new Finding(Level.OK, INVISIBLE + newer + "; see docs/compatibility.md"));
+        findings.add(new Finding(Level.OK, INVISIBLE + newer + "; see docs/reference/compatibility.md"));
         return findings;
     }
 

@@ -77,7 +77,8 @@ public record TakeoverFiles(DataDirectory data) {
         if (config.auth().enforcedSchemes().isEmpty()) {
             throw new IOException(
                     "clients had to authenticate at the migration, but this start would serve all: give it the same Java options"
-                            + " (docs/migrate.md#run-paddock-as-a-service). If you intend that, delete " + note);
+                            + " (docs/operate/migrate.md#run-paddock-as-a-service). If you intend that, delete "
+                            + note);
         }
         if (!isInProgress()) {
             Files.delete(note);

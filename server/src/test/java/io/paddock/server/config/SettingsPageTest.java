@@ -22,15 +22,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each setting of ZooKeeper 3.9.7 is honoured, ignored with a notice, or refused, as docs/settings.md documents. */
+/** Each setting of ZooKeeper 3.9.7 is honoured, ignored with a notice, or refused, as docs/reference/settings.md documents. */
 class SettingsPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "settings.md");
+    private static final Path PAGE = Path.of("..", "docs/reference/settings.md");
     private static final String INTRODUCTION = """
             # Settings
 
-            Settings are lines `name=value` in `zoo.cfg`. [The sample](../conf/zoo_sample.cfg) shows them by subject, and [Production](production.md) helps you choose. [The glossary](glossary.md) explains the terms. Each setting can also be a Java system property, with `zookeeper.` in front unless it begins with `paddock.`: `SERVER_JVMFLAGS="-Dzookeeper.maxCnxns=1000"`. A line in the file wins.
+            Settings are lines `name=value` in `zoo.cfg`. [The sample](../../conf/zoo_sample.cfg) shows them by subject, and [Production](../operate/production.md) helps you choose. [The glossary](glossary.md) explains the terms. Each setting can also be a Java system property, with `zookeeper.` in front unless it begins with `paddock.`: `SERVER_JVMFLAGS="-Dzookeeper.maxCnxns=1000"`. A line in the file wins.
 
-            At its start, a server logs unknown settings and those without effect. If a value is invalid and ZooKeeper would start with it, the server warns and names the value that it uses. It exits at other invalid values, or if a restriction of access would have no effect, and names the file, line and setting. [Install and run](install.md#environment-variables) lists the environment variables. This page is generated from the table by which the server reads its settings.
+            At its start, a server logs unknown settings and those without effect. If a value is invalid and ZooKeeper would start with it, the server warns and names the value that it uses. It exits at other invalid values, or if a restriction of access would have no effect, and names the file, line and setting. [Install and run](../operate/install.md#environment-variables) lists the environment variables. This page is generated from the table by which the server reads its settings.
 
             ## Paddock's own settings
 
@@ -43,7 +43,7 @@ class SettingsPageTest {
 
             ## ZooKeeper's settings
 
-            The last column matters for a [migration](migrate.md): ZooKeeper reads some settings only from the file, and some only from a system property. It also ignores a line with `zookeeper.` in front or in another letter case, which Paddock accepts. The server warns if such a spelling widens access or moves data.
+            The last column matters for a [migration](../operate/migrate.md): ZooKeeper reads some settings only from the file, and some only from a system property. It also ignores a line with `zookeeper.` in front or in another letter case, which Paddock accepts. The server warns if such a spelling widens access or moves data.
 
             | setting | default | values | meaning | ZooKeeper reads it from |
             |---|---|---|---|---|

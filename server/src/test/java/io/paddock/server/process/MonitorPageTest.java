@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/monitor.md} lists the messages that operators see. */
+/** {@code docs/reference/log-messages.md} lists the messages that operators see. */
 class MonitorPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "monitor.md");
+    private static final Path PAGE = Path.of("..", "docs/reference/log-messages.md");
     private static final List<Path> SOURCES = List.of(
             Path.of("src/main/java"), Path.of("../raft/src/main/java"), Path.of("../state-machine/src/main/java"));
 
@@ -40,7 +40,7 @@ class MonitorPageTest {
         assertThat(logged)
                 .hasSizeGreaterThan(40)
                 .allSatisfy(text -> assertThat(listed)
-                        .as("docs/monitor.md lists `%s`", text)
+                        .as("docs/reference/log-messages.md lists `%s`", text)
                         .anyMatch(message -> text.startsWith(message) || message.equals(text)));
     }
 

@@ -29,7 +29,7 @@ import org.apache.zookeeper.data.ACL;
  * The znodes that a source describes, by path below the root of the source: {@code ""} is the root, {@code "db/host"} a
  * znode under it.
  *
- * <p>Names that start with a dollar sign are the directives that {@code docs/copies.md} lists. A name with a dollar
+ * <p>Names that start with a dollar sign are the directives that {@code docs/reference/copies.md} lists. A name with a dollar
  * sign of its own has two.
  */
 public final class DesiredTree {

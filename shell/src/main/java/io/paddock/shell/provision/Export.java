@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Exports a subtree as a source in a stable order. Reading it back results in a copy as {@code docs/copies.md}
+ * Exports a subtree as a source in a stable order. Reading it back results in a copy as {@code docs/reference/copies.md}
  * defines it. Leaves out ephemerals and the owner's marker.
  */
 public final class Export {

@@ -127,7 +127,7 @@ public record BackupInput(Path path, String name) {
             return "another program has decompressed it; compress it again with gzip";
         }
         return begin.startsWith(SNAPSHOT_OF_ZOOKEEPER)
-                ? "it is a ZooKeeper snapshot; import it with " + ProgramNames.importer() + " (docs/migrate.md)"
+                ? "it is a ZooKeeper snapshot; import it with " + ProgramNames.importer() + " (docs/operate/migrate.md)"
                 : "it is not a Paddock backup";
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Follows each loss of data until the server takes part again, and recognises the limits in docs/admission.md. */
+/** Follows each loss of data until the server takes part again, and recognises the limits in docs/internals/admission.md. */
 final class Losses {
 
     private final Ledger ledger;

@@ -108,7 +108,7 @@ final class AdmissionLog {
         if (phase == Phase.WAITING) {
             LOG.warn(
                     "this server waits until the other servers elect a leader without it: {}. If a majority has lost"
-                            + " its data, run 'paddock recover' (docs/troubleshooting.md)",
+                            + " its data, run 'paddock recover' (docs/operate/troubleshooting.md)",
                     notice);
         } else if (phase == Phase.ASKING) {
             LOG.warn("this server does not begin a new ensemble yet, because {}", notice);

@@ -22,14 +22,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The pure function that decides how a server takes part in its ensemble. docs/admission.md is its specification. An
+ * The pure function that decides how a server takes part in its ensemble. docs/internals/admission.md is its specification. An
  * instance lives for one step.
  */
 public final class AdmissionRule {
     /** The notice of a step that has not used its order. The next step must get it again. */
     static final String ORDER_WAITS = "the recovery order waits for the answers of the other servers";
 
-    private static final String RECOVER = "run 'paddock recover' (docs/troubleshooting.md)";
+    private static final String RECOVER = "run 'paddock recover' (docs/operate/troubleshooting.md)";
 
     private static final String FENCED =
             ". Keep a copy of this server's data, which may have writes that the others lack."

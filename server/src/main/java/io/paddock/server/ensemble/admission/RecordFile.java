@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The file {@code identity} with the {@link ServerRecord}, see docs/formats.md. Earlier releases read the keys that they
+ * The file {@code identity} with the {@link ServerRecord}, see docs/internals/formats.md. Earlier releases read the keys that they
  * know, and drop the others when they write it.
  *
  * @param dataDirectory {@code dataDir}

@@ -57,7 +57,7 @@ record Cluster(Inventory inventory, ServerCopy source) {
                 && membership().quorum().isMetBy(inventory.ids(ServerCopy::isRunning));
     }
 
-    /** Returns whether admission and an election are enough, once the local server runs. See docs/admission.md. */
+    /** Returns whether admission and an election are enough, once the local server runs. See docs/internals/admission.md. */
     boolean recoversByItself() {
         return isAdmittedByItself() && copies().anyMatch(this::canBeElected);
     }

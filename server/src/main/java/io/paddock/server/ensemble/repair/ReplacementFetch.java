@@ -145,7 +145,7 @@ final class ReplacementFetch {
             warnedNanos = System.nanoTime();
             LOG.error(
                     "no server can replace the corrupt store of this one yet: {}. If the stores of all servers are corrupt,"
-                            + " restore a backup; see docs/troubleshooting.md",
+                            + " restore a backup; see docs/operate/troubleshooting.md",
                     obstacles.entrySet().stream()
                             .map(obstacle -> "server " + obstacle.getKey() + ": " + obstacle.getValue())
                             .collect(Collectors.joining("; ")));

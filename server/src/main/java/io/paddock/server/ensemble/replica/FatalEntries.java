@@ -66,7 +66,7 @@ public final class FatalEntries {
             if (Long.parseLong(indexIn(name)) <= applied) {
                 throw new IOException(
                         "paddock.skipEntries names entry " + name + ", but this server has applied it."
-                                + " Skipping it on other servers would make them differ; see 'An entry stops every server' in docs/troubleshooting.md");
+                                + " Skipping it on other servers would make them differ; see 'An entry stops every server' in docs/operate/troubleshooting.md");
             }
         }
         if (skipped.addAll(added)) {
@@ -127,7 +127,7 @@ public final class FatalEntries {
         } else if (failures > 1) {
             LOG.error(
                     "this server has failed {} times at entry {}, which holds: {}. If all servers fail there, set"
-                            + " paddock.skipEntries={} on all of them; see 'An entry stops every server' in docs/troubleshooting.md",
+                            + " paddock.skipEntries={} on all of them; see 'An entry stops every server' in docs/operate/troubleshooting.md",
                     failures,
                     index,
                     summary(entry),

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Writes a backup in the format of {@code bin/shell.sh snapshot save}, which {@code docs/formats.md} describes. A file with its final name is
+ * Writes a backup in the format of {@code bin/shell.sh snapshot save}, which {@code docs/internals/formats.md} describes. A file with its final name is
  * complete, verified and on disk; an unfinished one has the suffix {@value #UNFINISHED}.
  */
 final class BackupFile implements AutoCloseable {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Encodes changes for the disk, in the numbers and texts of log entries. {@code docs/formats.md} has the format. */
+/** Encodes changes for the disk, in the numbers and texts of log entries. {@code docs/internals/formats.md} has the format. */
 final class ChangeCodec {
 
     private static final Kind[] KINDS = Kind.values();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** The names are those of a running ZooKeeper 3.9.5, whose interfaces define the attributes. */
 final class ManagementBeansTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "metrics.md");
+    private static final Path PAGE = Path.of("..", "docs/reference/metrics.md");
     private static final String ENSEMBLE = "name0=ReplicatedServer_id1";
     private static final String SELF = ENSEMBLE + ",name1=replica.1";
 

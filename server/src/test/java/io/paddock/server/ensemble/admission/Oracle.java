@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Checks the five properties of docs/admission.md with knowledge of all disks, and recognises the limits stated there. */
+/** Checks the five properties of docs/internals/admission.md with knowledge of all disks, and recognises the limits stated there. */
 record Oracle(ModelWorld world) {
     /** After one of these, a run may lose writes or wait for an operator. Its service must still not end by itself. */
     enum Limit {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** All intended differences from ZooKeeper, from which {@code docs/compatibility.md} is generated. */
+/** All intended differences from ZooKeeper, from which {@code docs/reference/compatibility.md} is generated. */
 public final class KnownDifferences {
     private static final String INTRODUCTION = """
             # Compatibility with ZooKeeper 3.9.7
@@ -26,7 +26,7 @@ public final class KnownDifferences {
 
             ## Missing features
 
-            [`paddock migrate check`](migrate.md#the-check) names those that your configuration uses, and lists those whose use it cannot see. *Rejected* means that the server does not start, and names the setting.
+            [`paddock migrate check`](../operate/migrate.md#the-check) names those that your configuration uses, and lists those whose use it cannot see. *Rejected* means that the server does not start, and names the setting.
 
             | feature of ZooKeeper | in Paddock |
             |---|---|
@@ -45,13 +45,13 @@ public final class KnownDifferences {
             | `logback.xml` | ignored: use `log4j2.properties` |
             | the admin commands `initial_configuration` and `system_properties` | absent, because they show secrets |
             | JMX beans for connections, and attributes that can be set | absent |
-            | `zkTxnLogToolkit.sh`, `zkSnapShotToolkit.sh`, `zkSnapshotComparer.sh`, `zkSnapshotRecursiveSummaryToolkit.sh` | absent: use [the shell's `log`](past.md) and [backups](backups.md) |
+            | `zkTxnLogToolkit.sh`, `zkSnapShotToolkit.sh`, `zkSnapshotComparer.sh`, `zkSnapshotRecursiveSummaryToolkit.sh` | absent: use [the shell's `log`](../operate/past.md) and [backups](../operate/backups.md) |
             | Windows and the `.cmd` scripts | absent |
-            | `ZooKeeperServerEmbedded` and the other server classes | absent; tests can [embed Paddock](testing.md) |
+            | `ZooKeeperServerEmbedded` and the other server classes | absent; tests can [embed Paddock](../learn/testing.md) |
 
             ## ZooKeeper 3.10
 
-            `ZooKeeper310Test` covers the client of 3.10.0, its [`server.N` lines](ensembles.md#client-ports-in-server-lines), and a migration from it and back. These differences come on top of the others:
+            `ZooKeeper310Test` covers the client of 3.10.0, its [`server.N` lines](../operate/ensembles.md#client-ports-in-server-lines), and a migration from it and back. These differences come on top of the others:
 
             | ZooKeeper 3.10 | Paddock |
             |---|---|
@@ -124,7 +124,7 @@ public final class KnownDifferences {
                 && Quoting.unquoted(difference.leftValue()).equals(asSurrogates);
     }
 
-    /** Returns the text of {@code docs/compatibility.md}. */
+    /** Returns the text of {@code docs/reference/compatibility.md}. */
     public static String page() {
         StringBuilder page = new StringBuilder(INTRODUCTION);
         for (KnownDifference.Affected affected : KnownDifference.Affected.values()) {

@@ -68,7 +68,7 @@ final class ScenarioCommandTest {
     void theManualHasAHeadingForEachScenario() throws Exception {
         assertThat(run("--list")).isZero();
 
-        assertThat(Files.readAllLines(Path.of("../../docs/compare.md")))
+        assertThat(Files.readAllLines(Path.of("../../docs/learn/compare.md")))
                 .containsAll(output().lines()
                         .map(line -> "### " + line.split(" ", 2)[0])
                         .toList());

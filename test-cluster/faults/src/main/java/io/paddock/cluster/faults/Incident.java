@@ -32,7 +32,7 @@ import org.apache.zookeeper.KeeperException;
  * Some servers, the victims, lose data and recover under the circumstances of an {@link IncidentPlan}. No other fault may
  * run meanwhile. Owned by one thread; used once.
  *
- * <p>Every plan stays within the limits in docs/admission.md, so no acknowledged write may be lost. One voter, the
+ * <p>Every plan stays within the limits in docs/internals/admission.md, so no acknowledged write may be lost. One voter, the
  * witness, keeps its disk, knows that the copies are old, and runs until the victims have noticed their loss. In a
  * disaster all others are victims, and the witness has the newest copy.
  */

@@ -26,7 +26,7 @@ import picocli.CommandLine.ParseResult;
 @Command(
         name = "bin/soak",
         description = "Starts Paddock servers on this machine, disturbs them and their network while clients read and"
-                + " write, and checks that the clients see what docs/guarantees.md promises.",
+                + " write, and checks that the clients see what docs/reference/guarantees.md promises.",
         abbreviateSynopsis = true,
         sortOptions = false,
         separator = " ",

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares what an operator sees of an ensemble and of a standalone server with a real ZooKeeper 3.9.7. */
 final class MonitoringComparisonTest {
-    private static final Path METRICS = Path.of("..", "..", "docs", "metrics.md");
+    private static final Path METRICS = Path.of("..", "..", "docs/reference/metrics.md");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     /** Long enough that no ping changes the counters during a test. */
     private static final int TIMEOUT_MS = 40_000;

@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The program that installs the chart with one file of values, and runs the commands of {@code docs/kubernetes.md}. It
+ * The program that installs the chart with one file of values, and runs the commands of {@code docs/operate/kubernetes.md}. It
  * needs the same namespaces as {@link Scenarios}. Its arguments are a directory for all files, and the name of the values.
  */
 final class DailyCommands {

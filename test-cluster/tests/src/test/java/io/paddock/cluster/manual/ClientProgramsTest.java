@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the programs of docs/clients.md. They share one scenario, so that the server restarts only once. */
+/** Runs the programs of docs/learn/clients.md. They share one scenario, so that the server restarts only once. */
 final class ClientProgramsTest {
     private static final Path EXAMPLES = Path.of("..", "..", "examples");
     private static final String PYTHON = "/usr/bin/python3";

@@ -173,7 +173,7 @@ final class ClientRunbooksTest {
     }
 
     private static void follow(String name, UnaryOperator<String> adapt) throws IOException {
-        Path file = Path.of("..", "..", "docs", "runbooks", name);
+        Path file = Path.of("..", "..", "docs/operate/runbooks", name);
         String page = Files.readString(file);
         String actual = STEP.matcher(page)
                 .replaceAll(step -> Matcher.quoteReplacement(step.group(1).replaceFirst("0x\\w+", adapt.apply("0x0"))

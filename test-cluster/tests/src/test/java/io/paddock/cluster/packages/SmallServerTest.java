@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server with the options of the start script fits into the smallest container of docs/limits.md. */
+/** A server with the options of the start script fits into the smallest container of docs/reference/limits.md. */
 final class SmallServerTest {
     private static final int CONTAINER_MB = 384;
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses the shell's commands for the past on a server on which every client is an operator. */
 final class RestoreTest {
-    private static final Path RUNBOOK = Path.of("..", "..", "docs", "runbooks", "deleted-subtree.md");
+    private static final Path RUNBOOK = Path.of("..", "..", "docs/operate/runbooks", "deleted-subtree.md");
     private static final Pattern STEP = Pattern.compile("(?m)^\\$ bin/shell.sh (.*)\n((?:(?!\\$ |```).*\n)*)");
     private static final Pattern HEX = Pattern.compile("0x\\p{XDigit}+");
 

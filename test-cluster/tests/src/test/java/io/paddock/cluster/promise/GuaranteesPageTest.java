@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that every promise in docs/guarantees.md and every vulnerability in docs/reliability.md names a test, and that
+ * Checks that every promise in docs/reference/guarantees.md and every vulnerability in docs/internals/reliability.md names a test, and that
  * every named test exists.
  */
 @Tag("short")
 final class GuaranteesPageTest {
     private static final Path ROOT = Path.of("..", "..");
-    private static final Path PAGE = ROOT.resolve("docs").resolve("guarantees.md");
-    private static final Path RELIABILITY = ROOT.resolve("docs").resolve("reliability.md");
+    private static final Path PAGE = ROOT.resolve("docs/reference/guarantees.md");
+    private static final Path RELIABILITY = ROOT.resolve("docs/internals/reliability.md");
     /** A test class with or without a method, or only a method of the last named class. */
     private static final Pattern NAME = Pattern.compile("`([A-Z]\\w*Test)?(?:\\.(\\w+))?`");
 

@@ -41,6 +41,16 @@ final class LinksTest {
         assertThat(broken).isEmpty();
     }
 
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        Path docs = ROOT.resolve("docs");
+        List<String> links = files(".*/docs/(learn|operate|reference|internals)/[^/]+\\.md").stream()
+                .map(page -> "](" + docs.relativize(page) + ")")
+                .toList();
+
+        assertThat(Files.readString(docs.resolve("README.md"))).contains(links);
+    }
+
     private static List<Path> files(String names) throws IOException {
         try (Stream<Path> files = Files.walk(ROOT)) {
             List<Path> found = files.filter(file -> file.toString().matches(names))

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows "An entry stops every server" in {@code docs/troubleshooting.md}, with a log that the first release wrote. */
+/** Follows "An entry stops every server" in {@code docs/operate/troubleshooting.md}, with a log that the first release wrote. */
 @Tag("nightly")
 final class FatalEntryTest {
 

@@ -1,6 +1,6 @@
 package io.paddock.cluster.compare.scenario;
 
-/** The points in which two correct systems may differ. Each explanation summarizes a part of docs/zab-and-raft.md. */
+/** The points in which two correct systems may differ. Each explanation summarizes a part of docs/learn/zab-and-raft.md. */
 enum Question {
     CONNECTION_SURVIVES(
             "Did a client of a follower keep its connection?",

@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Records how much of the open segment is flushed, so that a start can distinguish damage from a write that a crash has
- * interrupted. Ratis has no such class. See docs/formats.md.
+ * interrupted. Ratis has no such class. See docs/internals/formats.md.
  *
  * <p>The mark may be too low, but never too high. It rises after the flush, without a flush of its own, so a power loss
  * can leave an older one. It falls only when a segment is opened, and is flushed before the segment changes.
