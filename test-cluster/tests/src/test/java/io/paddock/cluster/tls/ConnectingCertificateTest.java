@@ -65,6 +65,14 @@ final class ConnectingCertificateTest {
         assertThat(accepted(ServerKind.ZOOKEEPER, lines)).containsExactly(expected, expected, clientsOfZooKeeper);
     }
 
+    /** The reason for the warning of a server without {@code ssl.quorum.clientHostnameVerification}. */
+    @Test
+    @Tag("nightly")
+    void zooKeeperChecksTheHostOfAConnectingServerByDefault() throws Exception {
+        assertThat(accepted(ServerKind.ZOOKEEPER, "hostnameVerification=true"))
+                .containsExactly("address", "address", "address name other");
+    }
+
     /** Asks the leader, because ZooKeeper's followers do not open their first port. */
     private static List<String> accepted(ServerKind kind, String lines) throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings(kind, lines))) {
@@ -105,7 +113,7 @@ final class ConnectingCertificateTest {
                 .withConfig("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
         if (lines.contains("clientHostnameVerification")) {
             settings = settings.withConfig("fips-mode", "false");
-        } else {
+        } else if (lines.contains("clientAuth")) {
             // Only ZooKeeper makes this check by default.
             settings = settings.withConfig("ssl.quorum.clientHostnameVerification", "false");
         }
