@@ -38,7 +38,7 @@
     <curator.version>5.9.0</curator.version>
     <error-prone.version>2.42.0</error-prone.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.1</jackson.version>
+    <jackson.version>2.22.4</jackson.version>
     <jacoco.version>0.8.14</jacoco.version>
     <jctools.version>4.0.7</jctools.version>
     <jline.version>3.30.13</jline.version>
@@ -46,8 +46,8 @@
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
-    <log4j.version>2.25.5</log4j.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <log4j.version>2.26.1</log4j.version>
+    <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.13.8</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
