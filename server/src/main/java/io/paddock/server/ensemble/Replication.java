@@ -83,7 +83,7 @@ public final class Replication {
      * @param opener opens the store of a snapshot from another server
      * @param connections the clients of this server
      * @param changes records what is applied, if the HTTP API is on
-     * @param onStanding runs after each change of {@link Leadership#standing}
+     * @param onRoleChange runs after each change of {@link Leadership#role}
      * @throws IOException if the files about fatal entries cannot be used
      */
     public Replication(
@@ -97,7 +97,7 @@ public final class Replication {
             ServerStatistics statistics,
             AuditLog audit,
             Optional<ChangeFeed> changes,
-            Runnable onStanding,
+            Runnable onRoleChange,
             FatalHandler fatal)
             throws IOException {
         this.membership = membership;
@@ -116,7 +116,7 @@ public final class Replication {
                 timer::later,
                 fault -> fatal.halt("cannot send writes to the leader any more", fault));
         wakeups = new ClientWakeups(published.lock());
-        leadership = new Leadership(membership.id(), batcher, statistics, onStanding);
+        leadership = new Leadership(membership.id(), batcher, statistics, onRoleChange);
         sessions = new SessionDuties(
                 published, batcher, membership.owner(), membership.peers()::report, statistics, tickMs);
         unused = new UnusedZnodes(published, batcher, membership.owner(), config.znodes(), time.log());
