@@ -15,6 +15,7 @@ import io.paddock.raft.ratis.SnapshotMaker;
 import io.paddock.raft.ratis.SnapshotTrigger;
 import io.paddock.raft.ratis.StoppedLog;
 import io.paddock.raft.ratis.StoredLog;
+import io.paddock.raft.transport.FollowerNote;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
 import io.paddock.ratis.protocol.ClientId;
 import io.paddock.ratis.protocol.Message;
@@ -461,12 +462,14 @@ public final class RaftNode implements AutoCloseable {
         return run.following().lastIndexAtFirstContact(term);
     }
 
-    /** Returns 0 while this server could not lead at once. */
+    /** Returns {@link FollowerNote#UNFIT} while this server could not lead at once. */
     private int priority(RatisRun asked) {
         if (leaderChanges.diskSpeed().isSuspect(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
-            return 0;
+            return FollowerNote.UNFIT;
         }
-        return !hasPriority || !guard.mayCampaign() || asked.unapplied() > UNAPPLIED_MAX ? 0 : state.leaderPriority();
+        return !hasPriority || !guard.mayCampaign() || asked.unapplied() > UNAPPLIED_MAX
+                ? FollowerNote.UNFIT
+                : state.leaderPriority();
     }
 
     /** From now on this server does not get the leadership for its priority, because it is stopping or damaged. */

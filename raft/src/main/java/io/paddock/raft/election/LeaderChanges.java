@@ -174,8 +174,10 @@ public final class LeaderChanges {
             return;
         }
         Voters weights = RatisStatus.quorum(current.getRaftConf()).current();
-        // A voter of weight 0 may have the newest log, so it can be elected. It then yields to any other.
-        int ownPriority = weights.weightOf(RatisTypes.serverId(current.getId())) > 0 ? state.leaderPriority() : -1;
+        // A voter of weight 0 may have the newest log, so it can be elected. It then yields to any that is fit.
+        int ownPriority = weights.weightOf(RatisTypes.serverId(current.getId())) > 0
+                ? state.leaderPriority()
+                : FollowerNote.UNFIT;
         List<PreferredLeader.Voter> voters = RatisStatus.peers(current).stream()
                 .filter(peer -> isAnsweringVoter(peer) && weights.weightOf(peer.id()) > 0)
                 .map(peer -> new PreferredLeader.Voter(peer.id(), noteOf(peer).priority(), peer.matchIndex()))

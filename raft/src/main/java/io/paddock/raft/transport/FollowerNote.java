@@ -6,10 +6,13 @@ import java.util.List;
 /**
  * The addition of a follower to its reply to a heartbeat.
  *
- * @param priority its priority for the leadership, 0 while it cannot lead
+ * @param priority its priority for the leadership, or {@link #UNFIT}
  * @param fsyncMs a high estimate of an fsync of its log
  */
 public record FollowerNote(int priority, long fsyncMs) {
+
+    /** The priority of a server that should not lead. Earlier releases report 0, and treat both alike. */
+    public static final int UNFIT = -1;
 
     /** The fsync time of a follower of an earlier release. */
     public static final long UNKNOWN = -1;

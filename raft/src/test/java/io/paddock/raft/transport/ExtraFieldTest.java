@@ -41,6 +41,16 @@ final class ExtraFieldTest {
     }
 
     @Test
+    void theNoteOfAnUnfitFollowerHasFixedBytes() throws IOException {
+        byte[] golden = HexFormat.of().parseHex("c83effffffffffffffffff01c83e07");
+        FollowerNote note = new FollowerNote(FollowerNote.UNFIT, 7);
+
+        assertThat(note.addTo(AppendEntriesReplyProto.getDefaultInstance()).toByteArray())
+                .isEqualTo(golden);
+        assertThat(FollowerNote.in(AppendEntriesReplyProto.parseFrom(golden))).isEqualTo(note);
+    }
+
+    @Test
     void theNoteOfAnOfferHasFixedBytes() throws IOException {
         byte[] golden = HexFormat.of().parseHex("c83e08");
 

@@ -43,7 +43,7 @@ record OtherServers(int self, Quorum quorum, Map<Integer, PeerStatus> running) {
                 .toList();
     }
 
-    /** Returns a voter that is fit to lead. One of weight 0 could transfer the leadership back. */
+    /** Returns a voter that is fit to lead. One of weight 0 would only pass the leadership on. */
     Optional<Integer> successor() {
         return quorum.voters().stream()
                 .filter(voter -> quorum.current().weightOf(voter) > 0 && isReady(voter) && !isDamaged(voter))
