@@ -32,6 +32,8 @@ record AcceptorState(
     private static final String VERSION = "1";
     private static final int FIELDS_WITHOUT_SEAL = 10;
     private static final int FIELDS_WITH_SEAL = 14;
+    /** 255 voters with the highest groups and weights take 9 KB. */
+    private static final int LENGTH_MAX = 16 << 10;
 
     static AcceptorState first(int server, Voters voters, long epoch, long zxid) {
         return new AcceptorState(server, voters, epoch, zxid, Ballot.NONE, Ballot.NONE, Optional.empty(), false);
@@ -84,6 +86,9 @@ record AcceptorState(
 
     /** Returns nothing unless the text is a result of {@link #text}. */
     static Optional<AcceptorState> parse(String text) {
+        if (text.length() > LENGTH_MAX) {
+            return Optional.empty();
+        }
         String[] fields = text.strip().split(" ", FIELDS_WITH_SEAL + 1);
         if (!fields[0].equals(VERSION) || (fields.length != FIELDS_WITHOUT_SEAL && fields.length != FIELDS_WITH_SEAL)) {
             return Optional.empty();

@@ -7,6 +7,7 @@ import io.paddock.quorum.Voters;
 import io.paddock.raft.Quorum;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -231,6 +232,21 @@ class AgreementTest {
                 .contains(AcceptorState.first(2, new Voters(Map.of(1, new Vote(7, 10), 2, new Vote(7, 0))), 4, 17));
         assertThat(List.of("", "2 2 1 4 17 0 -1 0 -1 0", "1 2 x 4 17 0 -1 0 -1 0", "1 2 1 4 17 0 -1 0 -1 1"))
                 .allMatch(text -> AcceptorState.parse(text).isEmpty());
+    }
+
+    @Test
+    void theLargestEnsembleFitsIntoAStateButALongerListIsNotParsed() {
+        assertThat(AcceptorState.parse(stateWithVoters(255))).isPresent();
+        assertThat(AcceptorState.parse(stateWithVoters(1000)).isPresent()).isFalse();
+    }
+
+    private static String stateWithVoters(int count) {
+        Map<Integer, Vote> votes = new HashMap<>();
+        for (int id = 0; id < count; id++) {
+            votes.put(id, new Vote(Long.MAX_VALUE, Integer.MAX_VALUE));
+        }
+        return AcceptorState.first(1, new Voters(votes), Long.MAX_VALUE, Long.MAX_VALUE)
+                .text();
     }
 
     @Test
