@@ -83,19 +83,25 @@ final class Agreement {
         return voters.contains(own) ? vote(own, voters) : new Step(Action.WAIT, own);
     }
 
-    /** Quorums by different groups or weights need not overlap, and each founder counts by its own lines. */
+    /**
+     * Each founder counts by its own lines. If every quorum of this server has one that has decided by other lines, it has
+     * adopted nothing, so it joins as a new server.
+     */
     private static boolean maySplit(AcceptorState own, List<AcceptorState> known) {
         List<Integer> founders = known.stream()
                 .filter(AcceptorState::isDecided)
                 .map(AcceptorState::server)
                 .toList();
-        return isVoter(own)
-                && !Quorum.of(own.voters()).meetsEveryQuorum(founders)
-                && known.stream()
-                        .filter(Agreement::isVoter)
-                        .map(AcceptorState::voters)
-                        .anyMatch(other ->
-                                (other.hasGroups() || own.voters().hasGroups()) && !other.equals(own.voters()));
+        return !Quorum.of(own.voters()).meetsEveryQuorum(founders)
+                && known.stream().anyMatch(other -> differInWeights(own, other));
+    }
+
+    /** Returns whether two voters have different groups or weights, so that their quorums need not overlap. */
+    static boolean differInWeights(AcceptorState one, AcceptorState other) {
+        return isVoter(one)
+                && isVoter(other)
+                && (one.voters().hasGroups() || other.voters().hasGroups())
+                && !one.voters().equals(other.voters());
     }
 
     private static boolean isVoter(AcceptorState state) {

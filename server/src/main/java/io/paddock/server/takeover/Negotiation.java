@@ -36,6 +36,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
 
     private static final long QUICK_FOR_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long LAST_NOTICE_MS = 200;
+    private static final long FIRST_ANSWERS_MS = 5_000;
 
     private final TakeoverFiles files;
     private final SealedStates states;
@@ -73,6 +74,11 @@ final class Negotiation implements EarlyPeerChannel.Answers {
     StateId run() throws IOException, InterruptedException {
         offer(own);
         peers.listen(this);
+        if (own.voters().hasGroups() && Quorum.of(own.voters()).isMetBy(Set.of(own.server()))) {
+            // This server needs no answer, so it could decide before it learns of other weights.
+            askAll();
+            awaitAnswers(others, FIRST_ANSWERS_MS);
+        }
         while (!own.isDecided()) {
             changes.drainPermits();
             Agreement.Step step = Agreement.next(own, List.copyOf(stances.values()));
@@ -89,10 +95,14 @@ final class Negotiation implements EarlyPeerChannel.Answers {
                 "The servers have agreed on the state at "
                         + ZooKeeperFolders.text(own.seal().orElseThrow().zxid()) + ".");
         // Otherwise the others would learn it only when this server's port opens again.
-        CompletableFuture.allOf(stances.keySet().stream().map(questions::get).toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, LAST_NOTICE_MS, TimeUnit.MILLISECONDS)
-                .join();
+        awaitAnswers(stances.keySet(), LAST_NOTICE_MS);
         return own.seal().orElseThrow();
+    }
+
+    private void awaitAnswers(Set<Integer> servers, long timeoutMs) {
+        CompletableFuture.allOf(servers.stream().map(questions::get).toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Returns whether the step has changed this server's stance. */
@@ -173,13 +183,22 @@ final class Negotiation implements EarlyPeerChannel.Answers {
                             failure == null ? answer.flatMap(AcceptorState::parse) : Optional.empty();
                     if (stance.isEmpty()) {
                         LOG.debug("server {} has not switched", other, failure);
-                        stances.remove(other);
+                        forget(other);
                     }
                     tlsFailures.compute(
                             other, (id, before) -> tlsFailureIn(failure).orElse(null));
                     stance.ifPresent(this::learn);
                     return stance;
                 }));
+    }
+
+    /** Keeps the lines of a voter with other weights: its port also closes between its cutover and the start of Raft. */
+    private void forget(int server) {
+        stances.computeIfPresent(
+                server,
+                (id, last) -> Agreement.differInWeights(own, last)
+                        ? AcceptorState.first(id, last.voters(), last.epoch(), last.zxid())
+                        : null);
     }
 
     /** Other failures are normal while a ZooKeeper has the port. */
