@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.recover;
 import static io.paddock.server.ensemble.recover.Inventory.names;
 
 import io.paddock.raft.LogPosition;
+import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.RecoveryOrder;
@@ -11,6 +12,7 @@ import io.paddock.server.ensemble.recover.Inventory.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of {@code --from N}, as a pure function of the inventory.
@@ -78,12 +80,26 @@ record Decision(Optional<RecoveryOrder> order, List<String> lines) {
             lines.add("Removed: " + names(removed) + ". If you can start or reach them, do that instead.");
             lines.add("Servers that are only cut off may still serve, and the ensemble would split.");
         }
+        for (int id : removed) {
+            if (isQuorumAlone(id, cluster.membership().quorum())) {
+                lines.add("Warning: server " + id
+                        + " is a quorum alone, and may have the only copy of acknowledged writes.");
+                lines.add(
+                        "It can serve next to this ensemble. Stop it, and move its data away before it starts again.");
+            }
+        }
         RecoveryOrder order = new RecoveryOrder(
                 source.id(),
                 source.clusterId(),
                 members,
                 cluster.best().report().last());
         return new Decision(Optional.of(order), lines);
+    }
+
+    /** During a membership change, its log may end on either side. */
+    private static boolean isQuorumAlone(int server, Quorum quorum) {
+        return Stream.of(quorum.current(), quorum.previous())
+                .anyMatch(voters -> voters.isQuorumWhere(voter -> voter == server));
     }
 
     private static Optional<String> needlessness(Cluster cluster) {

@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.quorum.Vote;
 import io.paddock.quorum.Voters;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
@@ -104,6 +105,23 @@ final class ProposalTest {
         assertThat(decision.lines()).singleElement().asString().contains(cause);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            9, 9, down heavy                  | server 3 is a quorum alone
+            9, down, down                     |
+            9 voters=12 before=2, down        | server 2 is a quorum alone
+            9, down                           |
+            """)
+    void removingAQuorumOfOneCausesAWarning(String servers, String warning) {
+        List<String> lines = Decision.of(inventory(servers), 1).lines();
+
+        assertThat(lines)
+                .anyMatch(line -> line.startsWith("Removed:"))
+                .filteredOn(line -> line.startsWith("Warning:"))
+                .hasSize(warning == null ? 0 : 1)
+                .allMatch(line -> line.contains(warning));
+    }
+
     @Test
     void anObserverWithAnOlderCopyBecomesAVoterAfterAWarning() {
         Decision decision = Decision.of(inventory("7 observer, 9, down, down"), 1);
@@ -123,12 +141,12 @@ final class ProposalTest {
     private static Inventory inventory(String row) {
         String[] servers = row.split(", ", -1);
         List<RaftMember> lines = IntStream.range(0, servers.length)
-                .mapToObj(i -> line(i + 1, servers[i]))
+                .mapToObj(i -> line(i + 1, servers[i]).withVote(row.contains("heavy") ? vote(servers[i]) : Vote.PLAIN))
                 .toList();
         List<ServerCopy> copies = new ArrayList<>();
         List<Inventory.Unknown> unknown = new ArrayList<>();
         for (RaftMember line : lines) {
-            String server = servers[line.id() - 1];
+            String server = servers[line.id() - 1].replace(" heavy", "");
             if (CAUSES.containsKey(server)) {
                 unknown.add(new Inventory.Unknown(line, CAUSES.get(server), ""));
             } else {
@@ -141,6 +159,10 @@ final class ProposalTest {
             }
         }
         return new Inventory(1, copies, unknown, row.contains("unrelated") ? Set.of(B) : Set.of());
+    }
+
+    private static Vote vote(String server) {
+        return new Vote(1, server.contains("heavy") ? 10 : 1);
     }
 
     private static RaftMember line(int id, String server) {
