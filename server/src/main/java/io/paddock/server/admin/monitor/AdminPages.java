@@ -6,6 +6,7 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.wire.FourLetterCommand;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -69,8 +70,13 @@ public final class AdminPages {
                 .map(command -> commands.answer(command, parameters))
                 .orElseGet(() -> Answer.error("Unknown command: " + name));
         Optional<String> text = answer.equals(Answer.TOO_LONG) ? Optional.empty() : json(name, answer);
-        return text.map(whole -> Page.json(200, whole))
+        return text.map(whole -> Page.json(isMisspelledSnapshot(name) ? 404 : 200, whole))
                 .orElseGet(() -> Page.json(507, json(name, Answer.TOO_LONG).orElseThrow()));
+    }
+
+    /** In ZooKeeper, every unknown command has status 200, so a backup job saves the error as its backup. */
+    private static boolean isMisspelledSnapshot(String name) {
+        return AdminCommand.of(name).isEmpty() && name.toLowerCase(Locale.ROOT).contains("snap");
     }
 
     private static Optional<String> json(String name, Answer answer) {

@@ -67,7 +67,7 @@ public final class OperatorCommands implements HttpService, AutoCloseable {
         started = Optional.of(new Started(server, new RestoreCommand(server, settings.restoreIntervalMs())));
     }
 
-    /** Returns the command at a path. A final slash is ignored, because an unknown command has status 200. */
+    /** Returns the command at a path. A final slash is ignored. */
     public Optional<OperatorCommand> at(String path) {
         String prefix = settings.commandPath() + "/";
         return path.startsWith(prefix)

@@ -89,6 +89,12 @@ class AdminPagesTest {
         assertThat(page(shorter).replaceAll(memory, "")).isEqualTo(page(name).replaceAll(memory, ""));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/snapshot", "snapshot//", "Snapshot", "snapshots", "snap&streaming=true", "snapshot\r"})
+    void aMisspelledSnapshotCommandDoesNotHaveStatus200(String name) {
+        assertThat(pages.page("/commands/" + name, Map.of()).status()).isEqualTo(404);
+    }
+
     @Test
     void anUnknownCommandOrPathIsAnError() {
         assertThat(page("nope")).isEqualTo("""
