@@ -137,6 +137,9 @@ final class SnapshotReader {
         for (; index != null && !index.done(); index.incr()) {
             ACL entry = new ACL();
             entry.deserialize(archive, "acl");
+            if (entry.getId().getScheme() == null || entry.getId().getId() == null) {
+                throw new IOException("an ACL entry has no scheme or no id");
+            }
             heap.accept(ACL_OBJECT_BYTES
                     + bytesOf(entry.getId().getScheme())
                     + bytesOf(entry.getId().getId()));
@@ -147,6 +150,6 @@ final class SnapshotReader {
     }
 
     private static long bytesOf(String text) {
-        return text == null ? 0 : (long) text.length() * Character.BYTES;
+        return (long) text.length() * Character.BYTES;
     }
 }

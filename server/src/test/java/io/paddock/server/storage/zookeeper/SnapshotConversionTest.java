@@ -15,6 +15,7 @@ import io.paddock.path.ZnodePath;
 import io.paddock.server.storage.NoRoomException;
 import io.paddock.server.storage.ScratchDirectory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SnapshotConversionTest {
     private static final int MIB = 1 << 20;
@@ -70,6 +72,18 @@ final class SnapshotConversionTest {
         assertThatThrownBy(() -> conversion("a", MIB).toBackup(file, 1000))
                 .isInstanceOf(InvalidBackupException.class)
                 .hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\0\0\0\4sasl", "\0\0\0\2/a"})
+    void anAclEntryWithANullSchemeOrIdIsRejected(String field) throws IOException {
+        Path file = snapshot("wrong", znode("/a", 0, 0));
+        String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+        Files.writeString(file, bytes.replaceFirst(field, "\377".repeat(4)), StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> conversion("a", MIB).toBackup(file, MIB))
+                .isInstanceOf(InvalidBackupException.class)
+                .hasMessageContaining("an ACL entry has no scheme or no id");
     }
 
     @Test
