@@ -1,6 +1,7 @@
 package io.paddock.server.scripts;
 
 import io.paddock.cluster.ensemble.ClassLocation;
+import io.paddock.quorum.Vote;
 import io.paddock.raft.DurableFiles;
 import io.paddock.textfile.TextFile;
 import java.io.IOException;
@@ -115,7 +116,10 @@ final class Installation implements AutoCloseable {
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream entries = new JarOutputStream(file)) {
             addAll(entries, classes, classes);
-            for (Path module : List.of(ClassLocation.of(TextFile.class), ClassLocation.of(DurableFiles.class))) {
+            for (Path module : List.of(
+                    ClassLocation.of(TextFile.class),
+                    ClassLocation.of(DurableFiles.class),
+                    ClassLocation.of(Vote.class))) {
                 if (Files.isDirectory(module)) {
                     addAll(entries, module, module.resolve("io"));
                 } else {
