@@ -119,13 +119,21 @@ final class ServerClassLoader extends ClassLoader {
     @Override
     public URL getResource(String name) {
         List<URL> own = nested(name);
-        return own.isEmpty() ? APPLICATION.getResource(name) : own.get(0);
+        if (!own.isEmpty()) {
+            return own.get(0);
+        }
+        return isShared(name) ? APPLICATION.getResource(name) : null;
     }
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
         List<URL> own = nested(name);
-        return own.isEmpty() ? APPLICATION.getResources(name) : Collections.enumeration(own);
+        return own.isEmpty() && isShared(name) ? APPLICATION.getResources(name) : Collections.enumeration(own);
+    }
+
+    /** The application's native libraries belong to its version of Netty, and may lack functions that ours calls. */
+    private static boolean isShared(String resource) {
+        return !resource.startsWith("META-INF/native/");
     }
 
     private List<URL> nested(String name) {
