@@ -16,6 +16,7 @@
         <include>CONTRIBUTING.md</include>
         <include>SECURITY.md</include>
         <include>raft/README.md</include>
+        <include>raft/ratis-upstream/README.md</include>
         <include>conf/**</include>
         <include>docs/**</include>
         <include>examples/java/src/**</include>
