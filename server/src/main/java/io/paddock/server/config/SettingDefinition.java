@@ -54,6 +54,8 @@ public record SettingDefinition(
         EXACT,
         /** ZooKeeper tolerates invalid values, although it reads only the file. */
         TOLERANT,
+        /** ZooKeeper accepts only decimal numbers, although it reads a system property. */
+        DECIMAL,
         /** ZooKeeper removes blanks around the system property. */
         TRIMMED,
         /** ZooKeeper's value for an empty string. */

@@ -128,7 +128,8 @@ public final class ZooKeeperSettings {
         SettingType type = definition.type();
         return switch (type.kind()) {
             case FLAG -> isStrict ? type.canonical(text) : Optional.of(String.valueOf(Boolean.parseBoolean(text)));
-            case NUMBER, LONG, BYTES -> isStrict ? decimal(text) : Optional.of(decoded(definition, text));
+            case NUMBER, LONG, BYTES ->
+                isStrict || definition.has(Trait.DECIMAL) ? decimal(text) : Optional.of(decoded(definition, text));
             case FRACTION -> type.canonical(text);
             case CHOICE -> text.isEmpty() && !isStrict ? Optional.of(defaultOf(definition)) : type.canonical(text);
             case LIST -> Optional.of(String.join(",", SettingValues.names(text)));
