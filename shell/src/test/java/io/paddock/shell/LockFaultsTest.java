@@ -24,7 +24,7 @@ class LockFaultsTest {
             cd "${0%/*}"
             exec 9>>held
             flock -n 9 || exit 99
-            loop='while [ -e program ]; do sleep 0.2; done'
+            loop='while [ -e program ]; do sleep 0.2 9>&-; done'
             (setsid sh -c "$loop" >/dev/null 2>&1 &)
             [ "$1" != exit ] || exit 7
             env -i /bin/sh -c "$loop" &
