@@ -46,8 +46,9 @@ final class ForgedLogLineTest {
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
                 OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS);
                 Socket http = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            client.zookeeper().addAuthInfo("x\nforged line", "ann:hunter2".getBytes(StandardCharsets.UTF_8));
-            http.getOutputStream().write("GET /\u001b[2J%zz HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            client.zookeeper().addAuthInfo("x\nforged line\u001b[2J", "ann:hunter2".getBytes(StandardCharsets.UTF_8));
+            // Netty rejects ESC in a URI, but not the control character that stands for "ESC [".
+            http.getOutputStream().write("GET /\u009b2J%zz HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
             Path log = ensemble.server(1).log();
             Deadline.in(Duration.ofMinutes(1))
                     .await(
@@ -55,8 +56,8 @@ final class ForgedLogLineTest {
                             () -> text(log).contains("forged line") && text(log).contains("invalid hex byte"));
 
             assertThat(text(log))
-                    .contains("x\\nforged line", "/\\u001B[2J")
-                    .doesNotContain("\nforged", "\u001b", "hunter2");
+                    .contains("x\\nforged line\\u001B[2J", "/\\u009B2J")
+                    .doesNotContain("\nforged", "\u001b", "\u009b", "hunter2");
         }
     }
 
