@@ -27,6 +27,7 @@ public final class StreamedBody {
 
     private volatile boolean awaitsContinue;
     private volatile boolean isDiscarded;
+    private boolean hasEnded;
 
     StreamedBody(ChannelHandlerContext context, int idleMs, boolean awaitsContinue) {
         this.context = context;
@@ -45,13 +46,20 @@ public final class StreamedBody {
             context.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
         if (parts.isEmpty()) {
-            context.read();
+            context.executor().execute(this::readMore);
         }
         Optional<byte[]> part = parts.poll(idleMs, TimeUnit.MILLISECONDS);
         if (part == null) {
             throw new EOFException("the client sent nothing for " + idleMs + " ms (admin.idleTimeout)");
         }
         return part.orElseThrow(() -> new EOFException("the request body is incomplete"));
+    }
+
+    /** After the client has shut down its output, a read would fail in Netty's epoll transport, and cost the reply. */
+    private void readMore() {
+        if (!hasEnded) {
+            context.read();
+        }
     }
 
     void add(HttpContent part) {
@@ -62,6 +70,7 @@ public final class StreamedBody {
                 parts.add(Optional.of(ByteBufUtil.getBytes(part.content())));
             }
             if (part instanceof LastHttpContent) {
+                hasEnded = true;
                 parts.add(Optional.of(new byte[0]));
             }
         }
@@ -72,6 +81,7 @@ public final class StreamedBody {
     }
 
     void fail() {
+        hasEnded = true;
         parts.add(Optional.empty());
     }
 
