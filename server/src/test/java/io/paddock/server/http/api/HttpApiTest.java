@@ -234,6 +234,24 @@ class HttpApiTest {
         assertThat(send("PUT /leases", "", "Paddock-Lease", lease).statusCode()).isEqualTo(410);
     }
 
+    @Test
+    @Tag("long")
+    void anAbandonedLeaseExpiresWithItsEphemeral() throws Exception {
+        String lease = field(send("POST /leases?timeout=6000", ""), "lease");
+        HttpResponse<String> created = send("PUT /znodes/expiring?ephemeral=true", "", "Paddock-Lease", lease);
+        assertThat(created.statusCode()).isEqualTo(201);
+
+        Deadline.in(Duration.ofMinutes(1)).await("the ephemeral is deleted", () -> {
+            try {
+                return send("GET /znodes/expiring", "").statusCode() == 404;
+            } catch (IOException failed) {
+                throw new IllegalStateException(failed);
+            }
+        });
+
+        assertThat(send("PUT /leases", "", "Paddock-Lease", lease).statusCode()).isEqualTo(410);
+    }
+
     /** A caller whose address has changed, or who continues with another server, attaches the session again. */
     @Test
     void aLeaseContinuesOverAnotherConnection() throws Exception {

@@ -7,6 +7,7 @@ import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.KindsUnderTest;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.DataReply;
 import io.paddock.cluster.wire.Handshake;
 import io.paddock.cluster.wire.HandshakeReply;
 import io.paddock.cluster.wire.RawClient;
@@ -47,6 +48,8 @@ final class MovingClientTest {
             assertThat(reply.filter(HandshakeReply::isAccepted))
                     .as("move %d", move)
                     .isPresent();
+            Received.Reply read = client.call(Requests.getData(move, "/"), Deadline.in(TIMEOUT));
+            assertThat(DataReply.of(read).data()).isEqualTo("x" + move);
         }
         client.close();
     }

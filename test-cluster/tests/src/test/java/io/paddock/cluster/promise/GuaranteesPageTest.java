@@ -69,7 +69,8 @@ final class GuaranteesPageTest {
     /** Returns the source text of all test classes by name; joins the texts of classes with the same name. */
     private static Map<String, String> tests() throws IOException {
         Map<String, String> tests = new TreeMap<>();
-        for (String module : List.of("formats", "state-machine", "raft", "server", "shell", "test-cluster")) {
+        for (String module :
+                List.of("formats", "state-machine", "raft", "server", "shell", "testing", "test-cluster")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module))) {
                 files.filter(file -> file.toString().endsWith("Test.java"))
                         .forEach(file -> tests.merge(
