@@ -30,7 +30,7 @@ public record RaftTimeouts(long electionMinMs, long electionMaxMs, long firstEle
 
     /**
      * Derives the timeouts from ZooKeeper's settings: half a tick, but at most the time that a follower may be silent.
-     * With the default of 2,000 ms, a silent leader is replaced after 1.0 to 1.6 s. A leader whose process ends is
+     * With a tick of 2,000 ms, a silent leader is replaced after 1.0 to 1.6 s. A leader whose process ends is
      * detected earlier, see {@link LeaderFailureDetector}.
      */
     public static RaftTimeouts ofTicks(long tickTimeMs, int syncLimitTicks) {

@@ -13,7 +13,7 @@ package io.paddock.shell.session;
  */
 public record LeaseTimes(long timeoutMs, long graceMs) {
     private static final long DEFAULT_GRACE_MS = 2_000;
-    private static final long HALF_DEFAULT_TICK_MS = 1_000;
+    private static final long HALF_DEFAULT_TICK_MS = 1_500;
     private static final long MARGIN_MS_MIN = 500;
     private static final long RECONNECT_MS_MIN = 5_000;
 
