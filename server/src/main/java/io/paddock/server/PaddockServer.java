@@ -360,8 +360,8 @@ public final class PaddockServer implements AutoCloseable {
 
     private void runTimer(Replication replication, EnsembleDuties ensemble, ServerGate gate) {
         RaftNode raft = replication.raft();
-        ServiceLevel service = new ServiceLevel(
-                config.ensemble(), replication.leadership(), membership.admission(), gate, store::isBehind);
+        ServiceLevel service =
+                new ServiceLevel(config, replication.leadership(), membership.admission(), gate, store::isBehind);
         DivergenceDetector divergence = new DivergenceDetector(
                 membership.id(),
                 replicated.published()::digestSamples,

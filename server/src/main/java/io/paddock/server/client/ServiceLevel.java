@@ -1,6 +1,7 @@
 package io.paddock.server.client;
 
 import io.paddock.server.config.EnsembleSettings;
+import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.AdmissionState;
 import io.paddock.server.ensemble.admission.Phase;
@@ -18,6 +19,7 @@ public final class ServiceLevel {
     private static final long READ_ONLY_AFTER_MS = 2_000;
 
     private final EnsembleSettings settings;
+    private final boolean offersReadOnlyMode;
     private final Leadership leadership;
     private final Admission admission;
     private final ServerGate gate;
@@ -25,12 +27,15 @@ public final class ServiceLevel {
 
     /** Creates the decision, which {@link #check} applies. */
     public ServiceLevel(
-            EnsembleSettings settings,
+            ServerConfig config,
             Leadership leadership,
             Admission admission,
             ServerGate gate,
             BooleanSupplier isStoreBehind) {
-        this.settings = settings;
+        this.settings = config.ensemble();
+        // A linearizable read needs a quorum, so a read-only client would wait instead of trying another server.
+        this.offersReadOnlyMode =
+                settings.readOnlyModeEnabled() && !config.requests().linearizableReads();
         this.leadership = leadership;
         this.admission = admission;
         this.gate = gate;
@@ -52,7 +57,7 @@ public final class ServiceLevel {
             gate.connections().sendAllAway("this server is out of service");
         } else if (state.phase() == Phase.OUTSIDE) {
             gate.connections().sendAllAway("this server is not a member of the ensemble");
-        } else if (settings.readOnlyModeEnabled() && mayServeReads) {
+        } else if (offersReadOnlyMode && mayServeReads) {
             serveReaders(aloneMs);
         } else if (aloneMs > settings.syncLimitMs()) {
             gate.connections().sendAllAway("no leader for " + aloneMs + " ms");

@@ -46,6 +46,10 @@ final class ConfigReview {
         warnOfLimits();
         warnOfMetrics();
         warnOfBackups();
+        warnUnless(
+                !config.ensemble().readOnlyModeEnabled() || !config.requests().linearizableReads(),
+                "readonlymode.enabled",
+                "with paddock.linearizableReads, every read needs a quorum");
     }
 
     private void checkPorts() throws ConfigException {

@@ -153,4 +153,13 @@ class ConfigReviewTest {
                         .startsWith("conf/zoo.cfg:3: ")
                         .contains("is in milliseconds: sessions expire after " + max + " ms"));
     }
+
+    @Test
+    void readOnlyModeHasNoEffectWithLinearizableReads() throws ConfigException {
+        assertThat(fixture.parseMore("readonlymode.enabled=true\npaddock.linearizableReads=true")
+                        .notices())
+                .singleElement()
+                .satisfies(notice -> assertThat(notice.text())
+                        .contains("readonlymode.enabled", "has no effect", "paddock.linearizableReads"));
+    }
 }

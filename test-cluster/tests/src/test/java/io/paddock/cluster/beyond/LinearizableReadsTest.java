@@ -24,6 +24,7 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three servers with linearizable reads, and how a client detects that setting. */
@@ -96,6 +97,21 @@ final class LinearizableReadsTest {
                     assertThat(DataReply.of(replies.get(xid - 1)).data()).isEqualTo(expected);
                 }
             }
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void aServerWithoutAQuorumOffersNoReadOnlyModeBecauseItCannotAnswerReads() throws Exception {
+        try (LocalEnsemble pair = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 2)
+                        .withConfig("paddock.linearizableReads", "true")
+                        .withConfig("readonlymode.enabled", "true"));
+                RawClient writer = RawClient.openSession(pair.server(1).address(), TIMEOUT_MS)) {
+            pair.server(2).kill9();
+
+            // A server that becomes read-only does so before it disconnects its writers.
+            assertThat(writer.take(soon())).isInstanceOf(Received.End.class);
+            assertThat(pair.server(1).words().answer("isro")).isEqualTo("null");
         }
     }
 
