@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 import java.util.OptionalLong;
 
 /**
- * The sender's history at the beginning of a request. It has the form of a fixed64 field with the number 1000, which no
+ * The sender's cluster ID at the beginning of a request. It has the form of a fixed64 field with the number 1000, which no
  * message of Ratis has, so releases without it skip it.
  */
 final class ClusterIdField {
@@ -17,16 +17,16 @@ final class ClusterIdField {
 
     private ClusterIdField() {}
 
-    static byte[] of(long history) {
+    static byte[] of(long clusterId) {
         return ByteBuffer.allocate(BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put(TAG_LOW)
                 .put(TAG_HIGH)
-                .putLong(history)
+                .putLong(clusterId)
                 .array();
     }
 
-    /** Returns the history in the body of a request, unless the sender has put none there. */
+    /** Returns the cluster ID in the body of a request, unless the sender has put none there. */
     static OptionalLong in(byte[] body) {
         return body.length >= BYTES && body[0] == TAG_LOW && body[1] == TAG_HIGH
                 ? OptionalLong.of(

@@ -53,9 +53,9 @@ final class FrameChannel implements Closeable {
         send(kind, callId, -1, message);
     }
 
-    /** Sends a request with the history of this server, unless that is negative. */
-    void send(Frame.Kind kind, long callId, long history, MessageLite message) throws IOException {
-        byte[] field = history < 0 ? new byte[0] : ClusterIdField.of(history);
+    /** Sends a request with the cluster ID of this server, unless that is negative. */
+    void send(Frame.Kind kind, long callId, long clusterId, MessageLite message) throws IOException {
+        byte[] field = clusterId < 0 ? new byte[0] : ClusterIdField.of(clusterId);
         synchronized (sending) {
             begin(kind, callId, field.length + message.getSerializedSize());
             out.writeRawBytes(field);

@@ -59,8 +59,8 @@ record GuardedRequests(PeerGuard guard) {
     }
 
     private void checkClusterId(Frame frame) throws IOException {
-        OptionalLong history = ClusterIdField.in(frame.body());
-        if (history.isPresent() && !guard.accepts(history.getAsLong())) {
+        OptionalLong clusterId = ClusterIdField.in(frame.body());
+        if (clusterId.isPresent() && !guard.accepts(clusterId.getAsLong())) {
             throw new IOException("this server has the data of another ensemble");
         }
     }

@@ -49,7 +49,7 @@ public final class PeerLink implements Closeable {
 
     private volatile Connection current;
     private volatile boolean isClosed;
-    private volatile LongSupplier history = PeerGuard.OPEN::clusterId;
+    private volatile LongSupplier clusterId = PeerGuard.OPEN::clusterId;
     private volatile Runnable receiptListener = () -> {};
 
     /** Hears what became of a question: one of the two, once. Runs in the thread that reads the connection, or in one that found it broken. */
@@ -93,9 +93,9 @@ public final class PeerLink implements Closeable {
         }
     }
 
-    /** From now on, each request carries this history. Returns this link. */
-    PeerLink sending(LongSupplier ownHistory) {
-        history = ownHistory;
+    /** From now on, each request carries this cluster ID. Returns this link. */
+    PeerLink sending(LongSupplier ownClusterId) {
+        clusterId = ownClusterId;
         return this;
     }
 
@@ -248,7 +248,7 @@ public final class PeerLink implements Closeable {
             long callId = callIds.incrementAndGet();
             waiting.put(callId, new Waiting(answer, System.nanoTime()));
             try {
-                channel.send(kind, callId, history.getAsLong(), question);
+                channel.send(kind, callId, clusterId.getAsLong(), question);
             } catch (IOException broken) {
                 boolean isMine = waiting.remove(callId) != null;
                 end(broken);
@@ -265,7 +265,7 @@ public final class PeerLink implements Closeable {
 
         void sendOneWay(Frame.Kind kind, MessageLite message) throws IOException {
             try {
-                channel.send(kind, Frame.NO_ANSWER, history.getAsLong(), message);
+                channel.send(kind, Frame.NO_ANSWER, clusterId.getAsLong(), message);
             } catch (IOException broken) {
                 end(broken);
                 throw broken;

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The entry that a new leader puts into the log before it takes writes: the identity of the history, if the state lacks it, and
+ * The entry that a new leader puts into the log before it takes writes: the cluster ID, if the state lacks it, and
  * the newest format for a new ensemble. So both precede the first session. The entry does not pass the batcher, so it is never sent again in a later term. If it is lost, so is the leadership, and the
  * next leader decides anew.
  *

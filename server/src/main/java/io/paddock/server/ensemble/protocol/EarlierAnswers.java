@@ -38,7 +38,7 @@ public record EarlierAnswers(
                 ? leaderEnd.apply(report.term()).orElse(ServerReport.UNKNOWN_INDEX)
                 : ServerReport.UNKNOWN_INDEX;
         ServerReport translated = new ServerReport(
-                runs && report.history() == ClusterId.NONE ? own.clusterId() : report.history(),
+                runs && report.clusterId() == ClusterId.NONE ? own.clusterId() : report.clusterId(),
                 phase(report, runs),
                 status.isReady() ? ServerReport.Service.SERVING : ServerReport.Service.NOT_YET,
                 report.hasLog() ? log : ServerReport.Copy.NONE,

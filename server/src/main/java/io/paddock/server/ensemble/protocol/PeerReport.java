@@ -11,10 +11,16 @@ import java.util.Set;
  * @param hasLog whether it has entries
  * @param term its newest term, 0 while it is starting
  * @param voters the voters as it knows them; empty if it does not report them
- * @param history the identity of its history, or 0
+ * @param clusterId its cluster ID, or 0
  */
 public record PeerReport(
-        Phase phase, boolean isLost, boolean isDamaged, boolean hasLog, long term, Set<Integer> voters, long history) {
+        Phase phase,
+        boolean isLost,
+        boolean isDamaged,
+        boolean hasLog,
+        long term,
+        Set<Integer> voters,
+        long clusterId) {
 
     /** How far a server takes part in Raft. */
     public enum Phase {

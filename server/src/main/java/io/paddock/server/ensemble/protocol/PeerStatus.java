@@ -57,7 +57,7 @@ public record PeerStatus(
     /** Returns the server's cluster ID, see {@link ClusterId}. */
     public long clusterId() {
         return answer.map(found -> found.report().clusterId())
-                .or(() -> report.map(PeerReport::history))
+                .or(() -> report.map(PeerReport::clusterId))
                 .orElse(ClusterId.NONE);
     }
 

@@ -79,7 +79,7 @@ public final class PeerStatusCodec {
         return "phase=" + WireNames.of(report.phase()) + " lost=" + report.isLost() + " log=" + report.hasLog()
                 + " term="
                 + report.term() + " voters=" + voters + " damaged=" + report.isDamaged() + " history="
-                + Long.toHexString(report.history());
+                + Long.toHexString(report.clusterId());
     }
 
     /** Returns the status in these bytes. */

@@ -144,7 +144,7 @@ public final class ListedMembers {
     private boolean hasOwnHistory(Greeting greeting) {
         return greeting.status()
                 .report()
-                .filter(report -> ClusterId.isNamed(report.history()) && report.history() == peers.clusterId())
+                .filter(report -> ClusterId.isNamed(report.clusterId()) && report.clusterId() == peers.clusterId())
                 .isPresent();
     }
 

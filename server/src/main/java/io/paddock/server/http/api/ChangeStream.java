@@ -48,13 +48,13 @@ final class ChangeStream {
         return Json.stream(ApiNames.EVENTS, stream -> stream.whenEnded(feed.follow(subscription, new Link(stream))));
     }
 
-    /** Returns whether the place is ahead of this server, or the reader names a history that this server does not have. */
+    /** Returns whether the place is ahead of this server, or the reader names a cluster ID that this server does not have. */
     private static boolean isUnknown(Exchange exchange, Cursor begin) throws Failure {
-        Optional<String> history = exchange.text(Parameter.HISTORY);
-        return exchange.now().isBefore(begin) || (history.isPresent() && !history.equals(exchange.history()));
+        Optional<String> clusterId = exchange.text(Parameter.HISTORY);
+        return exchange.now().isBefore(begin) || (clusterId.isPresent() && !clusterId.equals(exchange.clusterId()));
     }
 
-    /** Applies all that is committed. A place that is still unknown then comes from another history. */
+    /** Applies all that is committed. A place that is still unknown then comes from another ensemble. */
     private static void catchUp(Exchange exchange, Cursor begin) throws Failure {
         exchange.call(new Call.Sync(Bytes.EMPTY));
         if (isUnknown(exchange, begin)) {

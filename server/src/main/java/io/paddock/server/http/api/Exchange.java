@@ -318,9 +318,11 @@ final class Exchange implements AutoCloseable {
         return Cursor.after(server.gate().path().zxid());
     }
 
-    /** Returns the identity of the history to which the zxids belong, unless the ensemble has none yet. */
-    Optional<String> history() {
-        return Optional.of(server.gate().path().history()).filter(id -> id != 0).map(Json::hex);
+    /** Returns the cluster ID to which the zxids belong, unless the ensemble has none yet. */
+    Optional<String> clusterId() {
+        return Optional.of(server.gate().path().clusterId())
+                .filter(id -> id != 0)
+                .map(Json::hex);
     }
 
     /** Fails if an ephemeral would belong to a session that ends soon after the request. */

@@ -48,7 +48,7 @@ final class Trees {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", path);
         fields.put("zxid", Json.hex(tree.zxid()));
-        exchange.history().ifPresent(history -> fields.put("history", history));
+        exchange.clusterId().ifPresent(clusterId -> fields.put("history", clusterId));
         fields.put("znodes", tree.members().stream().map(member -> fields(member, encoding, identities)));
         return Json.reply(200, fields, Map.of());
     }

@@ -49,7 +49,7 @@ final class Znodes {
         Map<String, Object> fields = Json.fields(path, stat);
         // Changes that this reply may not contain are later than this.
         fields.put("zxid", Json.hex(reply.zxid()));
-        exchange.history().ifPresent(history -> fields.put("history", history));
+        exchange.clusterId().ifPresent(clusterId -> fields.put("history", clusterId));
         if (hasData) {
             Json.putData(fields, data, encoding);
         }

@@ -35,8 +35,8 @@ public final class RequestPath {
         return parts.state().zxid();
     }
 
-    /** Returns the identity of the history, or 0 if the ensemble has none yet. */
-    public long history() {
+    /** Returns the cluster ID, or 0 if the ensemble has none yet. */
+    public long clusterId() {
         return parts.state().machine().metadata().clusterId();
     }
 

@@ -85,7 +85,7 @@ public final class RequestPipeline implements ConnectedClient {
     RequestPipeline(SharedParts parts, ClientLink link, Outbox outbox, Owner owner, List<Identity> identities) {
         this.parts = parts;
         this.queue = new RequestQueue(
-                new RequestQueue.Parts(parts.state(), parts.marks(), parts.loader(), parts.budget()),
+                new RequestQueue.Parts(parts.state(), parts.barriers(), parts.loader(), parts.budget()),
                 new ClientReads(this, parts.state(), parts.features(), parts.statistics()),
                 link,
                 this::look);
@@ -270,7 +270,7 @@ public final class RequestPipeline implements ConnectedClient {
             if (pending.call() instanceof Call.Refused refused) {
                 auditRefusal(pending, refused.error().name());
             }
-            pending.waitFor(parts.marks().markFor(pending, this));
+            pending.waitFor(parts.barriers().markFor(pending, this));
             return queue.add(pending);
         }
         PendingRequest write = lasting.afforded(parts.growth().applyTo(pending));

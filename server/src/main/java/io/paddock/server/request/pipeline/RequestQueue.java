@@ -73,7 +73,7 @@ final class RequestQueue {
     private int portionLeft;
 
     /** The shared parts that a queue needs. */
-    record Parts(PublishedState state, ReadBarriers marks, RecordLoader loader, MemoryBudget budget) {}
+    record Parts(PublishedState state, ReadBarriers barriers, RecordLoader loader, MemoryBudget budget) {}
 
     /**
      * @param onAnswered runs, with the lock held, after reads were answered that had waited for the disk or for memory
@@ -142,7 +142,7 @@ final class RequestQueue {
     }
 
     private boolean isAnswerable(PendingRequest head) {
-        return head != null && !head.call().isWrite() && parts.marks().allow(head);
+        return head != null && !head.call().isWrite() && parts.barriers().allow(head);
     }
 
     /**

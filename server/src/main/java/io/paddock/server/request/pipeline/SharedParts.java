@@ -15,7 +15,7 @@ import io.paddock.server.request.write.WriteBatcher;
  * The parts that the pipelines of all connections share. Immutable.
  *
  * @param wakeups wakes the clients whose writes were answered
- * @param marks delays linearizable reads
+ * @param barriers delays linearizable reads
  * @param loader loads records that are not in memory
  * @param features the features that clients can read
  * @param ensemble changes the members
@@ -28,7 +28,7 @@ public record SharedParts(
         PublishedState state,
         WriteBatcher batcher,
         ClientWakeups wakeups,
-        ReadBarriers marks,
+        ReadBarriers barriers,
         RecordLoader loader,
         ServerFeatures features,
         EnsembleChanger ensemble,

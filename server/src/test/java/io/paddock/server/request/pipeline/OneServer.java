@@ -92,7 +92,7 @@ public final class OneServer {
         this(directory, cacheBytes, (batching, wakeups) -> ReadBarriers.off());
     }
 
-    /** One whose reads wait for marks. */
+    /** One whose reads wait for barriers. */
     static OneServer linearizable(Path directory, long cacheBytes) {
         return new OneServer(
                 directory,
@@ -100,7 +100,7 @@ public final class OneServer {
                 (batching, wakeups) -> ReadBarriers.through(batching, new Owner(SERVER, 0), wakeups));
     }
 
-    private OneServer(Path directory, long cacheBytes, BiFunction<WriteBatcher, ClientWakeups, ReadBarriers> marks) {
+    private OneServer(Path directory, long cacheBytes, BiFunction<WriteBatcher, ClientWakeups, ReadBarriers> barriers) {
         this.directory = directory;
         StoreSettings settings = StoreSettings.DEFAULT.withCaches(cacheBytes, cacheBytes);
         store = WriteBehindStore.open(directory, settings, failure -> {});
@@ -128,7 +128,7 @@ public final class OneServer {
                 published,
                 batcher,
                 wakeups,
-                marks.apply(batcher, wakeups),
+                barriers.apply(batcher, wakeups),
                 new RecordLoader(loaders, loaders),
                 new ServerFeatures(TreeMap::new),
                 (wanted, identities, then) -> then.accept(Optional.empty()),
