@@ -53,7 +53,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private final ClientGate gate;
     private final Traffic traffic;
-    private final ClientLargeRequests large;
+    private final LargeRequests.Share large;
     private final RequestFrames frames = new RequestFrames();
     /** Decoded requests that the pipeline has not taken yet. */
     private final List<PendingRequest> arrived = new ArrayList<>();
@@ -90,7 +90,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public ClientConnection(ClientGate gate) {
         this.gate = gate;
         this.traffic = gate.traffic();
-        this.large = new ClientLargeRequests(traffic.largeRequests());
+        this.large = traffic.largeRequests().newShare();
         this.share = new MemoryBudget.Share(gate.budget(), FlowControl.SHARE_STEP_BYTES);
     }
 

@@ -27,33 +27,53 @@ public final class LargeRequests {
         this.bytesMax = bytesMax;
     }
 
-    /** Returns whether a request of this length is large. */
-    boolean isLarge(int length) {
+    /** Returns an empty share for a new connection. */
+    Share newShare() {
+        return new Share();
+    }
+
+    private boolean isLarge(int length) {
         return threshold >= 0 && length > threshold;
     }
 
-    /** Returns whether a large request of this length is within the limit. */
-    boolean hasRoom(int length) {
-        return bytes.get() + length <= bytesMax;
-    }
+    /** The large requests of one client that are in progress. Thread-safe. */
+    final class Share {
+        private final AtomicLong ownBytes = new AtomicLong();
 
-    /** Adds a large request. Returns false if it exceeds the limit. */
-    boolean admit(int length) {
-        if (bytes.addAndGet(length) <= bytesMax) {
+        /** Returns whether a request of this length may be read. A large one is rejected before its bytes are stored. */
+        boolean hasRoom(int length) {
+            if (!isLarge(length) || bytes.get() + length <= bytesMax) {
+                return true;
+            }
+            statistics.count(Counter.LARGE_REQUESTS_REJECTED);
+            return false;
+        }
+
+        /** Adds a request. Returns false if the large requests exceed their limit. */
+        boolean admit(int length) {
+            if (!isLarge(length)) {
+                return true;
+            }
+            if (bytes.addAndGet(length) > bytesMax) {
+                bytes.addAndGet(-length);
+                statistics.count(Counter.LARGE_REQUESTS_REJECTED);
+                return false;
+            }
+            ownBytes.addAndGet(length);
             return true;
         }
-        bytes.addAndGet(-length);
-        statistics.count(Counter.LARGE_REQUESTS_REJECTED);
-        return false;
-    }
 
-    /** Called when large requests of this total length were answered, or will not be. */
-    void done(long length) {
-        bytes.addAndGet(-length);
-    }
+        /** Called when a request was answered. */
+        void answered(int length) {
+            if (isLarge(length)) {
+                ownBytes.addAndGet(-length);
+                bytes.addAndGet(-length);
+            }
+        }
 
-    /** Counts a client that was disconnected before its request was read. */
-    void refuse() {
-        statistics.count(Counter.LARGE_REQUESTS_REJECTED);
+        /** Called when no more requests will be answered. */
+        void close() {
+            bytes.addAndGet(-ownBytes.getAndSet(0));
+        }
     }
 }
