@@ -5,6 +5,7 @@ import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.logOf;
 import static io.paddock.cluster.fault.Operator.read;
+import static io.paddock.cluster.fault.RecoverTest.awaitHealthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
@@ -13,6 +14,7 @@ import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
+import io.paddock.cluster.shell.ShellProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,10 +53,11 @@ final class DamagedStoreTest {
             startUntil(server, REBUILT + "its checkpoint");
             assertComplete(server);
 
+            Path backup = saveBackup(server);
             server.stop();
             Path backups = Files.createDirectories(server.dataFolder().resolve("backups"));
             Files.createFile(backups.resolve("server-1-20260101T000000Z-0x1.snapshot"));
-            Path newest = Files.createFile(backups.resolve("server-1-20260102T000000Z-0x2.snapshot"));
+            Path newest = Files.copy(backup, backups.resolve("server-1-20260102T000000Z-0x2.snapshot"));
             destroyStoreAndCheckpoints(server);
             server.start();
 
@@ -62,7 +65,33 @@ final class DamagedStoreTest {
             assertThat(logOf(server))
                     .contains("Paddock cannot start: the store is damaged", "the newest backup, " + newest);
             assertThat(ownFile(server, "CURRENT")).hasContent("damaged");
+
+            restoreOnEmptyServers(ensemble, backup);
         }
+    }
+
+    @Test
+    @Tag("nightly")
+    void serversWhoseStoresAreAllCorruptContinueFromABackup() throws Exception {
+        FaultTrial.run(withShortLog(2).withObservers(1), ensemble -> {
+            fill(ensemble);
+            Path backup = saveBackup(ensemble.server(1));
+            for (ServerProcess server : ensemble.servers()) {
+                server.stop();
+                destroyStoreAndCheckpoints(server);
+            }
+            for (ServerProcess server : ensemble.servers()) {
+                server.start();
+            }
+            for (ServerProcess server : ensemble.servers()) {
+                awaitLog(server, 0, "no server can replace the corrupt store");
+                server.stop();
+            }
+
+            restoreOnEmptyServers(ensemble, backup);
+
+            FaultTrial.assertEqualDigests(ensemble);
+        });
     }
 
     @Test
@@ -92,6 +121,7 @@ final class DamagedStoreTest {
             Path kept = leader.dataFolder().resolve("damaged");
             assertThat(kept.resolve(leader.dataFolder().relativize(table))).exists();
             assertKeptItsVote(leader);
+            awaitHealthy(leader);
             FaultTrial.assertEqualDigests(ensemble);
         });
     }
@@ -229,6 +259,30 @@ final class DamagedStoreTest {
                                             .length
                                     == 0);
         }
+    }
+
+    private static Path saveBackup(ServerProcess server) throws IOException {
+        Path file = server.dataFolder().resolveSibling("app.snapshot");
+        assertThat(new ShellProgram(server.connectString()).run("snapshot", "save", file.toString()))
+                .contains("Saved ");
+        return file;
+    }
+
+    /** Follows the runbooks for corrupt stores. All servers must be down. */
+    private static void restoreOnEmptyServers(LocalEnsemble ensemble, Path backup) throws Exception {
+        ServerProcess first = ensemble.server(1);
+        ShellProgram shell = new ShellProgram(first.connectString());
+        assertThat(shell.run("snapshot", "verify", backup.toString())).contains("can be restored");
+        for (ServerProcess server : ensemble.servers()) {
+            server.wipe();
+            server.start();
+        }
+        ensemble.awaitServing();
+        assertThat(shell.run("snapshot", "restore", backup.toString(), "--yes")).contains("Restored ");
+        assertThat(shell.run("set", "/zookeeper/paddock/backup", "")).isEmpty();
+        awaitLog(first, 0, "saved a backup of");
+        assertComplete(first);
+        awaitHealthy(first);
     }
 
     private static void startUntil(ServerProcess server, String text) throws Exception {

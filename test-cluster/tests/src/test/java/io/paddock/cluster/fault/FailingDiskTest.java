@@ -1,6 +1,7 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
+import static io.paddock.cluster.fault.RecoverTest.awaitHealthy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -114,6 +115,7 @@ final class FailingDiskTest {
                 leader.awaitServing(soon());
                 workload.awaitRounds(ROUNDS, soon());
                 FaultTrial.assertNothingLost(ensemble, workload);
+                awaitHealthy(leader);
             }
         });
     }

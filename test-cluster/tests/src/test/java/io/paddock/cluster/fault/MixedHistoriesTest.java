@@ -4,6 +4,8 @@ import static io.paddock.cluster.fault.FaultTrial.soon;
 import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.read;
+import static io.paddock.cluster.fault.RecoverTest.awaitHealthy;
+import static io.paddock.cluster.fault.RecoverTool.awaitProposal;
 import static io.paddock.cluster.fault.RecoverTool.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +14,7 @@ import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.shell.ShellProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -21,12 +24,13 @@ import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An operator lists more servers, and starts the new ones while the old ones are down. */
+/** An operator splits an ensemble by mistake, and joins its servers again. */
 @Tag("nightly")
 final class MixedHistoriesTest {
 
     private static final byte[] DATA = {1};
 
+    /** The operator lists more servers, and starts the new ones while the old ones are down. */
     @Test
     void serversThatHaveFoundedAnotherEnsembleJoinTheOldOneOnlyByAnOrder() throws Exception {
         FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 2), ensemble -> {
@@ -72,6 +76,38 @@ final class MixedHistoriesTest {
             for (ServerProcess server : added) {
                 assertThat(read(server, "/old")).isEqualTo(DATA);
             }
+        });
+    }
+
+    @Test
+    void anOperatorKeepsTheOldEnsembleAfterARecoveryAndCopiesASubtreeOfTheOther() throws Exception {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
+            ServerProcess alone = ensemble.server(1);
+            ServerProcess old = ensemble.server(2);
+            old.kill9();
+            ensemble.server(3).kill9();
+            awaitProposal(alone);
+            recover(alone, 0, "--from", "1", "--yes");
+            createAt(alone, "/new", DATA);
+            alone.stop();
+            old.start();
+            ensemble.server(3).start();
+            createAt(old, "/old", DATA);
+            createAt(old, "/old/child", DATA);
+            alone.start();
+            alone.awaitServing(soon());
+            ShellProgram shell = new ShellProgram(alone.connectString());
+            String backup = alone.dataFolder().resolveSibling("new.snapshot").toString();
+
+            assertThat(shell.run("snapshot", "save", backup)).contains("Saved ");
+            assertThat(recover(old, 0)).contains("--from 1 " + old.config());
+            assertThat(recover(alone, 0, "--from", "2", "--yes")).contains("Recovered");
+            awaitHealthy(alone);
+            assertThat(shell.run("restore", "/new", "--from", backup, "--yes", "--no-backup"))
+                    .contains("Applied 1 change");
+
+            assertThat(read(alone, "/old")).isEqualTo(DATA);
+            assertThat(read(old, "/new")).isEqualTo(DATA);
         });
     }
 

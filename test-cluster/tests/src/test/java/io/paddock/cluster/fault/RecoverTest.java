@@ -1,7 +1,9 @@
 package io.paddock.cluster.fault;
 
+import static io.paddock.cluster.fault.FaultTrial.soon;
 import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
+import static io.paddock.cluster.fault.Operator.logOf;
 import static io.paddock.cluster.fault.Operator.read;
 import static io.paddock.cluster.fault.RecoverTool.awaitProposal;
 import static io.paddock.cluster.fault.RecoverTool.recover;
@@ -12,12 +14,15 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.shell.ShellProgram;
+import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +31,8 @@ import org.junit.jupiter.api.Test;
 final class RecoverTest {
 
     private static final byte[] DATA = {1};
+    private static final int NOT_STARTED = 1;
+    private static final Pattern PROBLEM = Pattern.compile("(WARNING|CRITICAL)(?!.*The (disk|clock) of server)");
     private static final EnsembleSettings THREE = EnsembleSettings.of(ServerKind.PADDOCK, 3);
 
     @Test
@@ -50,6 +57,7 @@ final class RecoverTest {
 
             assertThat(read(old, "/later")).isEqualTo(DATA);
             assertThat(read(replaced, "/kept")).isEqualTo(DATA);
+            awaitHealthy(last);
         });
     }
 
@@ -114,12 +122,38 @@ final class RecoverTest {
             ServerProcess server = ensemble.server(1);
             createAt(server, "/kept", DATA);
             server.stop();
-            assertThat(LogDamage.in(server)).isPresent();
+            Path mark = LogDamage.in(server).orElseThrow().resolveSibling("flushed");
 
+            // The store has the corrupt entry, so the server cannot truncate the log.
+            Path moved = Files.move(mark, server.dataFolder().resolveSibling("flushed"));
+            assertRejectsItsLog(server);
+            Files.move(moved, mark);
+            assertThat(recover(server, 0)).contains("--from 1 " + server.config());
             recover(server, 0, "--from", "1", "--yes");
             server.start();
 
             assertKept(ensemble);
+            awaitHealthy(server);
+        });
+    }
+
+    @Test
+    @Tag("nightly")
+    void aStandaloneServerWithoutItsFlushMarkKeepsTheEntriesBeforeACorruptOne() throws Exception {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), ensemble -> {
+            ServerProcess server = ensemble.server(1);
+            createAt(server, "/kept", DATA);
+            createAt(server, "/last", DATA);
+            server.kill9();
+            Path mark = LogDamage.in(server).orElseThrow().resolveSibling("flushed");
+            assertRejectsItsLog(server);
+
+            Files.move(mark, server.dataFolder().resolveSibling("flushed"));
+            server.start();
+
+            assertKept(ensemble);
+            assertThat(logOf(server)).contains("truncating them");
+            awaitHealthy(server);
         });
     }
 
@@ -162,7 +196,26 @@ final class RecoverTest {
                     assertThat(recover(observer, 0, "--from", "1", "--yes")).contains("fenced", "Recovered");
 
                     assertKept(ensemble);
+                    awaitHealthy(voter);
                 });
+    }
+
+    /** Waits until {@code health -p} reports no warning, except those that a busy or full test machine causes. */
+    static void awaitHealthy(ServerProcess server) throws IOException, InterruptedException {
+        Deadline deadline = soon();
+        server.awaitServing(deadline);
+        ShellProgram shell = new ShellProgram(server.connectString());
+        String report;
+        do {
+            report = shell.run("health", "-p");
+        } while (PROBLEM.matcher(report).find() && !deadline.hasPassed());
+        assertThat(report).contains("The ensemble serves clients").doesNotContainPattern(PROBLEM);
+    }
+
+    private static void assertRejectsItsLog(ServerProcess server) throws Exception {
+        server.start();
+        assertThat(server.awaitExit(soon())).isEqualTo(NOT_STARTED);
+        assertThat(logOf(server)).contains("the log is damaged");
     }
 
     private static void loseAllLogs(LocalEnsemble ensemble) throws Exception {
