@@ -2,7 +2,9 @@ package io.paddock.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.paddock.raft.ratis.StoppedLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks how a server starts with the files of a process that died between two file operations. */
 @Timeout(300)
@@ -186,6 +190,27 @@ class CrashedLogTest {
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("the log is damaged")
                     .hasMessageContaining("after entry 39");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"log_inprogress_0,e4,true", "log_inprogress_0,e40,false", "log_0-50,e40,true"})
+    void theViewOfAStoppedLogAndTheStartAgreeOnCorruption(String segment, String entry, boolean isCorrupt)
+            throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode follower = stoppedFollower(ensemble, 50);
+            Files.delete(log(follower).resolve("flushed"));
+            damage(
+                    Files.move(
+                            log(follower).resolve("log_inprogress_0"),
+                            log(follower).resolve(segment)),
+                    entry);
+
+            Throwable ofView = catchThrowable(() -> StoppedLog.view(follower.settings(), new LogPosition(1, 5)));
+            Throwable ofStart = catchThrowable(() -> follower.start(StartMode.FOUNDING));
+
+            assertThat(Arrays.asList(ofView, ofStart))
+                    .allMatch(failure -> isCorrupt ? failure instanceof DamagedLogException : failure == null);
         }
     }
 

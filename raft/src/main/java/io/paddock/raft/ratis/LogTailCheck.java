@@ -88,28 +88,39 @@ final class LogTailCheck {
                     return reader.lastIndex();
                 }
             }
-            if (newest.last().isEmpty()) {
-                requireFlushedPart(newest, reader);
-                if (reader.isDamaged()) {
-                    cut(newest, reader);
-                }
-            } else if (reader.bytes() == Files.size(newest.file())
-                    && reader.lastIndex() >= Math.max(newest.first(), appliedIndex)) {
+            requireRepairable(newest, reader, appliedIndex);
+            if (newest.last().isPresent()) {
                 rename(newest, reader.lastIndex());
-            } else {
-                throw damaged(newest, reader);
+            } else if (reader.isDamaged()) {
+                cut(newest, reader);
             }
             return reader.lastIndex();
         }
     }
 
-    /** Fails if a reader that has reached the last readable entry of the open segment is still before its flushed end. */
-    static void requireFlushedPart(Segment open, SegmentReader reader) throws IOException {
-        // A truncation for a later leader also ends before the mark, but with a whole record.
-        boolean endsWithRecord = reader.bytes() == Files.size(open.file()) && reader.bytes() > 0;
-        if (reader.bytes() < FlushMark.of(open.file()) && !endsWithRecord) {
-            throw damaged(open, reader);
+    /**
+     * Fails unless the newest segment is complete, or a crash explains its end. Changes no file.
+     *
+     * @param reader has reached the last readable entry
+     */
+    static void requireRepairable(Segment newest, SegmentReader reader, long appliedIndex) throws IOException {
+        if (!isRepairable(newest, reader, appliedIndex)) {
+            throw damaged(newest, reader);
         }
+    }
+
+    private static boolean isRepairable(Segment newest, SegmentReader reader, long appliedIndex) throws IOException {
+        boolean endsWithRecord = reader.bytes() == Files.size(newest.file()) && reader.bytes() > 0;
+        if (newest.last().isPresent()) {
+            return reader.lastIndex() >= newest.last().get()
+                    || (endsWithRecord && reader.lastIndex() >= Math.max(newest.first(), appliedIndex));
+        }
+        // A truncation for a later leader also ends before the mark, but with a whole record.
+        if (reader.bytes() < FlushMark.of(newest.file()) && !endsWithRecord) {
+            return false;
+        }
+        return !reader.isDamaged()
+                || (reader.lastIndex() >= appliedIndex && !LostRecords.follow(newest.file(), reader));
     }
 
     private void rename(Segment segment, long last) throws IOException {
@@ -124,10 +135,7 @@ final class LogTailCheck {
                 + reader.lastIndex() + ", although later entries were flushed");
     }
 
-    private void cut(Segment segment, SegmentReader reader) throws IOException {
-        if (reader.lastIndex() < appliedIndex || LostRecords.follow(segment.file(), reader)) {
-            throw damaged(segment, reader);
-        }
+    private static void cut(Segment segment, SegmentReader reader) throws IOException {
         LOG.warn(
                 "{} ends in {} bytes that were never flushed, after entry {}; truncating them",
                 segment.file(),

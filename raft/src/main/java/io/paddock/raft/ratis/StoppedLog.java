@@ -95,8 +95,8 @@ public final class StoppedLog {
                     }
                     last = last.includes(entry.getIndex()) ? last : new LogPosition(entry.getTerm(), entry.getIndex());
                 }
-                if (segment.last().isEmpty()) {
-                    LogTailCheck.requireFlushedPart(segment, reader);
+                if (segment.equals(segments.get(segments.size() - 1))) {
+                    LogTailCheck.requireRepairable(segment, reader, applied.index());
                 }
             }
         }

@@ -371,7 +371,10 @@ public final class StoreCondition implements Membership.OwnData {
      */
     public void logIsDamaged(DamagedLogException damaged) throws IOException {
         if (isAlone()) {
-            throw new IOException(damaged.getMessage() + ". " + restoreAdvice(), damaged);
+            throw new IOException(
+                    damaged.getMessage() + ". " + restoreAdvice()
+                            + ". To lose fewer writes, follow docs/operate/runbooks/standalone-log.md instead",
+                    damaged);
         }
         LOG.error("the store of this server is damaged: {}", damaged.getMessage());
         isLogDamaged = true;

@@ -1,11 +1,11 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
+import static io.paddock.cluster.fault.Operator.awaitHealthy;
 import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.logOf;
 import static io.paddock.cluster.fault.Operator.read;
-import static io.paddock.cluster.fault.RecoverTest.awaitHealthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;

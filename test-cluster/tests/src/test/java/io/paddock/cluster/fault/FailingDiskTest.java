@@ -1,7 +1,7 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
-import static io.paddock.cluster.fault.RecoverTest.awaitHealthy;
+import static io.paddock.cluster.fault.Operator.awaitHealthy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 

@@ -1,10 +1,10 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
+import static io.paddock.cluster.fault.Operator.awaitHealthy;
 import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.read;
-import static io.paddock.cluster.fault.RecoverTest.awaitHealthy;
 import static io.paddock.cluster.fault.RecoverTool.awaitProposal;
 import static io.paddock.cluster.fault.RecoverTool.recover;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,6 +1,7 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
+import static io.paddock.cluster.fault.Operator.awaitHealthy;
 import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.logOf;
@@ -14,15 +15,12 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.shell.ShellProgram;
-import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +30,6 @@ final class RecoverTest {
 
     private static final byte[] DATA = {1};
     private static final int NOT_STARTED = 1;
-    private static final Pattern PROBLEM = Pattern.compile("(WARNING|CRITICAL)(?!.*The (disk|clock) of server)");
     private static final EnsembleSettings THREE = EnsembleSettings.of(ServerKind.PADDOCK, 3);
 
     @Test
@@ -125,9 +122,8 @@ final class RecoverTest {
             Path mark = LogDamage.in(server).orElseThrow().resolveSibling("flushed");
 
             // The store has the corrupt entry, so the server cannot truncate the log.
-            Path moved = Files.move(mark, server.dataFolder().resolveSibling("flushed"));
+            Files.move(mark, server.dataFolder().resolveSibling("flushed"));
             assertRejectsItsLog(server);
-            Files.move(moved, mark);
             assertThat(recover(server, 0)).contains("--from 1 " + server.config());
             recover(server, 0, "--from", "1", "--yes");
             server.start();
@@ -200,22 +196,10 @@ final class RecoverTest {
                 });
     }
 
-    /** Waits until {@code health -p} reports no warning, except those that a busy or full test machine causes. */
-    static void awaitHealthy(ServerProcess server) throws IOException, InterruptedException {
-        Deadline deadline = soon();
-        server.awaitServing(deadline);
-        ShellProgram shell = new ShellProgram(server.connectString());
-        String report;
-        do {
-            report = shell.run("health", "-p");
-        } while (PROBLEM.matcher(report).find() && !deadline.hasPassed());
-        assertThat(report).contains("The ensemble serves clients").doesNotContainPattern(PROBLEM);
-    }
-
     private static void assertRejectsItsLog(ServerProcess server) throws Exception {
         server.start();
         assertThat(server.awaitExit(soon())).isEqualTo(NOT_STARTED);
-        assertThat(logOf(server)).contains("the log is damaged");
+        assertThat(logOf(server)).contains("the log is damaged", "runbooks/standalone-log.md");
     }
 
     private static void loseAllLogs(LocalEnsemble ensemble) throws Exception {
