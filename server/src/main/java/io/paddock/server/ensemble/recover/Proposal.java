@@ -71,6 +71,12 @@ record Proposal(List<String> lines, List<Step> steps) {
     }
 
     private static Proposal restart(Cluster cluster, List<String> lines) {
+        if (cluster.recoversByItself()
+                && cluster.ids(copy -> copy.hasData() && !copy.isRepairing()).isEmpty()) {
+            lines.add("All stores that were found are corrupt. Start any server that is down.");
+            lines.add("If no server can rebuild its store, follow docs/operate/runbooks/all-stores-corrupt.md.");
+            return new Proposal(lines, List.of());
+        }
         ServerCopy best = cluster.source();
         Decision decision = Decision.continueFrom(cluster);
         if (decision.order().isPresent()) {

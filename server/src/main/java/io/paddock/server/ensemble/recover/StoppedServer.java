@@ -97,6 +97,7 @@ final class StoppedServer {
                 false,
                 report,
                 tree.filter(known -> applied.equals(report.last())),
+                false,
                 String.join("; ", remarks));
     }
 

@@ -85,6 +85,9 @@ final class DamagedStoreTest {
             }
             for (ServerProcess server : ensemble.servers()) {
                 awaitLog(server, 0, "no server can replace the corrupt store");
+            }
+            assertThat(RecoverTool.recover(ensemble.server(1), 0)).contains("runbooks/all-stores-corrupt.md");
+            for (ServerProcess server : ensemble.servers()) {
                 server.stop();
             }
 
