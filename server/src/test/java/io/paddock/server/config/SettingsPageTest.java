@@ -237,7 +237,7 @@ class SettingsPageTest {
         String verdict = verdict(known, fixture(), known.key() + "=" + known.value());
 
         if (verdict.startsWith("refused")) {
-            assertThat(row.meaning()).contains("refused");
+            assertThat(row.meaning()).contains("rejected");
         } else {
             assertThat(verdict).isEqualTo(row.isIgnored() ? "no effect: " + row.ignoredBecause() : "");
         }
