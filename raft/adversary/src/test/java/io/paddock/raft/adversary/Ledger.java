@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -188,11 +189,16 @@ final class Ledger {
             electorates.beginAgain(record.membership());
             checkBestCopy(record);
         }
-        boolean isAstray = world.servers().values().stream()
-                .anyMatch(
-                        other -> other.ledger() != this && other.ledger().heads.containsKey(record.clusterId()));
-        if (isAstray && !isVoid && server.data().store().equals(Store.EMPTY)) {
+        Optional<Ledger> joined = world.servers().values().stream()
+                .map(Server::ledger)
+                .filter(other -> other != this && other.heads.containsKey(record.clusterId()))
+                .findFirst();
+        if (joined.isPresent() && !isVoid && server.data().store().equals(Store.EMPTY)) {
             reachesLimit(server + " is empty, and believes a line that names a server of another ensemble");
+            if (joined.get().servers.stream().anyMatch(member -> member.id() == server.id())) {
+                // Its incarnation makes the member look like an old copy.
+                joined.get().reachesLimit(server + " has joined with the id of a member");
+            }
             isVoid = true;
         }
     }
