@@ -187,9 +187,8 @@ final class InventoryReader implements AutoCloseable {
         if (zxid > 0 && znodes.isPresent()) {
             tree = Optional.of(new ServerCopy.Tree(zxid, znodes.getAsLong()));
         }
-        boolean isRepairing = status.report().filter(PeerReport::isDamaged).isPresent();
-        String remark = isRepairing ? "its store is corrupt" : "";
-        return found(new ServerCopy(line, true, status.answer().get().report(), tree, isRepairing, remark));
+        String remark = status.report().filter(PeerReport::isDamaged).isPresent() ? "its store is corrupt" : "";
+        return found(new ServerCopy(line, true, status.answer().get().report(), tree, remark));
     }
 
     private static Answer failed(RaftMember line, Throwable failure) {

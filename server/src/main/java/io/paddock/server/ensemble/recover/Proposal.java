@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.recover;
 import static io.paddock.server.ensemble.recover.Inventory.names;
 
 import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.server.ensemble.recover.Inventory.Cause;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,9 +73,11 @@ record Proposal(List<String> lines, List<Step> steps) {
 
     private static Proposal restart(Cluster cluster, List<String> lines) {
         if (cluster.recoversByItself()
-                && cluster.ids(copy -> copy.hasData() && !copy.isRepairing()).isEmpty()) {
-            lines.add("All stores that were found are corrupt. Start any server that is down.");
-            lines.add("If no server can rebuild its store, follow docs/operate/runbooks/all-stores-corrupt.md.");
+                && cluster.ids(copy -> copy.hasData() && copy.report().copy() != ServerReport.Copy.UNREAD_LOG)
+                        .isEmpty()) {
+            lines.add("The servers are still starting, or their stores are corrupt. Start any server that is down.");
+            lines.add(
+                    "If they log 'no server can replace the corrupt store', follow docs/operate/runbooks/all-stores-corrupt.md.");
             return new Proposal(lines, List.of());
         }
         ServerCopy best = cluster.source();

@@ -12,16 +12,9 @@ import java.util.Optional;
  * @param line where the server was found
  * @param isRunning false for the local server if its directory was read instead
  * @param tree the state that it has applied, where known
- * @param isRepairing whether it runs and tries to replace a corrupt store
  * @param remark for people; may be empty
  */
-record ServerCopy(
-        RaftMember line,
-        boolean isRunning,
-        ServerReport report,
-        Optional<Tree> tree,
-        boolean isRepairing,
-        String remark) {
+record ServerCopy(RaftMember line, boolean isRunning, ServerReport report, Optional<Tree> tree, String remark) {
 
     /** The last transaction and the number of znodes, as {@code srvr} reports them. */
     record Tree(long zxid, long znodes) {}

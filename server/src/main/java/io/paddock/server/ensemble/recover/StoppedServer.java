@@ -97,7 +97,6 @@ final class StoppedServer {
                 false,
                 report,
                 tree.filter(known -> applied.equals(report.last())),
-                false,
                 String.join("; ", remarks));
     }
 

@@ -45,8 +45,8 @@ final class ProposalTest {
             9 serving, 9 serving, down             | ''      | Start server 3
             9 serving, 9 serving, empty            | ''      | Nothing needs your decision
             9, 8, down                             | ''      | Nothing needs your decision
-            9 corrupt, 9 corrupt, 8                | ''      | Nothing needs your decision
-            9 corrupt, 9 corrupt, down             | ''      | all-stores-corrupt.md
+            9 unread, 9 unread, 8                  | ''      | Nothing needs your decision
+            9 unread, 9 unread, down               | ''      | all-stores-corrupt.md
             9 stopped, 8, down                     | ''      | Start server 1
             7 waiting, 8 waiting, 9                | ''      | Nothing needs your decision
             9, empty                               | ''      | Nothing needs your decision
@@ -157,7 +157,6 @@ final class ProposalTest {
                         !server.contains("stopped"),
                         server.equals("empty") ? empty() : report(server, lines),
                         Optional.empty(),
-                        server.contains("corrupt"),
                         ""));
             }
         }
