@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The completion scripts, in the shells they are for. */
+@Tag("long")
 class CompletionScriptTest {
     private static final long TIMEOUT_S = 60;
 
@@ -44,7 +45,6 @@ class CompletionScriptTest {
     }
 
     @Test
-    @Tag("long")
     void bashCompletesAtARealTerminal() throws Exception {
         List<String> bash = List.of("bash", "--norc", "--noprofile", "-i");
         try (TerminalSession session = TerminalSession.run(Map.of(), bash)) {

@@ -18,10 +18,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checkpoints: made while the state changes, opened elsewhere, left alone by both. */
+@Tag("long")
 final class CheckpointTest {
 
     private static final long SEED = Long.getLong("paddock.seed", 1);

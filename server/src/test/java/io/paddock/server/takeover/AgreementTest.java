@@ -17,9 +17,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the rules with stances that arrive late, in any order or not at all, and with servers that switch at any time. */
+@Tag("long")
 class AgreementTest {
     private static final int SEEDS = 2_000;
     private static final int RANDOM_STEPS = 300;

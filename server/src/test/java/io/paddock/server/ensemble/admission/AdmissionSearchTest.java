@@ -42,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Searches small ensembles exhaustively for violations of the properties in docs/internals/admission.md. */
+@Tag("long")
 final class AdmissionSearchTest {
     private static final String FIRST_ALONE = "1@1*10 2@1*1 3@1*1";
     private static final String SECOND_ALONE = "1@1*1 2@1*10 3@1*1";
@@ -61,14 +62,12 @@ final class AdmissionSearchTest {
         assertThat(scope.search().get().limits()).isEqualTo(scope.limits());
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource({"largeLosses", "largeChanges", "largeDecisions"})
     void thePropertiesHoldInLargeScopes(Scope scope) {
         assertThat(scope.search().get().limits()).isEqualTo(scope.limits());
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource({"smallGroups", "largeGroups"})
     void thePropertiesHoldWithGroups(Scope scope) {
