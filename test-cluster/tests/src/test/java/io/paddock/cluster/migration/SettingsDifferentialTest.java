@@ -166,7 +166,7 @@ final class SettingsDifferentialTest {
     @Test
     void noValueOfASettingWithoutEffectStopsAServerThatZooKeeperStarts() throws Exception {
         for (SettingDefinition row : SettingTable.all()) {
-            if (row.isIgnored() && !row.isFamily() && !row.meaning().contains("refused")) {
+            if (row.isIgnored() && !row.isFamily() && !row.meaning().contains("rejected")) {
                 for (String value : List.of("true", "yes", "3", "")) {
                     var variant = new Variant(
                             new Probe(row.name(), value, "forwarded", ""), value, row.name() + "=" + value, Map.of());
@@ -331,7 +331,7 @@ final class SettingsDifferentialTest {
         }
         boolean restricts = probe.row().controlsAccess() || probe.name().startsWith("authProvider.");
         boolean isUsual = variant.value().equals(probe.sample()) && !variant.isIgnoredByZooKeeper();
-        return restricts && (!isUsual || probe.row().meaning().contains("refused"))
+        return restricts && (!isUsual || probe.row().meaning().contains("rejected"))
                 ? "ineffective-restrictions"
                 : UNEXPLAINED + " " + message;
     }
