@@ -90,11 +90,13 @@ class LockFaultsTest {
         Process holder = startProcess("lock", "--grace", "100", "/job", "--", "sh", program);
         awaitProgram(folder);
         List<ProcessHandle> watchdogs = watchdogsOf(holder);
-
-        watchdogs.forEach(ProcessHandle::destroyForcibly);
-        holder.destroyForcibly();
-
         assertThat(watchdogs).hasSize(1);
+
+        // The worst order: the watchdog cannot act, and its parent notices its death when nobody reads their output.
+        assertThat(run("kill -STOP " + watchdogs.get(0).pid())).isZero();
+        holder.destroyForcibly().waitFor();
+        watchdogs.get(0).destroyForcibly();
+
         awaitEndOfProgram(folder);
     }
 

@@ -41,9 +41,10 @@ public final class ChildProcess implements AutoCloseable {
 
     /**
      * Keeps signals for the shell's terminal or process group from the watchdog, and restarts it once, because
-     * {@code killall -9 java} hits it together with the shell.
+     * {@code killall -9 java} hits it together with the shell. sh reports that death to the closed pipe, so it must
+     * ignore SIGPIPE too.
      */
-    private static final String DETACHED = "trap '' HUP INT QUIT TERM TSTP TTIN TTOU;"
+    private static final String DETACHED = "trap '' HUP INT PIPE QUIT TERM TSTP TTIN TTOU;"
             + " exec $(command -v setsid >/dev/null && echo setsid) /bin/sh -c '\"$@\" || \"$@\"' watchdog \"$@\"";
 
     /** The name is unique, so a program under several locks has the markers of all. */
