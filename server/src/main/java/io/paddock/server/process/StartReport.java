@@ -85,17 +85,20 @@ public final class StartReport {
         return text.strip().replaceAll("\\s*[\r\n]+\\s*", "; ");
     }
 
+    /** The file comes first, because a caller may read it when the script returns. A warning about it goes only to the log. */
     private synchronized void become(String state) {
-        toScript((state + "\n").getBytes(StandardCharsets.UTF_8));
+        Optional<Path> script = pipe;
         pipe = Optional.empty();
         file.ifPresent(path -> replace(path, state));
+        script.ifPresent(path -> send(path, (state + "\n").getBytes(StandardCharsets.UTF_8)));
     }
 
     private void toScript(byte[] line) {
-        if (pipe.isEmpty()) {
-            return;
-        }
-        try (OutputStream out = new FileOutputStream(pipe.get().toFile())) {
+        pipe.ifPresent(path -> send(path, line));
+    }
+
+    private void send(Path script, byte[] line) {
+        try (OutputStream out = new FileOutputStream(script.toFile())) {
             out.write(line);
         } catch (IOException unreadable) {
             pipe = Optional.empty();

@@ -4,9 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +46,27 @@ class StartReportTest {
         assertThat(file).hasContent("serving 127.0.0.1:2181\n");
         report.failed("port is taken\n  by another\n");
         assertThat(file).hasContent("failed: port is taken; by another\n");
+    }
+
+    /** Only Linux reports new files in their order. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theFileExistsBeforeTheScriptReturns() throws IOException, InterruptedException {
+        List<Path> created = new ArrayList<>();
+        try (WatchService watcher = folder.getFileSystem().newWatchService()) {
+            folder.register(watcher, StandardWatchEventKinds.ENTRY_CREATE);
+
+            StartReport.of(properties).serving("127.0.0.1:2181");
+
+            assertThat(pipe).exists();
+            while (!created.contains(pipe)) {
+                WatchKey key = watcher.take();
+                key.pollEvents().forEach(event -> created.add(folder.resolve((Path) event.context())));
+                key.reset();
+            }
+        }
+
+        assertThat(created).containsSubsequence(file, pipe);
     }
 
     @Test
