@@ -170,6 +170,9 @@ public interface StateStore extends AutoCloseable {
     /** Returns the position to which the state would return after a crash at this moment. */
     Position written();
 
+    /** Waits until all finished entries would survive a crash. Without a lock; the apply thread may call it between entries. */
+    void flush();
+
     /** Returns the position of the state when it was opened. */
     Position opened();
 

@@ -284,6 +284,11 @@ public final class WriteBehindStore implements StateStore {
     }
 
     @Override
+    public void flush() {
+        await(writer.submit(writer::flush), "flush the applied entries");
+    }
+
+    @Override
     public Position opened() {
         return disk.opened();
     }

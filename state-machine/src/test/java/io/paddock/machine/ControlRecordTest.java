@@ -52,7 +52,7 @@ class ControlRecordTest {
                 .isFalse();
         assertThat(machine.isNext(ControlCodec.toBatch(new ControlRecord.RestoreUpload(301))))
                 .isTrue();
-        store.write();
+        store.flush();
         assertThat(CoordinationMachine.open(store.reopened()).metadata().lastRestore())
                 .isEqualTo(new RestoreOutcome(300, false));
     }

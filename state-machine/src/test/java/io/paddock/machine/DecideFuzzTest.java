@@ -143,7 +143,7 @@ class DecideFuzzTest {
     }
 
     private static InMemoryStateStore reopened(InMemoryStateStore store) {
-        store.write();
+        store.flush();
         return store.reopened();
     }
 

@@ -46,7 +46,7 @@ class EnsembleFormatTest {
     void theFormatSurvivesARestart() {
         apply(0, ControlCodec.encode(new ControlRecord.SetFormat(2)));
 
-        store.write();
+        store.flush();
 
         assertThat(CoordinationMachine.open(store.reopened()).format()).isEqualTo(2);
     }

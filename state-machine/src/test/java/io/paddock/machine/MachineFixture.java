@@ -48,7 +48,7 @@ final class MachineFixture {
 
     /** This after its server was killed and started again, having written all it had. */
     MachineFixture restarted() {
-        store.write();
+        store.flush();
         MachineFixture fixture = new MachineFixture(store.reopened());
         fixture.term = term;
         fixture.timeMs = timeMs;

@@ -52,7 +52,7 @@ class OriginTest {
     @Test
     void appliedBatchesAreKnownAfterARestart() {
         apply(batch(7, 3, 1), batch(7, 3, 2));
-        fixture.store.write();
+        fixture.store.flush();
 
         fixture = new MachineFixture(fixture.store.reopened());
 

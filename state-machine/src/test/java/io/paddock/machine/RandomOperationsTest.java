@@ -352,7 +352,7 @@ class RandomOperationsTest {
         for (int i = random.nextInt(3); i > 0 && replica.position().index() + 1 < log.size(); i--) {
             applyNextToReplica();
             if (random.nextInt(6) == 0) {
-                replicaStore.write();
+                replicaStore.flush();
             }
         }
         if (random.nextInt(30) == 0) {

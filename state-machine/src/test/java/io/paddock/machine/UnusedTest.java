@@ -114,7 +114,7 @@ class UnusedTest {
     void unusedZnodesAreFoundAfterARestartUpToTheRequestedNumber() {
         fixture.submit(creatingTtl("/t", 5));
         fixture.submit(creatingTtl("/u", 5));
-        fixture.store.write();
+        fixture.store.flush();
 
         fixture = new MachineFixture(fixture.store.reopened());
         fixture.timeMs += 100;

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A state store as simple as can be: maps for what is published, and a copy of them for the disk, which {@link #write} makes and
+ * A state store as simple as can be: maps for what is published, and a copy of them for the disk, which {@link #flush} makes and
  * {@link #reopened} starts from, as after a crash.
  */
 public final class InMemoryStateStore implements StateStore {
@@ -59,8 +59,8 @@ public final class InMemoryStateStore implements StateStore {
         published = opened;
     }
 
-    /** Brings all that was published to the disk; called between entries only, as only whole entries reach it. */
-    public void write() {
+    @Override
+    public void flush() {
         disk = new Disk(new HashMap<>(znodes), new HashMap<>(sessions), new HashMap<>(origins), published);
     }
 
@@ -306,6 +306,6 @@ public final class InMemoryStateStore implements StateStore {
 
     @Override
     public void close() {
-        write();
+        flush();
     }
 }

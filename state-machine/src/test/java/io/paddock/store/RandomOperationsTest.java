@@ -87,6 +87,10 @@ final class RandomOperationsTest {
             for (int i = 0; i < ENTRIES; i++) {
                 history.put(driver.model.position.index(), driver.model.copy());
                 driver.entry();
+                if (i == crashAt / 2) {
+                    store.flush();
+                    assertThat(store.written()).isEqualTo(driver.model.position);
+                }
                 if (i == crashAt) {
                     survived = store.written();
                     CrashCopy.of(directory.resolve("db"), crashed);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
 
-/** The replicated state of a server. As in the product, it is stored with a delay of some entries. */
+/** The replicated state of a server. As in the product, it is stored with a delay of some entries, unless its cluster ID changes. */
 final class SimulatedState implements ReplicatedState {
 
     private static final String FILE = "state";
@@ -55,8 +55,9 @@ final class SimulatedState implements ReplicatedState {
         Store next = store.with(term, index, content);
         ledger.applied(server, content, store, next);
         server.membersInUse().ifPresent(members -> ledger.uses(server, index, members));
+        boolean hasNewId = next.clusterId() != store.clusterId();
         store = next;
-        if (random.nextInt(ENTRIES_PER_WRITE) == 0) {
+        if (random.nextInt(ENTRIES_PER_WRITE) == 0 || hasNewId) {
             server.data().store(store);
         }
     }

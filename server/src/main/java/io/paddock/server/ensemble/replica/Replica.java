@@ -128,12 +128,17 @@ public final class Replica implements ReplicatedState {
                 restore(restore.get());
             }
         }
+        long clusterId = published.machine().metadata().clusterId();
         Decision decision = applier.apply(isSkipped ? FatalEntries.withoutEffects(entry) : entry, term, index);
         changes.ifPresent(feed -> feed.applied(decision, published.machine().position(), bytes.length));
         // Still within this entry, because writing its changes may be what uses up the heap.
         published.store().awaitRoom();
         fatalEntries.end();
         formats.require(published.machine().format());
+        if (published.machine().metadata().clusterId() != clusterId) {
+            // Clients write in later entries. After a crash without the ID, this server could join another ensemble.
+            published.store().flush();
+        }
     }
 
     /**
