@@ -101,6 +101,23 @@ class LockFaultsTest {
     }
 
     @Test
+    void aProgramEndsWhenItsShellIsPausedAndItsWatchdogIsKilledTwice() throws Exception {
+        Process holder = startProcess("lock", "--grace", "100", "/job", "--", "sh", program);
+        awaitProgram(folder);
+        ProcessHandle first = watchdogsOf(holder).get(0);
+        assertThat(run("kill -STOP " + holder.pid())).isZero();
+
+        first.destroyForcibly();
+        ShellUnderTest.await(
+                () -> !first.isAlive() && !watchdogsOf(holder).isEmpty(),
+                "the watchdog restarts: ",
+                shell.transcript());
+        watchdogsOf(holder).forEach(ProcessHandle::destroyForcibly);
+
+        awaitEndOfProgram(folder);
+    }
+
+    @Test
     void aDaemonEndsWhenTheProcessGroupOfTheShellIsKilled() throws Exception {
         Process holder = startProcess("lock", "--grace", "100", "/job", "--", "sh", program);
         awaitProgram(folder);

@@ -8,9 +8,11 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -40,12 +42,13 @@ public final class ChildProcess implements AutoCloseable {
     private static final long WATCHDOG_EXIT_MS = 5_000;
 
     /**
-     * Keeps signals for the shell's terminal or process group from the watchdog, and restarts it once, because
+     * Keeps signals for the shell's terminal or process group from the watchdog, and restarts it a few times, because
      * {@code killall -9 java} hits it together with the shell. sh reports that death to the closed pipe, so it must
      * ignore SIGPIPE too.
      */
     private static final String DETACHED = "trap '' HUP INT PIPE QUIT TERM TSTP TTIN TTOU;"
-            + " exec $(command -v setsid >/dev/null && echo setsid) /bin/sh -c '\"$@\" || \"$@\"' watchdog \"$@\"";
+            + " exec $(command -v setsid >/dev/null && echo setsid) /bin/sh -c"
+            + " 'for start in 1 2 3 4 5; do \"$@\" && exit; done' watchdog \"$@\"";
 
     /** The name is unique, so a program under several locks has the markers of all. */
     private final String marker = "PADDOCK_RUN_" + UUID.randomUUID().toString().replace("-", "");
@@ -78,7 +81,7 @@ public final class ChildProcess implements AutoCloseable {
         try {
             watchdog = Optional.of(watchdogCommand(main).start());
             BufferedReader lines = watchdog.get().inputReader(StandardCharsets.UTF_8);
-            List<String> errors = new ArrayList<>();
+            Set<String> errors = new LinkedHashSet<>();
             for (String line = lines.readLine(); !Watchdog.READY.equals(line); line = lines.readLine()) {
                 if (line == null) {
                     throw new IOException(String.join(" ", errors));

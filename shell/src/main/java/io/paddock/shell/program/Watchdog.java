@@ -49,6 +49,10 @@ public final class Watchdog {
 
     /** Returns when the pipe is closed and the processes have ended or are released. */
     public void run(InputStream orders, PrintStream reports) throws InterruptedException {
+        if (!family.find().isEmpty()) {
+            // A killed watchdog has taken the deadline with it, and a paused shell sends no new one.
+            order = Optional.of(new Order(Order.NOT_STARTED, System.nanoTime() + FOLLOW_NANOS, false));
+        }
         Thread reader = new Thread(() -> read(new DataInputStream(orders)), "orders");
         reader.setDaemon(true);
         reader.start();
