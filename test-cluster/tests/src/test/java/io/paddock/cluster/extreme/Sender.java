@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ final class Sender implements AutoCloseable {
     /** Counts for a connection that ended, as one does during an election on a busy machine. */
     static final int CONNECTION_LOSS = -4;
 
+    private static final int SYSTEM_ERROR = -1;
+    private static final int THROTTLED_OP = -127;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int BURST_BYTES = 64 << 10;
 
@@ -47,11 +50,15 @@ final class Sender implements AutoCloseable {
 
     /** Sends all operations in a session of their own that begins like one of ClickHouse. */
     void sendAsClickHouse(Stream<Operation> operations) throws IOException, InterruptedException {
-        try (Sender clickHouse = new Sender(server, logins, errors)) {
+        Map<Integer, Long> received = new HashMap<>();
+        try (Sender clickHouse = new Sender(server, logins, received)) {
             clickHouse.firstHandshake = KeeperRequests.handshake(SESSION_TIMEOUT_MS);
             clickHouse.send(operations);
             clickHouse.endSession();
         }
+        // ClickHouse does not know ThrottledOp, and gets SystemError for it.
+        received.forEach(
+                (error, count) -> errors.merge(error == SYSTEM_ERROR ? THROTTLED_OP : error, count, Long::sum));
     }
 
     /** Sends all operations, waits for their replies, and returns the last error. */
