@@ -1,7 +1,6 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
-import static io.paddock.cluster.fault.Operator.awaitHealthy;
 import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.logOf;
@@ -15,10 +14,12 @@ import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
 import io.paddock.cluster.shell.ShellProgram;
+import io.paddock.cluster.time.Deadline;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ final class DamagedStoreTest {
                     .contains("Paddock cannot start: the store is damaged", "the newest backup, " + newest);
             assertThat(ownFile(server, "CURRENT")).hasContent("damaged");
 
-            restoreOnEmptyServers(ensemble, backup);
+            restoreOnEmptyServers("standalone-store.md", ensemble, backup);
         }
     }
 
@@ -91,7 +92,7 @@ final class DamagedStoreTest {
                 server.stop();
             }
 
-            restoreOnEmptyServers(ensemble, backup);
+            restoreOnEmptyServers("all-stores-corrupt.md", ensemble, backup);
 
             FaultTrial.assertEqualDigests(ensemble);
         });
@@ -124,7 +125,9 @@ final class DamagedStoreTest {
             Path kept = leader.dataFolder().resolve("damaged");
             assertThat(kept.resolve(leader.dataFolder().relativize(table))).exists();
             assertKeptItsVote(leader);
-            awaitHealthy(leader);
+            try (Runbook runbook = new Runbook("corrupt-files.md")) {
+                runbook.awaitHealthy(leader);
+            }
             FaultTrial.assertEqualDigests(ensemble);
         });
     }
@@ -141,7 +144,9 @@ final class DamagedStoreTest {
 
             assertThat(TableDamage.in(damaged)).isPresent();
 
-            awaitLog(damaged, 0, "the store of this server is damaged");
+            // The scan pauses for 500 times the duration of its last pass, which is minutes on a busy machine.
+            Deadline.in(Duration.ofMinutes(20))
+                    .await("the next scan", () -> logOf(damaged).contains("the store of this server is damaged"));
             // A compaction that meets the corrupt block forces the restart at once.
             soon().await(
                             "the replacement",
@@ -272,20 +277,21 @@ final class DamagedStoreTest {
     }
 
     /** Follows the runbooks for corrupt stores. All servers must be down. */
-    private static void restoreOnEmptyServers(LocalEnsemble ensemble, Path backup) throws Exception {
+    private static void restoreOnEmptyServers(String page, LocalEnsemble ensemble, Path backup) throws Exception {
         ServerProcess first = ensemble.server(1);
-        ShellProgram shell = new ShellProgram(first.connectString());
-        assertThat(shell.run("snapshot", "verify", backup.toString())).contains("can be restored");
-        for (ServerProcess server : ensemble.servers()) {
-            server.wipe();
-            server.start();
+        try (Runbook runbook = new Runbook(page, Map.of("FILE", backup.toString()))) {
+            assertThat(runbook.next(first)).contains("can be restored");
+            for (ServerProcess server : ensemble.servers()) {
+                server.wipe();
+                server.start();
+            }
+            ensemble.awaitServing();
+            assertThat(runbook.confirmNext(first)).contains("Restored ");
+            assertThat(runbook.next(first)).isEmpty();
+            awaitLog(first, 0, "saved a backup of");
+            assertComplete(first);
+            runbook.awaitHealthy(first);
         }
-        ensemble.awaitServing();
-        assertThat(shell.run("snapshot", "restore", backup.toString(), "--yes")).contains("Restored ");
-        assertThat(shell.run("set", "/zookeeper/paddock/backup", "")).isEmpty();
-        awaitLog(first, 0, "saved a backup of");
-        assertComplete(first);
-        awaitHealthy(first);
     }
 
     private static void startUntil(ServerProcess server, String text) throws Exception {

@@ -1,7 +1,6 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
-import static io.paddock.cluster.fault.Operator.awaitHealthy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -115,7 +114,9 @@ final class FailingDiskTest {
                 leader.awaitServing(soon());
                 workload.awaitRounds(ROUNDS, soon());
                 FaultTrial.assertNothingLost(ensemble, workload);
-                awaitHealthy(leader);
+                try (Runbook runbook = new Runbook("failed-disk.md")) {
+                    runbook.awaitHealthy(leader);
+                }
             }
         });
     }

@@ -100,5 +100,9 @@ final class LostDataTest {
         }
 
         assertThat(read(leader, "/large-29")).isEqualTo(large);
+        try (Runbook runbook = new Runbook("lost-disk.md")) {
+            runbook.awaitNext(
+                    leader, report -> report.contains("The ensemble serves clients, and can lose 1 more server."));
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
-import static io.paddock.cluster.fault.Operator.awaitHealthy;
 import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.read;
@@ -14,12 +13,12 @@ import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.shell.ShellProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,15 +95,15 @@ final class MixedHistoriesTest {
             createAt(old, "/old/child", DATA);
             alone.start();
             alone.awaitServing(soon());
-            ShellProgram shell = new ShellProgram(alone.connectString());
             String backup = alone.dataFolder().resolveSibling("new.snapshot").toString();
 
-            assertThat(shell.run("snapshot", "save", backup)).contains("Saved ");
-            assertThat(recover(old, 0)).contains("--from 1 " + old.config());
-            assertThat(recover(alone, 0, "--from", "2", "--yes")).contains("Recovered");
-            awaitHealthy(alone);
-            assertThat(shell.run("restore", "/new", "--from", backup, "--yes", "--no-backup"))
-                    .contains("Applied 1 change");
+            try (Runbook runbook = new Runbook("split-ensemble.md", Map.of("FILE", backup, "N", "2", "PATH", "/new"))) {
+                assertThat(runbook.next(alone)).contains("Saved ");
+                assertThat(runbook.next(old)).contains("--from 1 " + old.config());
+                assertThat(runbook.confirmNext(alone)).contains("Recovered");
+                runbook.awaitHealthy(alone);
+                assertThat(runbook.confirmNext(alone, "--no-backup")).contains("Applied 1 change");
+            }
 
             assertThat(read(alone, "/old")).isEqualTo(DATA);
             assertThat(read(old, "/new")).isEqualTo(DATA);

@@ -1,17 +1,13 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.shell.ShellProgram;
-import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 
@@ -19,8 +15,6 @@ import org.apache.zookeeper.ZooDefs.Ids;
 public final class Operator {
 
     private static final int SESSION_TIMEOUT_MS = 40_000;
-
-    private static final Pattern PROBLEM = Pattern.compile("(WARNING|CRITICAL)(?!.*The (disk|clock) of server)");
 
     private Operator() {}
 
@@ -53,17 +47,5 @@ public final class Operator {
     /** Waits until the server logs a text after the first {@code skipped} characters of its log. */
     public static void awaitLog(ServerProcess server, int skipped, String text) throws InterruptedException {
         soon().await(server.log() + " has '" + text + "'", () -> logOf(server).indexOf(text, skipped) >= 0);
-    }
-
-    /** Waits until {@code health -p} reports no warning, except those that a busy or full test machine causes. */
-    static void awaitHealthy(ServerProcess server) throws IOException, InterruptedException {
-        Deadline deadline = soon();
-        server.awaitServing(deadline);
-        ShellProgram shell = new ShellProgram(server.connectString());
-        String report;
-        do {
-            report = shell.run("health", "-p");
-        } while (PROBLEM.matcher(report).find() && !deadline.hasPassed());
-        assertThat(report).contains("The ensemble serves clients").doesNotContainPattern(PROBLEM);
     }
 }

@@ -1,12 +1,10 @@
 package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
-import static io.paddock.cluster.fault.Operator.awaitHealthy;
 import static io.paddock.cluster.fault.Operator.awaitLog;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.logOf;
 import static io.paddock.cluster.fault.Operator.read;
-import static io.paddock.cluster.fault.RecoverTool.awaitProposal;
 import static io.paddock.cluster.fault.RecoverTool.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,19 +40,24 @@ final class RecoverTest {
             old.kill9();
             replaced.kill9();
 
-            assertThat(awaitProposal(last)).contains("Removed: servers 2, 3", "--from 1 " + last.config());
-            assertThat(recover(last, 0, "--from", "1", "--yes")).contains("Recovered");
-            assertThat(recover(last, 1, "--from", "1", "--yes")).contains("would split it");
-            createAt(last, "/later", DATA);
-            assertThat(recover(old, 0, "--from", "1", "--yes")).contains("Start server 2 now");
-            assertThat(recover(old, 1, "--from", "1", "--yes")).contains("an earlier order waits");
-            old.start();
-            replaced.wipe();
-            replaced.start();
+            try (Runbook lostQuorum = new Runbook("lost-quorum.md");
+                    Runbook returning = new Runbook("fenced-server.md")) {
+                assertThat(lostQuorum.awaitNext(last, output -> output.contains("--from")))
+                        .contains("Removed: servers 2, 3", "--from 1 " + last.config());
+                assertThat(lostQuorum.confirmNext(last)).contains("Recovered");
+                assertThat(recover(last, 1, "--from", "1", "--yes")).contains("would split it");
+                createAt(last, "/later", DATA);
+                assertThat(returning.confirmNext(old)).contains("Start server 2 now");
+                assertThat(recover(old, 1, "--from", "1", "--yes")).contains("an earlier order waits");
+                old.start();
+                replaced.wipe();
+                replaced.start();
 
-            assertThat(read(old, "/later")).isEqualTo(DATA);
-            assertThat(read(replaced, "/kept")).isEqualTo(DATA);
-            awaitHealthy(last);
+                assertThat(read(old, "/later")).isEqualTo(DATA);
+                assertThat(read(replaced, "/kept")).isEqualTo(DATA);
+                lostQuorum.awaitHealthy(last);
+                returning.awaitHealthy(old);
+            }
         });
     }
 
@@ -124,12 +127,14 @@ final class RecoverTest {
             // The store has the corrupt entry, so the server cannot truncate the log.
             Files.move(mark, server.dataFolder().resolveSibling("flushed"));
             assertRejectsItsLog(server);
-            assertThat(recover(server, 0)).contains("--from 1 " + server.config());
-            recover(server, 0, "--from", "1", "--yes");
-            server.start();
+            try (Runbook runbook = new Runbook("standalone-log.md")) {
+                assertThat(runbook.next(server)).contains("--from 1 " + server.config());
+                runbook.confirmNext(server);
+                server.start();
 
-            assertKept(ensemble);
-            awaitHealthy(server);
+                assertKept(ensemble);
+                runbook.awaitHealthy(server);
+            }
         });
     }
 
@@ -149,7 +154,10 @@ final class RecoverTest {
 
             assertKept(ensemble);
             assertThat(logOf(server)).contains("truncating them");
-            awaitHealthy(server);
+            try (Runbook runbook = new Runbook("standalone-log.md")) {
+                runbook.skipTo("shell health");
+                runbook.awaitHealthy(server);
+            }
         });
     }
 
@@ -189,10 +197,12 @@ final class RecoverTest {
                     observer.start();
                     awaitLog(observer, 0, "this server is out of service");
 
-                    assertThat(recover(observer, 0, "--from", "1", "--yes")).contains("fenced", "Recovered");
+                    try (Runbook runbook = new Runbook("fenced-server.md")) {
+                        assertThat(runbook.confirmNext(observer)).contains("fenced", "Recovered");
 
-                    assertKept(ensemble);
-                    awaitHealthy(voter);
+                        assertKept(ensemble);
+                        runbook.awaitHealthy(voter);
+                    }
                 });
     }
 

@@ -8,6 +8,7 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.fault.Runbook;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.OpCode;
 import io.paddock.cluster.wire.RawClient;
@@ -27,7 +28,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows "An entry stops every server" in {@code docs/operate/troubleshooting.md}, with a log that the first release wrote. */
+/** Follows {@code docs/operate/runbooks/fatal-entry.md}, with a log that the first release wrote. */
 @Tag("nightly")
 final class FatalEntryTest {
 
@@ -60,6 +61,11 @@ final class FatalEntryTest {
                 ensemble.awaitServing();
 
                 assertRecovered(ensemble);
+                try (Runbook runbook = new Runbook("fatal-entry.md")) {
+                    assertThat(runbook.next(ensemble.server(1)).lines())
+                            .filteredOn(line -> line.matches("\\S+ +[\\d.]+ +[\\d.]+"))
+                            .hasSize(3);
+                }
             } catch (Exception | AssertionError failed) {
                 ensemble.keepFiles();
                 throw failed;
