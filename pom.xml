@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.paddock</groupId>
   <artifactId>paddock</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Paddock</name>
   <description>A coordination service that speaks ZooKeeper's client protocol and keeps its promises on Raft.</description>
@@ -15,13 +15,14 @@
     <module>raft/ratis</module>
     <module>raft</module>
     <module>server</module>
-    <module>raft/adversary</module>
-    <module>raft/ratis-upstream</module>
     <module>shell</module>
     <module>examples/java</module>
+    <!-- Maven starts the modules that are ready in this order, and the system tests take longest. -->
+    <module>test-cluster</module>
+    <module>raft/adversary</module>
+    <module>raft/ratis-upstream</module>
     <module>dist/notices</module>
     <module>dist</module>
-    <module>test-cluster</module>
     <module>testing</module>
   </modules>
 
@@ -65,7 +66,11 @@
     <!-- The tests of bin/check, as an expression of JUnit's tags. A module may override it. -->
     <short.tests>!long</short.tests>
     <selected.tests>any() | none()</selected.tests>
+    <!-- For a test without a limit of its own. It only ends one that hangs. -->
+    <test.timeout>15 m</test.timeout>
     <packages.skip>false</packages.skip>
+    <!-- The applications in testing/src/it. -->
+    <applications.skip>${packages.skip}</applications.skip>
   </properties>
 
   <dependencyManagement>
@@ -249,8 +254,12 @@
           <configuration>
             <!-- Much of a test with real servers is waiting. -->
             <forkCount>${surefire.forks}</forkCount>
-            <!-- The longest tests, of upgrades and TLS, must not begin last and alone. -->
-            <runOrder>reversealphabetical</runOrder>
+            <!-- The longest classes first, by the file .surefire-durations that bin/check writes. -->
+            <runOrder>balanced</runOrder>
+            <runOrderStatisticsFileChecksum>durations</runOrderStatisticsFileChecksum>
+            <properties>
+              <configurationParameters>junit.jupiter.execution.timeout.default = ${test.timeout}</configurationParameters>
+            </properties>
             <groups>${selected.tests}</groups>
             <argLine>${surefire.jvm.args} @{coverage.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -390,16 +399,28 @@
         <surefire.forks>2</surefire.forks>
       </properties>
     </profile>
+    <!-- The three groups of tests. bin/check runs each with "unchecked" and "packages.skip", after one complete build. -->
     <profile>
-      <id>long</id>
+      <id>safety</id>
       <properties>
-        <selected.tests>!(${short.tests}) &amp; !nightly</selected.tests>
+        <maven.test.skip>false</maven.test.skip>
+        <selected.tests>!surface &amp; !release</selected.tests>
       </properties>
     </profile>
     <profile>
-      <id>nightly</id>
+      <id>surface</id>
       <properties>
-        <selected.tests>nightly</selected.tests>
+        <maven.test.skip>false</maven.test.skip>
+        <selected.tests>surface &amp; !release</selected.tests>
+        <applications.skip>false</applications.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>release</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <selected.tests>release</selected.tests>
+        <test.timeout>90 m</test.timeout>
       </properties>
     </profile>
     <profile>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>paddock-test-cluster</artifactId>
   <packaging>pom</packaging>
@@ -25,6 +25,8 @@
     <jmh.version>1.37</jmh.version>
     <!-- Tests with real servers are slow, so bin/check runs only those with this tag. -->
     <short.tests>short</short.tests>
+    <!-- These modules run next to the system tests. More servers at once only slow each other down. -->
+    <surefire.forks>2</surefire.forks>
   </properties>
 
   <dependencyManagement>
@@ -63,6 +65,7 @@
           <systemPropertyVariables>
             <!-- Servers start from archives of their classes. The first server that starts creates them here, for all modules. -->
             <cluster.archives>${project.basedir}/../target/archives</cluster.archives>
+            <cluster.costs>${project.basedir}/../target/costs.tsv</cluster.costs>
           </systemPropertyVariables>
         </configuration>
       </plugin>

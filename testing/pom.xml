@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>paddock-testing</artifactId>
   <name>Paddock for tests</name>
@@ -174,8 +174,8 @@
         <artifactId>maven-invoker-plugin</artifactId>
         <version>3.10.1</version>
         <configuration>
-          <skipInstallation>${packages.skip}</skipInstallation>
-          <skipInvocation>${packages.skip}</skipInvocation>
+          <skipInstallation>${applications.skip}</skipInstallation>
+          <skipInvocation>${applications.skip}</skipInvocation>
           <projectsDirectory>src/it</projectsDirectory>
           <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
           <localRepositoryPath>${project.build.directory}/local-repository</localRepositoryPath>
@@ -185,6 +185,8 @@
           </goals>
           <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
           <streamLogs>true</streamLogs>
+          <!-- The default is maven.test.failure.ignore, which bin/check sets. Its report does not see these tests. -->
+          <ignoreFailures>false</ignoreFailures>
         </configuration>
         <executions>
           <execution>

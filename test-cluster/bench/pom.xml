@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock-test-cluster</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>paddock-bench</artifactId>
   <name>Paddock benchmark</name>
@@ -134,30 +134,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- Used by the long check: an artificial dependency, so that the system tests, which take longest, start before this module. -->
-      <id>system-tests-first</id>
-      <activation>
-        <property>
-          <name>system-tests-first</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.paddock</groupId>
-          <artifactId>paddock-dist</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
     </profile>
   </profiles>
 </project>

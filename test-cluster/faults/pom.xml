@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock-test-cluster</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>paddock-faults</artifactId>
   <name>Paddock fault test</name>
@@ -36,6 +36,10 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-recipes</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock-test-cluster</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>paddock-test-kit</artifactId>
   <name>Paddock test kit</name>
@@ -30,6 +30,12 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <!-- A listener that measures each test class. Surefire brings the launcher. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 </project>

@@ -4,21 +4,13 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock-test-cluster</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>paddock-shell-tests</artifactId>
   <name>Paddock shell tests</name>
   <description>Runs the shell's tests, which its own module runs against ZooKeeper, against Paddock.</description>
 
   <dependencies>
-    <dependency>
-      <!-- An artificial dependency, so that the system tests, which take longest, start before this module. -->
-      <groupId>io.paddock</groupId>
-      <artifactId>paddock-dist</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.paddock</groupId>
       <artifactId>paddock-test-kit</artifactId>

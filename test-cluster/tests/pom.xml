@@ -4,26 +4,18 @@
   <parent>
     <groupId>io.paddock</groupId>
     <artifactId>paddock-test-cluster</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
   <artifactId>paddock-system-tests</artifactId>
   <name>Paddock system tests</name>
   <description>Tests of real servers: clients, faults, membership, security, administration.</description>
 
   <properties>
-    <!-- Most of the time, these tests wait for servers. -->
-    <surefire.forks>4</surefire.forks>
+    <!-- Each keeps more than half a core busy. On an overloaded machine, the same tests take more CPU time. -->
+    <surefire.forks>3</surefire.forks>
   </properties>
 
   <dependencies>
-    <dependency>
-      <!-- Its archive is what RollingUpgradeTest and PackageTest install. -->
-      <groupId>io.paddock</groupId>
-      <artifactId>paddock-dist</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <!-- Only for the build order: ClientProgramsTest runs its jars in other processes. -->
       <groupId>io.paddock</groupId>
@@ -147,4 +139,26 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- A run that builds no packages does not wait for the tests of the modules in them. -->
+      <id>packages</id>
+      <activation>
+        <property>
+          <name>!packages.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <!-- Its archive is what RollingUpgradeTest and PackageTest install. -->
+          <groupId>io.paddock</groupId>
+          <artifactId>paddock-dist</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

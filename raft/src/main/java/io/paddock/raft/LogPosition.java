@@ -20,6 +20,11 @@ public record LogPosition(long term, long index) implements Comparable<LogPositi
         return compareTo(other) < 0;
     }
 
+    /** Returns whether no log can have entries at both positions. Terms never decrease along a log. */
+    public boolean contradicts(LogPosition other) {
+        return (index <= other.index && term > other.term) || (index >= other.index && term < other.term);
+    }
+
     @Override
     public int compareTo(LogPosition other) {
         return term == other.term ? Long.compare(index, other.index) : Long.compare(term, other.term);

@@ -38,6 +38,9 @@ public interface PeerGuard {
         return true;
     }
 
+    /** Called for each request that shows that the leader's log lacks an entry which this non-voter has applied. */
+    default void contradicted(LogPosition applied) {}
+
     /** Called when the membership or {@link RaftView#isCurrent} has changed. */
     default void raftChanged() {}
 }

@@ -4,7 +4,9 @@ import io.paddock.raft.append.FollowerReports;
 import io.paddock.raft.election.AdapterEvents;
 import io.paddock.raft.election.CatchUp;
 import io.paddock.raft.election.LeaderChanges;
+import io.paddock.raft.election.ProgressWatch;
 import io.paddock.raft.election.RoleMonitor;
+import io.paddock.raft.ratis.EntryOfTerm;
 import io.paddock.raft.ratis.ForcedMembers;
 import io.paddock.raft.ratis.LogVolume;
 import io.paddock.raft.ratis.MembersChange;
@@ -27,8 +29,8 @@ import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.thirdparty.com.google.protobuf.ByteString;
 import io.paddock.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
-import io.paddock.ratis.util.LifeCycle;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -61,8 +63,6 @@ public final class RaftNode implements AutoCloseable {
     /** For the entry that is being applied; the process would have to end otherwise. */
     private static final long RESTART_TIMEOUT_S = 60;
 
-    private static final long CLOSE_TIMEOUT_NANOS = 10_000_000_000L;
-
     private final RaftSettings settings;
     private final ReplicatedState state;
     private final SnapshotFiles snapshots;
@@ -74,6 +74,7 @@ public final class RaftNode implements AutoCloseable {
     private final SnapshotInstallation installation;
     private final RoleMonitor roleWatch;
     private final SnapshotTrigger trigger;
+    private final ProgressWatch progress;
     private final LeaderChanges leaderChanges;
     private final CatchUp catchUp = new CatchUp();
     private final RaftGroupId group;
@@ -88,11 +89,11 @@ public final class RaftNode implements AutoCloseable {
     private volatile RaftView lastView = RaftView.NONE;
     private volatile boolean isCurrent;
     private volatile boolean hasPriority = true;
-    /** Since when Raft has been ending by itself, 0 when it does not; the role thread. */
-    private long closingNanos;
 
     /** The index of the membership that the guard has last heard of; the role thread. */
     private long membersIndex = -1;
+    /** The time until the next check; the role thread. */
+    private long pauseMs;
 
     /**
      * Creates the node without opening a file or socket.
@@ -120,12 +121,13 @@ public final class RaftNode implements AutoCloseable {
         this.snapshotMaker = new SnapshotMaker(state, snapshots);
         this.roleWatch = new RoleMonitor(this::look, state, this.fatal);
         this.trigger = new SnapshotTrigger(this::makeSnapshot, this.fatal);
-        this.leaderChanges =
-                new LeaderChanges(settings, state, this::division, client, calls::incrementAndGet, reports::noteOf);
+        this.progress = new ProgressWatch(settings.timeouts(), state, reports::noteOf, roleWatch::wake);
+        this.leaderChanges = new LeaderChanges(
+                settings, state, progress, this::division, client, calls::incrementAndGet, reports::noteOf);
         this.installation = new SnapshotInstallation(snapshots, source, roleWatch::wake);
-        AdapterEvents events = new AdapterEvents(roleWatch, trigger, leaderChanges.diskSpeed());
+        AdapterEvents events = new AdapterEvents(roleWatch, trigger, progress.diskSpeed());
         this.runParts = new RatisRun.Parts(
-                settings, state, snapshots, volume, this.fatal, events, reports, installation, guard);
+                settings, state, snapshots, volume, this.fatal, events, reports, installation, guard, progress);
     }
 
     /** Another one for each run of each server: Ratis takes what has the client and the number of an earlier request for that request. */
@@ -207,17 +209,36 @@ public final class RaftNode implements AutoCloseable {
      * before this returns.
      */
     public void submit(byte[] entry, SubmitListener listener) {
+        submit(run.division(), Message.valueOf(content(entry)), listener);
+    }
+
+    /** Like {@link #submit(byte[], SubmitListener)}, but the entry enters the log in {@code term} or not at all. */
+    public void submitIn(long term, byte[] entry, SubmitListener listener) {
+        RaftServer.Division division = run.division();
+        EntryOfTerm message = new EntryOfTerm(content(entry), term, division.getInfo());
+        // The adapter's check suffices, but Ratis counts an entry that it rejects as pending for the rest of the term.
+        if (message.isOutdated()) {
+            listener.submitted(SubmitOutcome.NOT_LEADER);
+        } else {
+            submit(division, message, listener);
+        }
+    }
+
+    private ByteString content(byte[] entry) {
         if (entry.length > settings.limits().entryBytesMax()) {
             throw new IllegalArgumentException("expected an entry of at most "
                     + settings.limits().entryBytesMax() + " bytes but got " + entry.length);
         }
-        RaftServer.Division division = run.division();
+        return UnsafeByteOperations.unsafeWrap(entry);
+    }
+
+    void submit(RaftServer.Division division, Message message, SubmitListener listener) {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(client)
                 .setServerId(division.getId())
                 .setGroupId(group)
                 .setCallId(calls.incrementAndGet())
-                .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+                .setMessage(message)
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
         CompletableFuture<RaftClientReply> future;
@@ -238,6 +259,21 @@ public final class RaftNode implements AutoCloseable {
         return division().getInfo().isLeaderReady();
     }
 
+    /**
+     * Returns the evidence that this server still leads {@code term}, if it does. Takes no lock.
+     *
+     * @param witness a server whose term was {@code term} at the time from which the caller counts the age
+     */
+    public Optional<QuorumContact> quorumContact(long term, int witness) {
+        return reports.confirmations()
+                .contact(division(), term, witness, settings.timeouts().progressMs());
+    }
+
+    /** Returns the index of the last entry that this server has applied. Takes no lock. */
+    public long appliedIndex() {
+        return run.adapter().applied().index();
+    }
+
     /** Returns the network's round trip that a write of this server waits for, in ns, or 0 if it is unknown. */
     public long roundTripNanos() {
         RatisRun current = run;
@@ -251,7 +287,29 @@ public final class RaftNode implements AutoCloseable {
 
     /** Returns the median fsync of the log, in ms, while the disk is persistently slow, and otherwise 0. */
     public long slowFsyncMs() {
-        return leaderChanges.diskSpeed().slowMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        return progress.diskSpeed().slowMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    /** Returns why this server does not serve while the ensemble goes on. Takes no lock. */
+    public Optional<Stall> stall() {
+        return progress.stall();
+    }
+
+    /** Returns the leader that this server has helped to replace in the last minutes. Takes no lock. */
+    public Optional<ReplacedLeader> replacedLeader() {
+        return progress.replacedLeader();
+    }
+
+    /**
+     * Checks whether this server is left behind. The role thread does so too, but it may be what is stuck.
+     *
+     * @param periodMs the time between two calls
+     */
+    public void checkProgress(long periodMs) {
+        RatisRun current = run;
+        if (current != null && current.division().getInfo().isAlive()) {
+            progress.look(current.division(), current.following().leaderReports(), periodMs);
+        }
     }
 
     /** The leader, as far as this server knows. */
@@ -264,10 +322,8 @@ public final class RaftNode implements AutoCloseable {
 
     /** A follower that hears nothing stands for election and knows of no leader then; an observer in Ratis goes on believing in the last one. */
     private boolean isForgottenObserver() {
-        DivisionInfo info = division().getInfo();
-        return info.isListener()
-                && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
-                        > settings.timeouts().electionMaxMs();
+        return isObserver()
+                && RatisStatus.leaderSilentMs(division()) > settings.timeouts().electionMaxMs();
     }
 
     /** Whether Raft has started and is not closed. */
@@ -334,8 +390,8 @@ public final class RaftNode implements AutoCloseable {
 
     private RoleMonitor.Role look() {
         // Asked once: Raft may end after this, and then the next look finds out why.
-        boolean hasEnded = isClosed();
-        if (wasMadeObserver(hasEnded)) {
+        boolean hasEnded = run.hasEnded();
+        if (run.wasMadeObserver(hasEnded)) {
             enterAgain("is not a voter any more: restarting as an observer");
             hasEnded = false;
         } else if (hasEnded && !isMember()) {
@@ -349,8 +405,10 @@ public final class RaftNode implements AutoCloseable {
                 && installation.isFetched(run.offers().committed())) {
             enterAgain("has fetched a snapshot: restarting replication from it");
         }
+        checkProgress(pauseMs);
+        run.lostLeader().askIfDue();
         followGuard();
-        long pauseMs = leaderChanges.look(isCurrent());
+        pauseMs = leaderChanges.look(isCurrent() && progress.isIdle());
         DivisionInfo info = division().getInfo();
         while (true) {
             long term = info.getCurrentTerm();
@@ -359,33 +417,6 @@ public final class RaftNode implements AutoCloseable {
                 return role;
             }
         }
-    }
-
-    /**
-     * A follower whose vote was taken stays a follower to Ratis, and when the leader dies it stands for election, finds that it may not, and
-     * closes itself.
-     */
-    private boolean wasMadeObserver(boolean hasEnded) {
-        RaftConfiguration members = division().getRaftConf();
-        // During a change, getPeer also finds the old voters.
-        boolean isObserver = members.getCurrentPeers(RaftPeerRole.LISTENER).stream()
-                        .anyMatch(peer -> peer.getId().equals(division().getId()))
-                && members.getPeer(division().getId(), RaftPeerRole.FOLLOWER) == null;
-        DivisionInfo info = division().getInfo();
-        return isObserver && (hasEnded ? info.isCandidate() : info.isFollower() && info.isAlive());
-    }
-
-    /** Whether Raft has ended by itself; the role thread. While it ends, its files are locked. */
-    private boolean isClosed() {
-        LifeCycle.State state = division().getInfo().getLifeCycleState();
-        if (!state.isClosingOrClosed()) {
-            closingNanos = 0;
-            return false;
-        }
-        if (closingNanos == 0) {
-            closingNanos = System.nanoTime();
-        }
-        return state == LifeCycle.State.CLOSED || System.nanoTime() - closingNanos > CLOSE_TIMEOUT_NANOS;
     }
 
     /** The role thread. The files on disk determine the new role. */
@@ -404,16 +435,18 @@ public final class RaftNode implements AutoCloseable {
 
     /** The role thread. */
     private void followGuard() {
-        run.pauseElections(!guard.mayCampaign());
+        run.pauseElections(!guard.mayCampaign() || progress.yields());
         long term = term();
         boolean follows = leader().isPresent() && !division().getInfo().isLeader();
         boolean hasCaughtUp = catchUp.check(
                 term,
                 follows ? run.following().leaderCommit(term) : OptionalLong.empty(),
                 run.adapter().applied(),
-                division().getRaftLog().getFlushIndex(),
                 System.nanoTime());
-        boolean isCurrentNow = hasCaughtUp || isLeaderReady();
+        boolean isCurrentNow = (hasCaughtUp && stall().isEmpty()) || isLeaderReady();
+        if (isCurrentNow) {
+            progress.hasServed();
+        }
         long index = division().getRaftConf().getLogEntryIndex();
         if (isCurrentNow != isCurrent || index != membersIndex) {
             isCurrent = isCurrentNow;
@@ -425,6 +458,13 @@ public final class RaftNode implements AutoCloseable {
     /** See {@link RaftView#isCurrent}. Takes no lock. */
     public boolean isCurrent() {
         return isRunning() && (isCurrent || isLeaderReady());
+    }
+
+    /** Called when a write has left for the leader, so that an idle server times it from now. Takes no lock. */
+    public void writeForwarded() {
+        if (progress.isIdle()) {
+            roleWatch.wake();
+        }
     }
 
     /** Called when {@link PeerGuard#mayCampaign} may have changed. */
@@ -464,10 +504,10 @@ public final class RaftNode implements AutoCloseable {
 
     /** Returns {@link FollowerNote#UNFIT} while this server could not lead at once. */
     private int priority(RatisRun asked) {
-        if (leaderChanges.diskSpeed().isSuspect(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
+        if (progress.diskSpeed().isSuspect(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             return FollowerNote.UNFIT;
         }
-        return !hasPriority || !guard.mayCampaign() || asked.unapplied() > UNAPPLIED_MAX
+        return !hasPriority || !guard.mayCampaign() || stall().isPresent() || asked.unapplied() > UNAPPLIED_MAX
                 ? FollowerNote.UNFIT
                 : state.leaderPriority();
     }

@@ -23,6 +23,7 @@ import java.util.UUID;
  * @param tls mutual TLS between servers, if any
  * @param proof how servers authenticate in addition to that
  * @param moved addresses that differ from those in the log
+ * @param hosts resolves the names of servers
  */
 public record RaftSettings(
         int serverId,
@@ -35,7 +36,8 @@ public record RaftSettings(
         LogLimits limits,
         Optional<PeerTls> tls,
         PeerAuthentication proof,
-        MovedAddresses moved) {
+        MovedAddresses moved,
+        HostAddresses hosts) {
 
     private static final String USUAL_CLUSTER = "paddock";
     /**
@@ -79,7 +81,8 @@ public record RaftSettings(
                 limits,
                 tls,
                 PeerAuthentication.NONE,
-                MovedAddresses.NONE);
+                MovedAddresses.NONE,
+                new HostAddresses());
     }
 
     /** Returns the id of the Raft group, which is the same on all servers with this cluster name. */

@@ -16,6 +16,7 @@ import java.util.OptionalInt;
  * @param firstIndex the first entry in the log, -1 if it is empty
  * @param snapshotIndex the last entry in the newest snapshot, -1 if there is none
  * @param bytesSinceSnapshot the size of the entries applied since then
+ * @param leaderSilentMs the time since this follower or observer has heard the leader, 0 in other roles
  * @param peers the other servers, if this one is the leader
  */
 public record RaftStatus(
@@ -28,11 +29,12 @@ public record RaftStatus(
         long firstIndex,
         long snapshotIndex,
         long bytesSinceSnapshot,
+        long leaderSilentMs,
         List<PeerState> peers) {
 
     /** The status before the start. */
     static final RaftStatus NONE =
-            new RaftStatus(RaftRole.FOLLOWER, OptionalInt.empty(), 0, -1, -1, -1, -1, -1, 0, List.of());
+            new RaftStatus(RaftRole.FOLLOWER, OptionalInt.empty(), 0, -1, -1, -1, -1, -1, 0, 0, List.of());
 
     public RaftStatus {
         peers = List.copyOf(peers);

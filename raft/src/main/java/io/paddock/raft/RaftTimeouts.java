@@ -14,8 +14,10 @@ import io.paddock.raft.election.LeaderFailureDetector;
  */
 public record RaftTimeouts(long electionMinMs, long electionMaxMs, long firstElectionMinMs, long firstElectionMaxMs) {
 
-    private static final long SHORTEST_MS = 300;
+    private static final long SHORTEST_MS = 500;
     private static final long LONGEST_MS = 10_000;
+    /** A flush may take this long on a disk that other programs use too. */
+    private static final long PROGRESS_MS_MIN = 1_000;
 
     public RaftTimeouts {
         if (electionMinMs < 2 || electionMaxMs <= electionMinMs) {
@@ -42,6 +44,16 @@ public record RaftTimeouts(long electionMinMs, long electionMaxMs, long firstEle
         // Short, because there is no leader to disturb when a whole ensemble starts. If there is one, the pre-vote
         // refuses a server that returns.
         return new RaftTimeouts(min, max, Math.max(1, min / 4), min);
+    }
+
+    /** Returns the longest time between two heartbeats. */
+    public long heartbeatMs() {
+        return electionMinMs / 2;
+    }
+
+    /** Returns how long a leader that is alive may make no progress. */
+    public long progressMs() {
+        return Math.max(PROGRESS_MS_MIN, electionMaxMs);
     }
 
     /** Returns the timeouts for servers that start at the same moment while clients wait. */

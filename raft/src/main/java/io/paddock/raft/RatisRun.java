@@ -5,6 +5,7 @@ import io.paddock.raft.append.SocketRpcFactory;
 import io.paddock.raft.append.SocketRpcType;
 import io.paddock.raft.election.AdapterEvents;
 import io.paddock.raft.election.LeaderFailureDetector;
+import io.paddock.raft.election.ProgressWatch;
 import io.paddock.raft.ratis.LogVolume;
 import io.paddock.raft.ratis.RatisAdapter;
 import io.paddock.raft.ratis.RatisSettings;
@@ -22,16 +23,20 @@ import io.paddock.raft.transport.PeerHandlers;
 import io.paddock.raft.transport.SocketRpc;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import io.paddock.ratis.protocol.RaftGroup;
 import io.paddock.ratis.protocol.RaftGroupId;
+import io.paddock.ratis.server.DivisionInfo;
+import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.impl.InlineCommit;
 import io.paddock.ratis.server.impl.RaftServerImpl;
 import io.paddock.ratis.server.impl.RoleInfo;
 import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.server.storage.RaftStorage;
+import io.paddock.ratis.util.LifeCycle;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -41,6 +46,7 @@ import java.util.function.ToIntFunction;
 final class RatisRun {
 
     private static final long CLOSE_TIMEOUT_S = 5;
+    private static final long ENDING_NANOS_MAX = 10_000_000_000L;
 
     /** The parts that all runs of a server share. */
     record Parts(
@@ -52,7 +58,8 @@ final class RatisRun {
             AdapterEvents events,
             FollowerReports reports,
             SnapshotInstallation installation,
-            PeerGuard guard) {}
+            PeerGuard guard,
+            ProgressWatch progress) {}
 
     private final RaftSettings settings;
     private final RatisAdapter adapter;
@@ -61,6 +68,8 @@ final class RatisRun {
     private final LeaderFailureDetector lostLeader;
     private final SnapshotOffers offers;
     private final Following following;
+    /** Since when Raft has been ending by itself, 0 when it does not; the role thread. */
+    private long closingNanos;
 
     /**
      * Checks the files on disk and prepares Ratis.
@@ -84,25 +93,49 @@ final class RatisRun {
         division = server.getDivision(group);
         SocketRpc rpc = (SocketRpc) server.getServerRpc();
         lostLeader = new LeaderFailureDetector(
-                server, division, rpc, settings.timeouts().electionMaxMs(), parts.fatal());
+                division,
+                rpc,
+                parts.progress(),
+                parts.guard(),
+                settings.timeouts().electionMaxMs(),
+                parts.fatal());
         offers = new SnapshotOffers(server, division, adapter, parts.installation());
         following = new Following(
                 index -> InlineCommit.commitInFollower(division, index),
                 () -> new FollowerNote(
-                        priority.applyAsInt(this), parts.events().disk().atMostMs()));
+                        priority.applyAsInt(this),
+                        parts.events().disk().atMostMs(),
+                        adapter.applied().index()),
+                (previous, term) -> compare(previous, term, parts.guard()));
         rpc.answerWith(new PeerHandlers(lostLeader, this::answer, this::vote, parts.guard(), following));
     }
 
+    /** A voter with entries that its leader lacks may have the best copy, and can still be elected. */
+    private void compare(LogPosition ofLeader, long leaderTerm, PeerGuard guard) {
+        LogPosition applied = adapter.inState();
+        boolean isDeposed = Math.max(applied.term(), division.getInfo().getCurrentTerm()) > leaderTerm;
+        boolean isObserver = division.getInfo().isListener();
+        if (!isDeposed && applied.contradicts(ofLeader) && (isObserver || isRemoved())) {
+            guard.contradicted(applied);
+        }
+    }
+
+    private boolean isRemoved() {
+        return !RatisStatus.quorum(division.getRaftConf()).voters().contains(settings.serverId());
+    }
+
     private InstallSnapshotReplyProto answer(InstallSnapshotRequestProto offer) throws IOException {
+        OfferNote note = OfferNote.in(offer);
         following.offered(
                 offer.getLeaderTerm(),
-                offer.getNotification().getFirstAvailableTermIndex().getIndex());
-        return offers.answer(offer, OfferNote.in(offer).lastIndex());
+                offer.getNotification().getFirstAvailableTermIndex().getIndex(),
+                note);
+        return offers.answer(offer, note.lastIndex());
     }
 
     /** Ratis does not count the vote of a server that reports an empty log. The guard knows better whether it is safe. */
     private RequestVoteReplyProto vote(RequestVoteRequestProto candidate) throws IOException {
-        return server.requestVote(candidate).toBuilder().clearLastEntry().build();
+        return lostLeader.vote(candidate).toBuilder().clearLastEntry().build();
     }
 
     /** @throws IllegalStateException if the log is closed */
@@ -168,6 +201,33 @@ final class RatisRun {
                 role.startLeaderElection(local, false);
             }
         }
+    }
+
+    /**
+     * A follower whose vote was taken stays a follower to Ratis, and when the leader dies it stands for election, finds that it may not, and
+     * closes itself.
+     */
+    boolean wasMadeObserver(boolean hasEnded) {
+        RaftConfiguration members = division.getRaftConf();
+        // During a change, getPeer also finds the old voters.
+        boolean isObserver = members.getCurrentPeers(RaftPeerRole.LISTENER).stream()
+                        .anyMatch(peer -> peer.getId().equals(division.getId()))
+                && members.getPeer(division.getId(), RaftPeerRole.FOLLOWER) == null;
+        DivisionInfo info = division.getInfo();
+        return isObserver && (hasEnded ? info.isCandidate() : info.isFollower() && info.isAlive());
+    }
+
+    /** Whether Raft has ended by itself; the role thread. While it ends, its files are locked. */
+    boolean hasEnded() {
+        LifeCycle.State state = division.getInfo().getLifeCycleState();
+        if (!state.isClosingOrClosed()) {
+            closingNanos = 0;
+            return false;
+        }
+        if (closingNanos == 0) {
+            closingNanos = System.nanoTime();
+        }
+        return state == LifeCycle.State.CLOSED || System.nanoTime() - closingNanos > ENDING_NANOS_MAX;
     }
 
     RatisAdapter adapter() {

@@ -83,10 +83,18 @@ public interface ReplicatedState {
     void leadershipLost();
 
     /**
-     * Called while nothing is applied here, because the disk stalls or no entries arrive, but other servers continue.
-     * Clients should connect to those. Called repeatedly.
+     * Called when the ensemble goes on without this server. Its clients should connect to other servers, and it should
+     * take none until {@link #keepsUp}. Called by the role thread, or within {@link RaftNode#checkProgress}.
      */
     void othersGoOn(String reason);
+
+    /** Called when the reason for {@link #othersGoOn} has ended, by the same threads. */
+    default void keepsUp() {}
+
+    /** Returns the way of this server's writes to the leader. It stays the same. Thread-safe. */
+    default WritePath writePath() {
+        return WritePath.NONE;
+    }
 
     /** Returns the time above which a single fsync of the log causes a warning. Thread-safe. */
     default long fsyncWarningMs() {

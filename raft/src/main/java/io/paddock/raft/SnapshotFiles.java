@@ -39,6 +39,9 @@ public final class SnapshotFiles {
 
     private final Path directory;
 
+    /** Held while a final name is taken or freed. Not the lock of this, for which event loops and Raft's threads wait. */
+    private final Object renaming = new Object();
+
     @GuardedBy("this")
     private final List<Checkpoint> checkpoints;
 
@@ -121,13 +124,17 @@ public final class SnapshotFiles {
     /** Deletes a corrupt or superseded checkpoint, even if it is being sent. */
     public void drop(Checkpoint checkpoint) throws IOException {
         Path doomed = unfinished();
-        synchronized (this) {
-            if (checkpoints.remove(checkpoint) && DurableFiles.exists(checkpoint.directory())) {
+        synchronized (renaming) {
+            if (forget(checkpoint) && DurableFiles.exists(checkpoint.directory())) {
                 Files.move(checkpoint.directory(), doomed, StandardCopyOption.ATOMIC_MOVE);
             }
         }
         DurableFiles.forceDirectory(directory);
         discard(doomed);
+    }
+
+    private synchronized boolean forget(Checkpoint checkpoint) {
+        return checkpoints.remove(checkpoint);
     }
 
     void producedBy(Producer running) {
@@ -195,13 +202,13 @@ public final class SnapshotFiles {
     public Checkpoint finish(Path unfinished, LogPosition position) throws IOException {
         Path named = directory.resolve(position.term() + "_" + position.index());
         Checkpoint checkpoint = new Checkpoint(named, position);
-        synchronized (this) {
-            if (checkpoints.contains(checkpoint)) {
+        synchronized (renaming) {
+            if (newestFirst().contains(checkpoint)) {
                 DurableFiles.deleteTree(unfinished);
                 return checkpoint;
             }
+            Files.move(unfinished, named, StandardCopyOption.ATOMIC_MOVE);
         }
-        Files.move(unfinished, named, StandardCopyOption.ATOMIC_MOVE);
         List<Checkpoint> old;
         synchronized (this) {
             checkpoints.add(checkpoint);
@@ -216,11 +223,13 @@ public final class SnapshotFiles {
      * Stores a checkpoint from another server that is on disk. It survives a crash, but does not count as a checkpoint
      * before {@link #finishReceived}, because this server's log does not continue it yet.
      */
-    public synchronized void receive(Path unfinished, LogPosition position) throws IOException {
+    public void receive(Path unfinished, LogPosition position) throws IOException {
         Path named = directory.resolve(position.term() + "_" + position.index() + RECEIVED);
         Files.move(unfinished, named, StandardCopyOption.ATOMIC_MOVE);
         DurableFiles.forceDirectory(directory);
-        received = Optional.of(new Checkpoint(named, position));
+        synchronized (this) {
+            received = Optional.of(new Checkpoint(named, position));
+        }
     }
 
     /**

@@ -2,10 +2,14 @@ package io.paddock.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.raft.election.LeadershipTransfer;
+import io.paddock.raft.ratis.RatisTypes;
+import io.paddock.ratis.protocol.ClientId;
 import io.paddock.ratis.server.impl.RaftServerImpl;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -80,6 +84,26 @@ final class FailedTransferTest {
                     .isFalse();
 
             assertThat(leader.write("b")).isEqualTo(SubmitOutcome.APPLIED);
+        }
+    }
+
+    @Test
+    void aLeaderAcceptsWritesWhileItWaitsForATargetThatIsStuck() throws Exception {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, TIMEOUTS)) {
+            List<PlayedFollower> followers = Stream.of(1, 2)
+                    .map(id -> new PlayedFollower(ensemble.peer(id)))
+                    .toList();
+            TestNode leader = ensemble.node();
+            Wait.until("the leader", () -> leader.raft().isLeaderReady());
+            followers.get(0).hold();
+            assertThat(leader.write("a")).isEqualTo(SubmitOutcome.APPLIED);
+            RaftServerImpl server = (RaftServerImpl) leader.raft().division();
+
+            CompletionStage<Boolean> transfer =
+                    new LeadershipTransfer(server, ClientId.randomId(), 1).run(RatisTypes.peerId(1), 3_600_000);
+
+            Wait.until("a write", () -> leader.write("b") == SubmitOutcome.APPLIED);
+            assertThat(transfer).isNotDone();
         }
     }
 }

@@ -32,6 +32,12 @@ public final class ListState implements ReplicatedState {
     private volatile boolean hasClients = true;
     private volatile boolean commitsEarly;
     private volatile int priority;
+    private final FaultyWritePath writePath = new FaultyWritePath();
+
+    @Override
+    public FaultyWritePath writePath() {
+        return writePath;
+    }
 
     @Override
     public boolean commitsEarly() {

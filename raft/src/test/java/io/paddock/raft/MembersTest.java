@@ -311,6 +311,23 @@ class MembersTest {
         }
     }
 
+    @Test
+    void anObserverForgetsALeaderThatHasRemovedItself() throws Exception {
+        RaftTimeouts timeouts = TestEnsemble.QUICK;
+        try (PlayedEnsemble ensemble = PlayedEnsemble.withObserver(directory, 3, timeouts);
+                PlayedLeader leader = new PlayedLeader(1, 1, index -> 1, ensemble.node())) {
+            RaftNode observer = ensemble.node().raft();
+            leader.append(0, 1, 1);
+
+            leader.appendMembers(2, ensemble.members().subList(1, 3));
+
+            Wait.until(
+                    "the observer to forget the leader", () -> observer.leader().isEmpty());
+            assertThat(observer.isMember()).isTrue();
+            assertThat(observer.status().leader()).hasValue(1);
+        }
+    }
+
     private static List<RaftMember> without(List<RaftMember> members, TestNode removed) {
         return members.stream().filter(m -> m.id() != removed.id()).toList();
     }

@@ -43,7 +43,11 @@ final class PlayedEnsemble implements AutoCloseable {
 
     /** Creates an ensemble whose real server is an observer. */
     static PlayedEnsemble withObserver(Path directory, int size) throws IOException {
-        return new PlayedEnsemble(directory, size, SLOW_ELECTIONS, LogLimits.USUAL, true, StartMode.FOUNDING);
+        return withObserver(directory, size, SLOW_ELECTIONS);
+    }
+
+    static PlayedEnsemble withObserver(Path directory, int size, RaftTimeouts timeouts) throws IOException {
+        return new PlayedEnsemble(directory, size, timeouts, LogLimits.USUAL, true, StartMode.FOUNDING);
     }
 
     /** Creates an ensemble whose real server waits to be added to the others. */

@@ -1,6 +1,5 @@
 package io.paddock.raft;
 
-import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.raft.transport.LeaderNote;
 import io.paddock.raft.transport.OfferNote;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -9,7 +8,6 @@ import io.paddock.ratis.proto.RaftProtos.CommitInfoProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
-import io.paddock.ratis.proto.RaftProtos.RaftConfigurationProto;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerProto;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -137,7 +135,12 @@ final class PlayedLeader implements Closeable {
 
     /** Adds this note to all further requests with entries and heartbeats. */
     void note(long committable, long lastIndex) {
-        note = Optional.of(new LeaderNote(committable, lastIndex, 0));
+        note = Optional.of(new LeaderNote(committable, lastIndex, 0, Optional.empty()));
+    }
+
+    /** Reports from now on that it has applied the entries up to this one, which ends its log. */
+    void hasApplied(long index) {
+        note = Optional.of(new LeaderNote(-1, index, 0, Optional.of(new LeaderNote.Progress(index, 0))));
     }
 
     /**
@@ -247,13 +250,7 @@ final class PlayedLeader implements Closeable {
     }
 
     private LogEntryProto members(long index, List<RaftMember> members) {
-        RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();
-        members.forEach(member -> configuration.addPeers(RatisTypes.peer(member).getRaftPeerProto()));
-        return LogEntryProto.newBuilder()
-                .setTerm(termOf.applyAsLong(index))
-                .setIndex(index)
-                .setConfigurationEntry(configuration)
-                .build();
+        return PlayedEnsemble.membersEntry(termOf.applyAsLong(index), index, members, List.of());
     }
 
     private RaftRpcRequestProto request() {

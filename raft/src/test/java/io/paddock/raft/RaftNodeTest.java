@@ -3,6 +3,9 @@ package io.paddock.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.raft.ratis.EntryOfTerm;
+import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.thirdparty.com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -33,6 +36,41 @@ class RaftNodeTest {
             Wait.until("the state to be notified", () -> only.state().events().contains("ready"));
             assertThat(only.state().events()).containsSubsequence("leader 1", "ready");
             assertThat(only.halts()).isEmpty();
+        }
+    }
+
+    @Test
+    void anEntryOfAnEarlierTermDoesNotEnterTheLog() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
+            RaftNode raft = ensemble.leader().raft();
+            long term = raft.term();
+            CompletableFuture<SubmitOutcome> earlier = new CompletableFuture<>();
+            CompletableFuture<SubmitOutcome> current = new CompletableFuture<>();
+
+            raft.submitIn(term - 1, "earlier".getBytes(StandardCharsets.UTF_8), earlier::complete);
+            raft.submitIn(term, "current".getBytes(StandardCharsets.UTF_8), current::complete);
+
+            assertThat(earlier.join()).isEqualTo(SubmitOutcome.NOT_LEADER);
+            assertThat(current.join()).isEqualTo(SubmitOutcome.APPLIED);
+            assertThat(ensemble.leader().state().entries()).containsExactly("current");
+        }
+    }
+
+    @Test
+    void anEntryWhoseTermEndsWhileItIsSubmittedDoesNotEnterTheLog() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
+            TestNode only = ensemble.leader();
+            long term = only.raft().term();
+            RaftServer.Division division = only.raft().division();
+            EntryOfTerm late = new EntryOfTerm(ByteString.copyFromUtf8("late"), term - 1, division.getInfo());
+            CompletableFuture<SubmitOutcome> outcome = new CompletableFuture<>();
+
+            only.raft().submit(division, late, outcome::complete);
+
+            assertThat(outcome.join()).isEqualTo(SubmitOutcome.FAILED);
+            assertThat(only.write("next")).isEqualTo(SubmitOutcome.APPLIED);
+            assertThat(only.state().entries()).containsExactly("next");
+            assertThat(only.raft().term()).isEqualTo(term);
         }
     }
 

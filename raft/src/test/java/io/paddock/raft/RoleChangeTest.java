@@ -3,15 +3,19 @@ package io.paddock.raft;
 import static io.paddock.raft.PlayedEnsemble.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.paddock.ratis.protocol.exceptions.ServerNotReadyException;
 import io.paddock.ratis.server.impl.LeaderStateImpl;
 import io.paddock.ratis.server.impl.RaftServerImpl;
 import io.paddock.ratis.server.leader.FollowerInfo;
 import io.paddock.ratis.server.protocol.TermIndex;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -87,6 +91,51 @@ final class RoleChangeTest {
 
             assertThat(ensemble.node().halts()).hasSize(1);
         }
+    }
+
+    @Test
+    void aLateThreadOfAClosedRunDoesNotReplaceTheVoteOfTheNextRun() throws Exception {
+        try (PlayedEnsemble ensemble = started()) {
+            RaftServerImpl closed = server(ensemble);
+            ensemble.node().stop();
+            ensemble.node().start(StartMode.FOUNDING);
+            assertThat(ensemble.peer(1).isGivenVote(2, LAST)).isTrue();
+
+            Throwable refusal = catchThrowable(() -> closed.changeToFollowerAndPersistMetadata(2, false, "late"));
+            ensemble.node().stop();
+            ensemble.node().start(StartMode.FOUNDING);
+
+            assertThat(ensemble.peer(2).isGivenVote(2, LAST)).isFalse();
+            assertThat(refusal).isInstanceOf(ServerNotReadyException.class);
+            assertThat(ensemble.node().halts()).isEmpty();
+        }
+    }
+
+    @Test
+    void closingWaitsForAThreadThatIsStillWritingTheVote() throws Exception {
+        try (PlayedEnsemble ensemble = started()) {
+            RaftServerImpl server = server(ensemble);
+            FutureTask<Boolean> stop = new FutureTask<>(() -> {
+                ensemble.node().stop();
+                return true;
+            });
+
+            synchronized (server) {
+                new Thread(stop, "test-stop").start();
+                Wait.until("the end of the stop, or its wait", () -> stop.isDone() || isClosingBlocked());
+
+                assertThat(stop.isDone()).isFalse();
+            }
+            assertThat(stop.get()).isTrue();
+        }
+    }
+
+    /** Returns whether the thread that closes Ratis waits for a lock of this thread. */
+    private static boolean isClosingBlocked() {
+        return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
+                .filter(thread -> thread.getThreadName().equals("raft-end"))
+                .anyMatch(thread ->
+                        thread.getLockOwnerId() == Thread.currentThread().getId());
     }
 
     @Test

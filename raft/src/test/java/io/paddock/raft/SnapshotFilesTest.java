@@ -1,8 +1,10 @@
 package io.paddock.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -68,6 +70,20 @@ class SnapshotFilesTest {
         SnapshotFiles.open(directory);
 
         assertThat(making).doesNotExist();
+    }
+
+    /** The status of Raft needs that lock on an event loop, also while the volume is frozen. */
+    @Test
+    void noFileIsChangedUnderTheLockOfTheList() throws IOException {
+        SnapshotFiles files = SnapshotFiles.open(directory);
+        LogPosition position = put(files, 1).position();
+        Path probe = (Path) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Path.class}, (path, method, arguments) -> {
+                    throw new IllegalStateException(Thread.holdsLock(files) ? "locked" : "free");
+                });
+
+        assertThatThrownBy(() -> files.finish(probe, position)).hasMessage("free");
+        assertThatThrownBy(() -> files.receive(probe, position)).hasMessage("free");
     }
 
     private static Checkpoint put(SnapshotFiles files, long index) throws IOException {

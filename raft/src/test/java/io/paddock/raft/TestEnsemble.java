@@ -23,7 +23,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     private volatile IntFunction<CheckpointSource> sources = id -> this::copy;
     private final RaftTimeouts timeouts;
-    private static final RaftTimeouts QUICK = new RaftTimeouts(1_000, 2_000, 100, 400);
+    static final RaftTimeouts QUICK = new RaftTimeouts(1_000, 2_000, 100, 400);
     private static final RaftTimeouts STEADY = new RaftTimeouts(10_000, 15_000, 50, 400);
 
     private final Path directory;

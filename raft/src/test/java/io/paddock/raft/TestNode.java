@@ -17,6 +17,7 @@ public final class TestNode implements PeerGuard, AutoCloseable {
     private final Path directory;
     private final CheckpointSource source;
     private final List<String> halts = new CopyOnWriteArrayList<>();
+    private final List<LogPosition> contradicted = new CopyOnWriteArrayList<>();
     private ListState state = new ListState();
     private SnapshotFiles snapshots;
     private RaftNode raft;
@@ -65,6 +66,16 @@ public final class TestNode implements PeerGuard, AutoCloseable {
     @Override
     public boolean mayVoteFor(int candidate, LogPosition last) {
         return !last.isBefore(floor);
+    }
+
+    @Override
+    public void contradicted(LogPosition applied) {
+        contradicted.add(applied);
+    }
+
+    /** The applied entries that a leader has contradicted. */
+    List<LogPosition> contradictions() {
+        return contradicted;
     }
 
     void setMayCampaign(boolean may) {

@@ -78,7 +78,6 @@ final class WeightsTest {
 
     /** Of equal voters, the leader takes the first in an unspecified order, so each is the unfit one in turn. */
     @Test
-    @Tag("nightly")
     void aLeaderWithoutWeightDoesNotYieldToAStoppingOrCorruptVoter() throws IOException {
         for (int unfit : List.of(2, 3)) {
             try (TestEnsemble ensemble = new TestEnsemble(directory.resolve("run" + unfit), 3, 0, LogLimits.USUAL)) {

@@ -9,13 +9,16 @@ import io.paddock.server.config.ParsedConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.replica.FormatCheck.UnknownFormatException;
 import io.paddock.server.process.Launcher;
+import io.paddock.server.process.LogQueue;
 import io.paddock.server.process.NameCache;
 import io.paddock.server.process.Printable;
 import io.paddock.server.process.PrintableLog;
+import io.paddock.server.process.ProcessEnd;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.process.StartReport;
 import io.paddock.server.process.StartWarnings;
 import io.paddock.server.process.SystemErrors;
+import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.takeover.EmptyStartGuard;
 import io.paddock.server.takeover.StartInputs;
@@ -57,11 +60,15 @@ public final class Main {
             "false");
 
     private final StartReport report;
+    private final LogQueue logQueue;
+    private final ProcessEnd processEnd;
     private final Logger log;
     private volatile Optional<RestartLoop> loop = Optional.empty();
 
-    private Main(StartReport report) {
+    private Main(StartReport report, LogQueue logQueue) {
         this.report = report;
+        this.logQueue = logQueue;
+        this.processEnd = new ProcessEnd(logQueue, report);
         this.log = LoggerFactory.getLogger(Main.class);
     }
 
@@ -73,20 +80,19 @@ public final class Main {
         }
         AtomicReference<Optional<Main>> begun = new AtomicReference<>(Optional.empty());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(begun.get()), "shutdown"));
-        Main main = new Main(prepareProcess());
+        Main main = prepareProcess();
         begun.set(Optional.of(main));
         main.run(arguments);
     }
 
     /** Sets system properties and initialises the log. */
-    static StartReport prepareProcess() {
+    static Main prepareProcess() {
         Properties properties = System.getProperties();
         DEFAULT_PROPERTIES.forEach(properties::putIfAbsent);
         NameCache.shorten(properties);
         StartReport report = StartReport.of(properties);
         PrintableLog.install();
-        StartWarnings.passOnTo(report);
-        return report;
+        return new Main(report, LogQueue.install(AuditLog.LOGGER, new StartWarnings(report)));
     }
 
     /** The shutdown thread. Without it, Java ends with status 143 after SIGTERM, which service managers report as a failure. */
@@ -103,7 +109,7 @@ public final class Main {
                     ConfigLoader.load(arguments, DefaultConsole.addedTo(System.getProperties(), arguments));
             parsed.notices().forEach(this::logNotice);
             ServerConfig config = afterTakeover(parsed.config(), arguments);
-            RestartLoop servers = new RestartLoop(config, this::halt, Announcer::new);
+            RestartLoop servers = new RestartLoop(config, this::halt, Announcer::new, logQueue.dropped());
             loop = Optional.of(servers);
             servers.start();
             servers.run();
@@ -161,25 +167,24 @@ public final class Main {
 
     /** Ends the process at once. Acknowledged writes are on disk. */
     private void end(int status, String reason, String output) {
-        report.failed(reason);
         log.error("this server cannot start: {}", reason);
-        System.err.println(output);
-        Runtime.getRuntime().halt(status);
+        processEnd.halt(status, Optional.of(reason), Optional.of(output));
     }
 
     private void stop() {
         int status = EXIT_STOPPED;
+        Optional<String> failure = Optional.empty();
         try {
             boolean hadStarted = loop.isPresent() && loop.get().stop(PaddockServer::stop);
             if (!hadStarted) {
-                report.failed("it was stopped while it was starting");
+                failure = Optional.of("it was stopped while it was starting");
                 log.info("stopped while starting");
             }
         } catch (RuntimeException | Error failed) {
             log.error("this server did not stop cleanly; the next start recovers its data", failed);
             status = EXIT_FATAL;
         }
-        Runtime.getRuntime().halt(status);
+        processEnd.halt(status, failure, Optional.empty());
     }
 
     /** Reports the progress of the start, until the server serves. Guarded by itself. */
@@ -189,22 +194,24 @@ public final class Main {
         @Override
         public void consoleAt(String url) {
             report.console(url);
-            System.out.println("The web console is at " + url);
+            logQueue.print(System.out, "The web console is at " + url);
         }
 
         @Override
         public synchronized void serving(HostPort address) {
             serves = true;
             report.serving(address.toString());
-            System.out.println("Paddock serves on " + address + "; connect with: " + Launcher.shellCommand() + " -s "
-                    + address.fromHere());
+            logQueue.print(
+                    System.out,
+                    "Paddock serves on " + address + "; connect with: " + Launcher.shellCommand() + " -s "
+                            + address.fromHere());
         }
 
         @Override
         public synchronized void waitingForPeers() {
             if (!serves) {
                 report.waitingForPeers();
-                System.out.println("Paddock runs and waits for its peers");
+                logQueue.print(System.out, "Paddock runs and waits for its peers");
             }
         }
     }
@@ -219,9 +226,7 @@ public final class Main {
     /** Ends the process at once, so that it writes nothing more. */
     private void halt(String reason, Throwable cause) {
         String explained = Printable.of(reason + ": " + SystemErrors.explain(cause));
-        report.failed(explained);
         log.error("this server stops at once: {}", explained, cause);
-        System.err.println("Paddock stops at once: " + explained);
-        Runtime.getRuntime().halt(EXIT_FATAL);
+        processEnd.halt(EXIT_FATAL, Optional.of(explained), Optional.of("Paddock stops at once: " + explained));
     }
 }

@@ -30,6 +30,7 @@ import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.PeerRequestHandler;
 import io.paddock.server.ensemble.Replication;
 import io.paddock.server.ensemble.admission.ServerRecord;
+import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.ensemble.reconfig.ConfigNode;
 import io.paddock.server.ensemble.reconfig.Reconfigurations;
 import io.paddock.server.ensemble.repair.StoreCondition;
@@ -41,6 +42,7 @@ import io.paddock.server.http.OperatorPorts;
 import io.paddock.server.http.api.ChangeFeedFactory;
 import io.paddock.server.http.api.CommandBackend;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.LoopPulse;
 import io.paddock.server.process.RestartHandler;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.audit.AuditLog;
@@ -65,6 +67,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,7 +89,7 @@ public final class PaddockServer implements AutoCloseable {
     private final TakeoverFiles takeover;
     private final AtomicBoolean hasServed = new AtomicBoolean();
     private final KeyFiles keys = new KeyFiles();
-    private final ServerStatistics statistics = new ServerStatistics();
+    private final ServerStatistics statistics;
     private final MemoryBudget budget;
     private final StoreCondition store;
     private final FatalHandler fatal;
@@ -99,7 +102,12 @@ public final class PaddockServer implements AutoCloseable {
     private final Listeners listeners;
 
     /** The program that runs the server. */
-    record Host(FatalHandler fatal, RestartHandler restart, StartListener listener, ServerRun run) {}
+    record Host(
+            FatalHandler fatal,
+            RestartHandler restart,
+            StartListener listener,
+            ServerRun run,
+            LongAdder droppedLogMessages) {}
 
     /** The open ports for operators, and what the client ports will need. */
     private record Ports(
@@ -121,6 +129,7 @@ public final class PaddockServer implements AutoCloseable {
         this.config = config;
         this.host = host;
         this.scope = scope;
+        statistics = new ServerStatistics(host.droppedLogMessages());
         data = lockDirectories();
         takeover = new TakeoverFiles(data);
         budget = new MemoryBudget(config.limits().clientBytesMax());
@@ -131,7 +140,7 @@ public final class PaddockServer implements AutoCloseable {
         scope.own(Part.THREADS, threads::close);
         timer = new ServerTimer(config.ensemble().tickTimeMs(), statistics, fatal);
         scope.own(Part.TIMER, timer::close);
-        audit = threads.audit().log(config.admin().audits());
+        audit = threads.audit().log(config.admin().audits(), statistics);
         ports = openOperatorPorts();
 
         StateOpener opener = new StateOpener(config.storage(), statistics, budget, fatal);
@@ -155,7 +164,7 @@ public final class PaddockServer implements AutoCloseable {
     public static PaddockServer start(ServerConfig config, FatalHandler fatal, StartListener listener)
             throws IOException {
         RestartHandler restart = reason -> fatal.halt("the store is damaged", new IOException(reason));
-        return start(config, new Host(fatal, restart, listener, new ServerRun()));
+        return start(config, new Host(fatal, restart, listener, new ServerRun(), new LongAdder()));
     }
 
     static PaddockServer start(ServerConfig config, Host host) throws IOException {
@@ -223,6 +232,9 @@ public final class PaddockServer implements AutoCloseable {
                 published,
                 connections,
                 timer,
+                new LoopPulse(
+                        threads.loops().all(),
+                        config.sessions().checkPeriodMs(config.ensemble().tickTimeMs())),
                 statistics,
                 audit,
                 changes,
@@ -260,6 +272,9 @@ public final class PaddockServer implements AutoCloseable {
                 data,
                 services.backups(),
                 replicated.changes());
+        if (!config.ensemble().isStandalone()) {
+            gate.obey(replication.leases());
+        }
         gate.answerFourLetterCommandsWith(new FourLetterCommands(ports.words(), status, statistics));
         ClientListener clients = ClientListener.open(
                 ports.clients(), threads.loops(), config.clientPort().listenBacklog(), gate);
@@ -343,7 +358,7 @@ public final class PaddockServer implements AutoCloseable {
         peerRequests.open(new PeerRequestHandler.Parts(
                 replication.raft(),
                 replication.batcher(),
-                replication.sessions(),
+                replication.leases(),
                 replication.leadership(),
                 published,
                 replicated.ensemble().members(),
@@ -368,35 +383,48 @@ public final class PaddockServer implements AutoCloseable {
                 raft::members,
                 membership.peers()::status,
                 statistics,
-                threads.loaders(),
+                threads.files(),
                 membership.admission()::fence);
         timer.everyTick(List.of(
                 replication::tick,
                 ensemble::run,
                 service::check,
                 replication.batcher()::move,
-                () -> keys.follow(threads.loaders()),
-                divergence::compareIfDue,
+                () -> keys.follow(threads.files()),
+                () -> divergence.compareIfDue(config.periods().digests()),
                 gate::logRefusals,
                 listeners.services().backups()::runIfDue));
+        timer.every(config.sessions().checkPeriodMs(config.ensemble().tickTimeMs()), replication::checkSessions);
         if (config.admin().hasJmx()) {
-            timer.every(BEANS_MS, () -> threads.loaders().execute(ports.operators()::updateBeans));
+            timer.every(BEANS_MS, () -> threads.files().execute(ports.operators()::updateBeans));
         }
-        timer.every(EnsembleDuties.MARKS_MS, ensemble::raiseMarks);
-        timer.every(EnsembleDuties.FILES_MS, () -> ensemble.followFiles(threads.loaders()));
+        timer.every(config.periods().marks().toMillis(), ensemble::raiseMarks);
+        timer.every(EnsembleDuties.FILES_MS, () -> ensemble.followFiles(threads.files()));
         timer.every(replication.unused().periodMs(), replication.unused()::remove);
     }
 
     /** Any thread. */
     private void standingChanged() {
-        replicated.replication().elections().reachesLeader(isServing());
-        if (!isServing()) {
+        Replication replication = replicated.replication();
+        boolean hasLeader = replication.leadership().role() != Leadership.ServingRole.ALONE;
+        replication.elections().reachesLeader(hasLeader);
+        if (!hasLeader) {
             return;
         }
+        replication.leases().leaderFound();
         if (listeners.gate().endReadOnly()) {
             replicated.connections().sendAllAway("this server has left read-only mode");
         }
-        if (hasServed.compareAndSet(false, true)) {
+        announceService();
+    }
+
+    private void announceService() {
+        if (hasServed.get()) {
+            return;
+        }
+        if (listeners.gate().lease().standing(LeaseRule.ANY_TIMEOUT) == LeaseRule.Standing.LAPSED) {
+            listeners.gate().lease().afterRenewal(this::announceService);
+        } else if (isServing() && hasServed.compareAndSet(false, true)) {
             HostPort address = HostPort.of(clientAddress());
             audit.serverStarted();
             endTakeover();
@@ -406,7 +434,7 @@ public final class PaddockServer implements AutoCloseable {
 
     /** A server that has a leader has its log too, or gets it. */
     private void endTakeover() {
-        threads.loaders().execute(() -> {
+        threads.files().execute(() -> {
             try {
                 takeover.end();
             } catch (IOException failed) {
@@ -417,7 +445,7 @@ public final class PaddockServer implements AutoCloseable {
 
     /** Whether this server serves clients. Any thread. */
     public boolean isServing() {
-        return replicated.replication().leadership().role() != Leadership.ServingRole.ALONE;
+        return listeners.gate().isServing();
     }
 
     /** Ends a session for the program that contains this server, which needs no rights. Waits for the outcome. */

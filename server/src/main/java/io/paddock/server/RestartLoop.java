@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ public final class RestartLoop {
 
     private final FatalHandler fatal;
     private final Supplier<StartListener> listeners;
+    private final LongAdder droppedLogMessages;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private ServerConfig config;
     private long pauseMs;
@@ -39,8 +41,18 @@ public final class RestartLoop {
     /** Changed under the lock of this, so that the process does not exit while a restart closes the server. */
     private volatile Optional<PaddockServer> server = Optional.empty();
 
-    /** @param listeners supplies the listener of each start */
+    /**
+     * For a program that owns the log, and contains a server.
+     *
+     * @param listeners supplies the listener of each start
+     */
     public RestartLoop(ServerConfig config, FatalHandler fatal, Supplier<StartListener> listeners) {
+        this(config, fatal, listeners, new LongAdder());
+    }
+
+    RestartLoop(
+            ServerConfig config, FatalHandler fatal, Supplier<StartListener> listeners, LongAdder droppedLogMessages) {
+        this.droppedLogMessages = droppedLogMessages;
         this.config = config;
         this.fatal = fatal;
         this.listeners = listeners;
@@ -68,7 +80,8 @@ public final class RestartLoop {
             }
         };
         try {
-            started(PaddockServer.start(config, new PaddockServer.Host(fatal, restart, listeners.get(), run)));
+            started(PaddockServer.start(
+                    config, new PaddockServer.Host(fatal, restart, listeners.get(), run, droppedLogMessages)));
             return true;
         } catch (IOException | RuntimeException failed) {
             if (!run.hasEnded()) {

@@ -12,7 +12,8 @@ import java.util.concurrent.Executors;
  * The thread pools of one server. Each does one kind of work, so that slow work delays only its own kind.
  *
  * @param loops carry all connections, and never block
- * @param loaders read from disk
+ * @param loaders read znodes from disk for clients
+ * @param files follow and write other files, which may be on a frozen volume
  * @param handshakes run TLS and SASL handshakes, which may wait for other services
  * @param scans counts znodes, and lists watches and ephemerals for operators, which takes long in a large tree
  * @param words answers the other four-letter commands
@@ -23,6 +24,7 @@ import java.util.concurrent.Executors;
 record ServerThreads(
         EventLoops loops,
         ExecutorService loaders,
+        ExecutorService files,
         ExecutorService handshakes,
         ExecutorService scans,
         ExecutorService words,
@@ -33,6 +35,7 @@ record ServerThreads(
 
     private static final int LOOPS_MIN = 2;
     private static final int LOADERS = 2;
+    private static final int FILES_MAX = 2;
     private static final int HANDSHAKES_MAX = 32;
     private static final int SCANS_MAX = 2;
     private static final int WORDS_MAX = 2;
@@ -48,6 +51,7 @@ record ServerThreads(
                 EventLoops.start(
                         loops > 0 ? loops : usualLoops(Runtime.getRuntime().availableProcessors())),
                 Executors.newFixedThreadPool(LOADERS, new NamedThreads("loader", fatal)),
+                OnDemandThreads.atMost(FILES_MAX, new NamedThreads("files", fatal)),
                 OnDemandThreads.atMost(HANDSHAKES_MAX, new NamedThreads("handshake", fatal)),
                 OnDemandThreads.atMost(SCANS_MAX, new NamedThreads("scan", fatal)),
                 OnDemandThreads.atMost(WORDS_MAX, new NamedThreads("word", fatal)),
@@ -71,6 +75,7 @@ record ServerThreads(
         rights.shutdownNow();
         operations.shutdownNow();
         loaders.shutdownNow();
+        files.shutdownNow();
         handshakes.shutdownNow();
         scans.shutdownNow();
         words.shutdownNow();

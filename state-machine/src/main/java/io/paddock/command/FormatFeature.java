@@ -18,7 +18,8 @@ public enum FormatFeature {
     CONDITIONAL_WRITES(5, "the conditional writes and checks of ClickHouse's requests 501 to 505"),
     ABSENT_OBSERVERS(5, "`/zookeeper/config` can list an observer that has not run yet"),
     SECURE_CLIENT_PORTS(6, "secure client ports in `/zookeeper/config`"),
-    GROUPS(6, "groups and weights in the membership and in `/zookeeper/config`");
+    GROUPS(6, "groups and weights in the membership and in `/zookeeper/config`"),
+    LEASES(7, "the messages with which a leader grants leases");
 
     private final int since;
     private final String description;

@@ -22,6 +22,7 @@ public final class SimulatedProcess {
     final IdentityHashMap<Object, Object> own = new IdentityHashMap<>();
     boolean isPaused;
     boolean isDead;
+    int stops;
     /** The speed of its clocks. */
     private final double rate;
     /** How far its wall clock is ahead. */
@@ -78,6 +79,11 @@ public final class SimulatedProcess {
     /** Why the process has halted itself, or null. */
     public String haltReason() {
         return haltReason;
+    }
+
+    /** How often it was paused, halted or killed. */
+    public int stops() {
+        return stops;
     }
 
     /** Whether it was killed. */

@@ -140,10 +140,15 @@ public final class Simulation {
     /** Runs {@code action} later, outside all simulated threads. It must not block. */
     public void after(long nanos, Runnable action) {
         agenda.add(nanos, () -> {
+            // It borrows a thread that is blocking, and which would never wake if it gave its turn away here.
+            SimulatedThread lender = current;
+            lender.pins++;
             try {
                 action.run();
             } catch (RuntimeException | Error fault) {
                 abort(fault);
+            } finally {
+                lender.pins--;
             }
         });
     }
@@ -160,6 +165,7 @@ public final class Simulation {
     /** Pauses all threads of a process. Its clocks continue. */
     public void pause(SimulatedProcess process) {
         process.isPaused = true;
+        process.stops++;
     }
 
     /** Ends a pause. */
@@ -178,6 +184,7 @@ public final class Simulation {
             return;
         }
         process.isDead = true;
+        process.stops++;
         runnable.removeIf(thread -> thread.process == process);
         process.held.clear();
         locks.forget(process);
@@ -420,6 +427,7 @@ public final class Simulation {
         SimulatedProcess process = current.process;
         process.halt(reason);
         process.isPaused = true;
+        process.stops++;
         block(State.ENTERING, -1);
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class FollowerReports {
 
     private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
+    private final Confirmations confirmations = new Confirmations();
     private volatile long majorityRoundTripNanos;
 
     record Report(long roundTripNanos, FollowerNote note) {}
@@ -42,6 +43,11 @@ public final class FollowerReports {
     long roundTripNanosOf(int follower) {
         Report report = reports.get(follower);
         return Math.max(majorityRoundTripNanos, report == null ? 0 : report.roundTripNanos());
+    }
+
+    /** Returns when the followers have last accepted this leader. */
+    public Confirmations confirmations() {
+        return confirmations;
     }
 
     /** Returns the follower's last note. */

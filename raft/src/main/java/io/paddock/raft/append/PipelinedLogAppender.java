@@ -3,6 +3,7 @@ package io.paddock.raft.append;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.ReplicatedState;
+import io.paddock.raft.WritePath;
 import io.paddock.raft.append.RequestWindow.Sent;
 import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.raft.transport.FollowerNote;
@@ -26,6 +27,7 @@ import io.paddock.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import io.paddock.ratis.util.LifeCycle;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -74,6 +76,8 @@ public final class PipelinedLogAppender extends LogAppenderBase
     private final Predicate<Quorum> mayWait;
     private final QuorumCache quorums;
     private final FollowerReports reports;
+    private final FollowerContact contact;
+    private final WritePath writes;
     private final EarlyCommit early;
     private final CommitNotifications notifications;
     private final RoundTrips roundTrips = new RoundTrips(System.nanoTime());
@@ -118,6 +122,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
         this.log = server.getRaftLog();
         this.id = RatisTypes.serverId(follower.getId());
         this.reports = reports;
+        this.writes = state.writePath();
         this.leaderId = RatisTypes.serverId(server.getId());
         this.quorums = new QuorumCache(leaderId, id, server.getRaftConf());
         this.early = new EarlyCommit(server, log, quorums);
@@ -126,7 +131,11 @@ public final class PipelinedLogAppender extends LogAppenderBase
         this.mayWait = batched.mayWait(this, leaderId);
 
         this.link = ((SocketRpc) server.getRaftServer().getServerRpc()).takeLink(follower.getPeer());
-        link.onReceipt(follower::updateLastRpcResponseTime);
+        this.contact = new FollowerContact(id, reports.confirmations());
+        link.onReceipt(receipt -> {
+            follower.updateLastRpcResponseTime();
+            contact.received(receipt, System.nanoTime());
+        });
     }
 
     @Override
@@ -348,7 +357,12 @@ public final class PipelinedLogAppender extends LogAppenderBase
         long committable = notifications.committable();
         long last = log.getNextIndex() - 1;
         AppendEntriesRequestProto request = newAppendEntriesRequest(callId.getAndIncrement(), isEmpty);
-        return request == null ? null : new LeaderNote(committable, last, reports.roundTripNanosOf(id)).addTo(request);
+        if (request == null) {
+            return null;
+        }
+        LeaderNote.Progress progress =
+                new LeaderNote.Progress(getServer().getInfo().getLastAppliedIndex(), writes.partsReceived());
+        return new LeaderNote(committable, last, reports.roundTripNanosOf(id), Optional.of(progress)).addTo(request);
     }
 
     @GuardedBy("window")
@@ -456,8 +470,11 @@ public final class PipelinedLogAppender extends LogAppenderBase
 
     /** Records the reply to a heartbeat. Returns the last entry that it acknowledges. */
     private long heartbeatAnswered(Sent heartbeat, AppendEntriesReplyProto reply) {
-        long roundTrip = roundTrips.add(heartbeat.at().elapsedTime().toLong(TimeUnit.NANOSECONDS));
-        reports.put(id, new FollowerReports.Report(roundTrip, FollowerNote.in(reply)), leaderId, quorum());
+        long now = System.nanoTime();
+        long tookNanos = heartbeat.at().elapsedTime().toLong(TimeUnit.NANOSECONDS);
+        FollowerNote note = FollowerNote.in(reply);
+        reports.put(id, new FollowerReports.Report(roundTrips.add(tookNanos), note), leaderId, quorum());
+        contact.answered(heartbeat.callId(), now - tookNanos, FollowerNote.intervalNanosIn(reply), note.applied(), now);
         return early.acknowledgedBy(reply);
     }
 

@@ -49,7 +49,8 @@ public final class SocketRpcFactory implements ServerFactory {
 
         /** Returns the transport for these settings. */
         public static Transport of(RaftSettings settings) {
-            PeerSockets sockets = new PeerSockets(settings.bindHost(), settings.tls(), settings.proof());
+            PeerSockets sockets =
+                    new PeerSockets(settings.bindHost(), settings.tls(), settings.proof(), settings.hosts());
             // The longest request with its envelope.
             int messageBytesMax = Math.toIntExact(RatisSettings.longestRecord(settings.limits()) + (1 << 20));
             // The log contains the members with their addresses. If clients cannot change them, the operator's

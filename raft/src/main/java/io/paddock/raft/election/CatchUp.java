@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides whether a follower has caught up with its leader. It has once it applies, within {@link #LAG_NANOS}, what the
- * leader had committed. It falls behind again if its log takes longer than that to get there. Owned by the role thread.
+ * leader had committed. From then on, {@link ServiceRule} decides. Owned by the role thread.
  */
 public final class CatchUp {
-    private static final long LAG_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(ServiceRule.LAG_MS);
 
     private long term = -1;
     private long target;
@@ -21,26 +21,20 @@ public final class CatchUp {
      *
      * @param leaderCommit the highest index that the leader of {@code leaderTerm} has reported as committed; empty without a leader
      */
-    public boolean check(long leaderTerm, OptionalLong leaderCommit, LogPosition applied, long flushed, long nowNanos) {
+    public boolean check(long leaderTerm, OptionalLong leaderCommit, LogPosition applied, long nowNanos) {
         if (leaderCommit.isEmpty()) {
             term = -1;
             return false;
         }
         // Until a leader has committed an entry of its own, it may not know how much is committed.
         boolean startsOver = leaderTerm != term || applied.term() != leaderTerm;
-        if (isCaughtUp && !startsOver && flushed >= target) {
-            aimAt(leaderCommit.getAsLong(), nowNanos);
-        } else if (startsOver || nowNanos - targetNanos > LAG_NANOS) {
+        if (startsOver || (!isCaughtUp && nowNanos - targetNanos > LAG_NANOS)) {
             term = leaderTerm;
             isCaughtUp = false;
-            aimAt(leaderCommit.getAsLong(), nowNanos);
+            target = leaderCommit.getAsLong();
+            targetNanos = nowNanos;
         }
         isCaughtUp |= applied.term() == leaderTerm && applied.includes(target);
         return isCaughtUp;
-    }
-
-    private void aimAt(long index, long nowNanos) {
-        target = index;
-        targetNanos = nowNanos;
     }
 }

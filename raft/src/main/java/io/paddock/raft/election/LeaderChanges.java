@@ -5,6 +5,7 @@ import io.paddock.raft.PeerState;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.RaftTimeouts;
 import io.paddock.raft.ReplicatedState;
+import io.paddock.raft.Stall;
 import io.paddock.raft.ratis.RatisStatus;
 import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.raft.transport.FollowerNote;
@@ -12,7 +13,6 @@ import io.paddock.ratis.protocol.ClientId;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.raftlog.RaftLog;
-import io.paddock.ratis.server.raftlog.segmented.UnflushedEntries;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,11 +41,8 @@ public final class LeaderChanges {
     private final DiskSpeed speed;
     private final DiskWarnings warnings;
     private final FasterLeader faster = new FasterLeader();
-    private final StalledDiskDetector disk;
+    private final ProgressWatch progress;
     private final PreferredLeader preferred;
-    /** The last one, empty when there was none; the role thread. */
-    private String diskWarning = "";
-
     /** The role thread. */
     private long lastFlushed;
 
@@ -57,6 +54,7 @@ public final class LeaderChanges {
     public LeaderChanges(
             RaftSettings settings,
             ReplicatedState state,
+            ProgressWatch progress,
             Supplier<RaftServer.Division> division,
             ClientId client,
             LongSupplier callIds,
@@ -67,63 +65,40 @@ public final class LeaderChanges {
         this.client = client;
         this.callIds = callIds;
         this.notes = notes;
-        this.speed = new DiskSpeed();
+        this.progress = progress;
+        this.speed = progress.diskSpeed();
         this.warnings = new DiskWarnings(speed, settings.storageDirectory());
         this.preferred = new PreferredLeader(timeouts.electionMinMs());
-        this.disk = new StalledDiskDetector(timeouts.electionMaxMs());
-    }
-
-    /** Returns the verdict on this server's disk. */
-    public DiskSpeed diskSpeed() {
-        return speed;
     }
 
     /**
      * Checks whether other servers should take over, and returns the time until the next check. The role thread.
      *
-     * @param isSettled whether this server leads or has caught up
+     * @param isSettled whether this server leads or has caught up, and waits for nothing
      */
     public long look(boolean isSettled) {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         RaftLog log = division.get().getRaftLog();
-        boolean isIdle = isSettled && log.getFlushIndex() == lastFlushed && !UnflushedEntries.areIn(log);
+        boolean isIdle = isSettled && log.getFlushIndex() == lastFlushed;
         lastFlushed = log.getFlushIndex();
         long pauseMs = isIdle ? RoleMonitor.IDLE_LOOK_MS : RoleMonitor.LOOK_MS;
         warnings.look(state.fsyncWarningMs(), nowMs, pauseMs);
-        lookAtDisk(nowMs);
+        if (!leaveStall() && !leaveSlowDisk(nowMs)) {
+            lookAtPriorities(nowMs);
+        }
         return pauseMs;
     }
 
-    private void lookAtDisk(long nowMs) {
-        StalledDiskDetector.View view;
-        try {
-            view = StalledDiskDetector.View.of(division.get());
-        } catch (IllegalStateException e) {
-            LOG.debug("the Raft log is closed at the moment", e);
-            return;
+    /** Only shortens the pause, unless the followers run an earlier release. Returns whether a transfer has begun. */
+    private boolean leaveStall() {
+        Optional<Stall.Cause> cause = progress.takeHandover();
+        if (cause.isEmpty() || successor().isEmpty()) {
+            return false;
         }
-        switch (disk.look(view, nowMs)) {
-            case TRANSFER_LEADERSHIP -> leaveStalledDisk(view);
-            case SEND_CLIENTS_AWAY -> sendClientsAway(view.flushed());
-            case GO_ON -> {
-                if (!leaveSlowDisk(nowMs)) {
-                    lookAtPriorities(nowMs);
-                }
-            }
-        }
-    }
-
-    private void leaveStalledDisk(StalledDiskDetector.View view) {
-        List<Integer> better = view.others().get().stream()
-                .filter(peer -> peer.matchIndex() > view.flushed()
-                        && disk.isOutdoneBy(noteOf(peer).fsyncMs()))
-                .map(PeerState::id)
-                .toList();
-        if (view.quorum().get().isMetBy(better)) {
-            warnOfDisk(view.flushed(), "transfers the leadership");
-            // The transfer logs its outcome, and the next check of the disk repeats it if necessary.
-            CompletionStage<Boolean> unused = resign();
-        }
+        progress.warn(cause.get(), "transfers the leadership");
+        // The transfer logs its outcome, and is repeated later if necessary.
+        CompletionStage<Boolean> unused = resign();
+        return true;
     }
 
     /** Returns whether a transfer has begun. */
@@ -134,7 +109,8 @@ public final class LeaderChanges {
         }
         long commit = current.getRaftLog().getLastCommittedIndex();
         List<FasterLeader.Voter> voters = RatisStatus.peers(current).stream()
-                .filter(peer -> isAnsweringVoter(peer) && peer.matchIndex() >= commit)
+                .filter(peer ->
+                        isAnsweringVoter(peer) && peer.matchIndex() >= commit && !progress.wasJustReplaced(peer.id()))
                 .map(peer -> new FasterLeader.Voter(
                         peer.id(), noteOf(peer).priority(), noteOf(peer).fsyncMs()))
                 .filter(voter -> voter.fsyncMs() != FollowerNote.UNKNOWN)
@@ -158,16 +134,6 @@ public final class LeaderChanges {
         return notes.apply(peer.id());
     }
 
-    /** A server that was removed, is cut off or needs a snapshot flushes nothing either, although its disk works. */
-    private void sendClientsAway(long flushed) {
-        if (UnflushedEntries.areIn(division.get().getRaftLog())) {
-            warnOfDisk(flushed, "disconnects its clients, so that they move to other servers");
-            state.othersGoOn("this server's disk has stalled");
-        } else {
-            state.othersGoOn("this server does not receive the committed entries");
-        }
-    }
-
     private void lookAtPriorities(long nowMs) {
         RaftServer.Division current = division.get();
         if (!current.getInfo().isLeaderReady()) {
@@ -180,6 +146,7 @@ public final class LeaderChanges {
                 : FollowerNote.UNFIT;
         List<PreferredLeader.Voter> voters = RatisStatus.peers(current).stream()
                 .filter(peer -> isAnsweringVoter(peer) && weights.weightOf(peer.id()) > 0)
+                .filter(peer -> !progress.wasJustReplaced(peer.id()))
                 .map(peer -> new PreferredLeader.Voter(peer.id(), noteOf(peer).priority(), peer.matchIndex()))
                 .toList();
         long commit = current.getRaftLog().getLastCommittedIndex();
@@ -190,16 +157,6 @@ public final class LeaderChanges {
                     // The transfer logs its outcome, and is repeated later if necessary.
                     CompletionStage<Boolean> unused = transfer(RatisTypes.peerId(target), timeouts.electionMaxMs());
                 });
-    }
-
-    /** Warns once for each stall, however often it is noticed. */
-    private void warnOfDisk(long flushed, String consequence) {
-        String warning = "the disk of this server has stalled: nothing was flushed after entry " + flushed
-                + ". Check the disk. Meanwhile this server " + consequence;
-        if (!warning.equals(diskWarning)) {
-            diskWarning = warning;
-            LOG.warn("{}", warning);
-        }
     }
 
     /** Gives up the leadership without a successor. Completes with whether it worked. */
@@ -219,18 +176,27 @@ public final class LeaderChanges {
                 .orElseGet(() -> CompletableFuture.completedFuture(false));
     }
 
-    /** Returns the voter whose log goes furthest, if this server leads and another voter with weight answers. */
+    /**
+     * Returns the voter whose log goes furthest, if this server leads and another voter with weight answers. One that is
+     * fit and has the committed entries comes first.
+     */
     public Optional<Integer> successor() {
         RaftServer.Division current = division.get();
         if (!current.getInfo().isLeaderReady()) {
             return Optional.empty();
         }
         Voters weights = RatisStatus.quorum(current.getRaftConf()).current();
+        long commit = current.getRaftLog().getLastCommittedIndex();
         return RatisStatus.peers(current).stream()
                 .filter(peer -> isAnsweringVoter(peer) && weights.weightOf(peer.id()) > 0)
-                .max(Comparator.comparingLong(PeerState::matchIndex)
+                .max(Comparator.comparing((PeerState peer) -> peer.matchIndex() >= commit && isFit(peer))
+                        .thenComparingLong(PeerState::matchIndex)
                         .thenComparingInt(peer -> noteOf(peer).priority()))
                 .map(PeerState::id);
+    }
+
+    private boolean isFit(PeerState peer) {
+        return noteOf(peer).priority() != FollowerNote.UNFIT && !progress.wasJustReplaced(peer.id());
     }
 
     private boolean isAnsweringVoter(PeerState peer) {

@@ -1,87 +1,93 @@
 package io.paddock.raft.election;
 
 import io.paddock.raft.FatalHandler;
+import io.paddock.raft.LogPosition;
+import io.paddock.raft.PeerGuard;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.election.LeaderLossVote.Claim;
 import io.paddock.raft.election.LeaderLossVote.View;
+import io.paddock.raft.election.ProgressWatch.Verdict;
 import io.paddock.raft.ratis.RatisStatus;
 import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.raft.transport.LeaderWatch;
+import io.paddock.raft.transport.OpinionNote;
 import io.paddock.raft.transport.SocketRpc;
 import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import io.paddock.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.server.impl.RaftServerImpl;
 import io.paddock.ratis.server.protocol.TermIndex;
-import io.paddock.ratis.util.ProtoUtils;
 import java.io.IOException;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.CompletionService;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.Future;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an election as soon as the leader is known to be dead, long before the election timeout. When a process ends,
- * its connections close at once, and its host refuses new ones.
+ * Starts an election as soon as a quorum finds that the leader has failed: its process has ended, so that its connections
+ * close and its host refuses new ones, or it makes no progress by the {@link LeaderRule}.
  *
- * <p>This could also be a broken link. So this server asks the other voters, and lets Ratis start an election only if a
- * majority, including itself, has lost the leader in the same way. This is Ratis' pre-vote with better evidence than
- * silence. Ratis' own pre-vote would be refused, because the others have just heard from the leader. If there is no
- * majority, the election timeout applies as usual.
+ * <p>This is a pre-vote with better evidence than silence. Ratis' own would be refused, because the voters have just heard
+ * from the leader. Until the quorum agrees, this server goes on following, so a wrong suspicion does no harm.
  *
- * <p>Thread-safe. See docs/decisions/0010.
+ * <p>Thread-safe. See docs/decisions/0010 and 0026.
  */
 public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFailureDetector.class);
     private static final long PAUSE_MS_MIN = 5;
     private static final long PAUSE_MS_MAX = 80;
-    /** The time for replies from a majority, less than {@link LeaderLossVote#PROMISE_MS}. */
-    private static final long ANSWERS_MS = 400;
     /** More than an ensemble has voters. Further tasks are dropped. */
     private static final int THREADS_MAX = 64;
 
     private static final long IDLE_S = 5;
 
-    private final RaftServer server;
-    private final RaftServer.Division division;
+    private final RaftServerImpl division;
     private final SocketRpc rpc;
+    private final ProgressWatch progress;
+    private final PeerGuard guard;
     private final long timeoutNanos;
     private final int self;
     private final LeaderLossVote lossVote;
     private final ThreadPoolExecutor threads;
+    private final VoterPoll poll;
+    private final AtomicBoolean isAsking = new AtomicBoolean();
     private final AtomicInteger elections = new AtomicInteger();
     private final AtomicInteger refusals = new AtomicInteger();
     private volatile boolean isClosed;
 
+    /** Work of one of the threads. */
+    private interface Task {
+        void run() throws IOException, InterruptedException;
+    }
+
     /**
-     * @param timeoutMs how long to try; after this timeout, Ratis starts an election itself
-     *
+     * @param timeoutMs how long to try after a lost connection; after this timeout, Ratis starts an election itself
      * @param fatal called after a failure in this class
      */
     public LeaderFailureDetector(
-            RaftServer server, RaftServer.Division division, SocketRpc rpc, long timeoutMs, FatalHandler fatal) {
-        this.server = server;
-        this.division = division;
+            RaftServer.Division division,
+            SocketRpc rpc,
+            ProgressWatch progress,
+            PeerGuard guard,
+            long timeoutMs,
+            FatalHandler fatal) {
+        this.division = (RaftServerImpl) division;
         this.rpc = rpc;
+        this.progress = progress;
+        this.guard = guard;
         this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         this.self = RatisTypes.serverId(division.getId());
         this.lossVote = new LeaderLossVote(self);
@@ -93,6 +99,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
                 new SynchronousQueue<>(),
                 task -> newThread(task, fatal),
                 new ThreadPoolExecutor.DiscardPolicy());
+        this.poll = new VoterPoll(division, rpc, threads, progress::leaderConfirmed);
     }
 
     private static Thread newThread(Runnable task, FatalHandler fatal) {
@@ -120,41 +127,95 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
 
     @Override
     public void disconnected(RaftPeerId sender) {
-        if (!isClosed && sender.equals(division.getInfo().getLeaderId())) {
-            threads.execute(() -> seekSuccessor(sender));
+        if (sender.equals(division.getInfo().getLeaderId())) {
+            start(() -> succeedIfGone(sender));
         }
     }
 
+    /** Asks the other voters, in another thread, if this server has trouble with its leader. */
+    public void askIfDue() {
+        if (!isAsking.get() && mayAsk() && progress.takeQuestion()) {
+            start(() -> {
+                if (isAsking.compareAndSet(false, true)) {
+                    try {
+                        succeedIfStuck();
+                    } finally {
+                        isAsking.set(false);
+                    }
+                }
+            });
+        }
+    }
+
+    /** A server that is no member, or is not admitted yet, has no claim to a leader. */
+    private boolean mayAsk() {
+        return division.getInfo().getLeaderId() != null || (isVoter(division.getId()) && guard.mayCampaign());
+    }
+
+    private void start(Task task) {
+        threads.execute(() -> {
+            try {
+                task.run();
+            } catch (IOException unknown) {
+                LOG.info(
+                        "cannot check whether the leader is gone ({}); waiting for the election time-out",
+                        unknown.getMessage());
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            } catch (IllegalStateException fault) {
+                if (!isClosed && division.getInfo().isAlive()) {
+                    throw fault;
+                }
+                LOG.debug("Raft stopped during the check of the leader", fault);
+            }
+        });
+    }
+
     /** Tries as long as the leader is lost, but not longer than the election timeout, after which Ratis itself acts. */
-    private void seekSuccessor(RaftPeerId leader) {
+    private void succeedIfGone(RaftPeerId leader) throws IOException, InterruptedException {
         LOG.info("lost the connection to the leader, server {}", leader);
         long begin = System.nanoTime();
-        try {
-            for (int tries = 0; System.nanoTime() - begin < timeoutNanos; tries++) {
-                Optional<View> view = view();
-                if (isClosed || view.isEmpty() || !isFollowing(leader, view.get()) || rpc.isConnected(leader)) {
-                    return;
-                }
-                if (mayClaim(view.get()) && rpc.isRefusedBy(leader) && claim(leader, view.get())) {
-                    return;
-                }
-                long pauseMs = Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * (tries + 1L));
-                TimeUnit.MILLISECONDS.sleep(
-                        pauseMs + ThreadLocalRandom.current().nextLong(pauseMs));
+        for (int tries = 0; System.nanoTime() - begin < timeoutNanos; tries++) {
+            Optional<View> view = view().filter(now -> isFollowing(RatisTypes.serverId(leader), now));
+            if (isClosed || view.isEmpty() || rpc.isConnected(leader)) {
+                return;
             }
-            LOG.info("no majority confirmed that leader {} is gone; waiting for the election time-out", leader);
-        } catch (IOException unknown) {
-            LOG.info(
-                    "cannot check whether leader {} is gone ({}); waiting for the election time-out",
-                    leader,
-                    unknown.getMessage());
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        } catch (IllegalStateException fault) {
-            if (!isClosed && division.getInfo().isAlive()) {
-                throw fault;
+            if (mayClaim()
+                    && rpc.isRefusedBy(leader)
+                    && hasSupport(view.get())
+                    && !rpc.isConnected(leader)
+                    && stand(view.get())) {
+                LOG.info(
+                        "server {}, the leader of term {}, is gone: a majority has lost its connection, and its port"
+                                + " refuses another. This server stands for election",
+                        leader,
+                        view.get().term());
+                return;
             }
-            LOG.debug("Raft stopped during the check of the leader", fault);
+            long pauseMs = Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * (tries + 1L));
+            TimeUnit.MILLISECONDS.sleep(pauseMs + ThreadLocalRandom.current().nextLong(pauseMs));
+        }
+        LOG.info("no majority confirmed that leader {} is gone; waiting for the election time-out", leader);
+    }
+
+    private void succeedIfStuck() throws InterruptedException {
+        Verdict verdict = progress.verdict();
+        Optional<View> view = view().filter(now -> now.term() == verdict.term());
+        if (isClosed || view.isEmpty()) {
+            return;
+        }
+        if (verdict.failure().isEmpty()
+                || verdict.leader().isEmpty()
+                || !isFollowing(verdict.leader().getAsInt(), view.get())
+                || !mayClaim()) {
+            poll.mention(claimIn(view.get()), view.get().leader());
+        } else if (hasSupport(view.get()) && progress.verdict().failure().isPresent() && stand(view.get())) {
+            progress.replacing(verdict);
+            LOG.warn(
+                    "server {}, the leader of term {}, {}, and a quorum agrees. This server stands for election",
+                    verdict.leader().getAsInt(),
+                    verdict.term(),
+                    verdict.failure().get().text());
         }
     }
 
@@ -162,7 +223,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     private Optional<View> view() {
         DivisionInfo info = division.getInfo();
         try {
-            TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+            TermIndex last = division.getState().getLastEntry();
             RaftPeerId leader = info.getLeaderId();
             return last == null || !info.isAlive()
                     ? Optional.empty()
@@ -177,151 +238,158 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         }
     }
 
-    private static boolean isFollowing(RaftPeerId leader, View view) {
-        return view.isFollower() && view.leader().equals(OptionalInt.of(RatisTypes.serverId(leader)));
+    private static boolean isFollowing(int leader, View view) {
+        return view.isFollower() && view.leader().equals(OptionalInt.of(leader));
     }
 
-    /** Returns false while the members change, and without an entry of the leader's term, which Ratis requires. */
-    private boolean mayClaim(View view) {
-        return view.last().term() == view.term() && isVoter(division.getId()) && !areMembersChanging();
-    }
-
-    private boolean areMembersChanging() {
-        return !division.getRaftConf().getPreviousPeers(RaftPeerRole.FOLLOWER).isEmpty();
+    private boolean mayClaim() {
+        return isVoter(division.getId()) && guard.mayCampaign() && !progress.yields();
     }
 
     private boolean isVoter(RaftPeerId id) {
         return division.getRaftConf().getPeer(id, RaftPeerRole.FOLLOWER) != null;
     }
 
-    private boolean claim(RaftPeerId leader, View view) throws InterruptedException, IOException {
-        Claim claim = new Claim(self, view.term(), view.last());
+    private boolean isMember(RaftPeerId id) {
+        return isVoter(id) || division.getRaftConf().getPeer(id, RaftPeerRole.LISTENER) != null;
+    }
+
+    private Claim claimIn(View view) {
+        return new Claim(self, view.term(), view.last());
+    }
+
+    private boolean hasSupport(View view) throws InterruptedException {
+        Claim claim = claimIn(view);
         return lossVote.promise(claim, nowMs())
-                && hasMajority(claim, leader)
-                && lossVote.holds(claim, nowMs())
-                && !rpc.isConnected(leader)
-                && stand(claim, leader);
+                && poll.isSupported(claim, view.leader())
+                && lossVote.holds(claim, nowMs());
     }
 
-    private boolean hasMajority(Claim claim, RaftPeerId leader) throws InterruptedException {
-        Quorum quorum = RatisStatus.quorum(division.getRaftConf());
-        List<RaftPeerId> others = quorum.voters().stream()
-                .map(RatisTypes::peerId)
-                .filter(id -> !id.equals(division.getId()) && !id.equals(leader))
-                .toList();
-        CompletionService<Boolean> answers = new ExecutorCompletionService<>(threads);
-        IdentityHashMap<Future<Boolean>, Integer> asked = new IdentityHashMap<>();
-        others.forEach(other -> asked.put(ask(answers, claim, other), RatisTypes.serverId(other)));
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWERS_MS);
-        Set<Integer> agreed = new HashSet<>(Set.of(self));
-        for (int heard = 0; heard < others.size() && !quorum.isMetBy(agreed); heard++) {
-            Future<Boolean> answer = answers.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-            if (answer == null) {
-                break;
-            }
-            if (isYes(answer)) {
-                agreed.add(asked.get(answer));
-            }
-        }
-        return quorum.isMetBy(agreed);
-    }
-
-    private Future<Boolean> ask(CompletionService<Boolean> answers, Claim claim, RaftPeerId other) {
-        RequestVoteRequestProto question = RequestVoteRequestProto.newBuilder()
-                .setServerRequest(request(division.getId(), other))
-                .setCandidateTerm(claim.term())
-                .setCandidateLastEntry(RatisTypes.termIndex(claim.last()).toProto())
-                .setPreVote(true)
-                .build();
-        return answers.submit(
-                () -> rpc.askWhetherLost(question).getServerReply().getSuccess());
-    }
-
-    private static boolean isYes(Future<Boolean> answer) throws InterruptedException {
-        try {
-            return answer.get();
-        } catch (ExecutionException unheard) {
-            LOG.debug("a voter did not answer whether the leader is gone", unheard);
-            return false;
-        }
-    }
-
-    private RaftRpcRequestProto request(RaftPeerId from, RaftPeerId to) {
-        return RaftRpcRequestProto.newBuilder()
-                .setRequestorId(from.toByteString())
-                .setReplyId(to.toByteString())
-                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
-                        division.getMemberId().getGroupId()))
-                .build();
-    }
-
-    /**
-     * Starts an election as if the lost leader had transferred the leadership. Ratis checks again whether it is this
-     * server's leader in this term.
-     */
-    private boolean stand(Claim claim, RaftPeerId leader) throws IOException {
-        StartLeaderElectionRequestProto inItsName = StartLeaderElectionRequestProto.newBuilder()
-                .setServerRequest(request(leader, division.getId()))
-                .setLeaderLastEntry(RatisTypes.termIndex(claim.last()).toProto())
-                .build();
-        boolean begins = server.startLeaderElection(inItsName).getServerReply().getSuccess();
+    /** Begins a new term, without Ratis' pre-vote, unless the view is outdated. */
+    private boolean stand(View view) {
+        boolean begins = campaign(view.term(), view.leader(), true);
         if (begins) {
             elections.incrementAndGet();
-            LOG.info(
-                    "server {}, the leader of term {}, is gone: a majority has lost its connection, and its port"
-                            + " refuses another. This server stands for election",
-                    leader,
-                    claim.term());
         }
         return begins;
     }
 
+    private boolean campaign(long term, OptionalInt leader, boolean hasSupport) {
+        synchronized (division) {
+            boolean isUnchanged = view().filter(now -> now.isFollower()
+                            && now.term() == term
+                            && now.leader().equals(leader))
+                    .isPresent();
+            if (isUnchanged && !isClosed && division.isRunning()) {
+                division.changeToCandidate(hasSupport);
+                return true;
+            }
+            return false;
+        }
+    }
+
     @Override
     public RequestVoteReplyProto asked(RequestVoteRequestProto question) throws IOException {
-        RaftRpcRequestProto request = question.getServerRequest();
-        RaftPeerId candidate = RaftPeerId.valueOf(request.getRequestorId());
-        Claim claim = new Claim(
-                RatisTypes.serverId(candidate),
-                question.getCandidateTerm(),
-                RatisTypes.position(TermIndex.valueOf(question.getCandidateLastEntry())));
-        Optional<String> objection = isVoter(candidate) ? objection(claim) : Optional.of("it is not a voter");
+        Claim claim = claimIn(question);
+        Verdict verdict = progress.verdict();
+        Optional<String> objection =
+                question.getPreVote() ? objection(claim, verdict) : Optional.of("it does not ask for support");
         if (objection.isPresent()) {
             refusals.incrementAndGet();
             LOG.debug(
                     "not supporting server {} as successor to the leader of term {}: {}",
-                    candidate,
+                    claim.candidate(),
                     claim.term(),
                     objection.get());
+            if (isMember(RatisTypes.peerId(claim.candidate()))) {
+                progress.tryWrite();
+            }
         }
+        return new OpinionNote(verdict.hasWorkingLeader()).addTo(reply(question, objection.isEmpty()));
+    }
+
+    private static Claim claimIn(RequestVoteRequestProto request) {
+        return new Claim(
+                RatisTypes.serverId(request.getServerRequest().getRequestorId()),
+                request.getCandidateTerm(),
+                request.hasCandidateLastEntry()
+                        ? RatisTypes.position(TermIndex.valueOf(request.getCandidateLastEntry()))
+                        : LogPosition.START);
+    }
+
+    private RequestVoteReplyProto reply(RequestVoteRequestProto question, boolean isYes) {
+        RaftRpcRequestProto request = question.getServerRequest();
         return RequestVoteReplyProto.newBuilder()
                 .setServerReply(RaftRpcReplyProto.newBuilder()
                         .setRequestorId(request.getRequestorId())
                         .setReplyId(request.getReplyId())
                         .setRaftGroupId(request.getRaftGroupId())
-                        .setSuccess(objection.isEmpty()))
+                        .setSuccess(isYes))
                 .setTerm(division.getInfo().getCurrentTerm())
                 .build();
     }
 
-    private Optional<String> objection(Claim claim) throws IOException {
+    private Optional<String> objection(Claim claim, Verdict verdict) throws IOException {
         Optional<View> view = view();
         if (view.isEmpty()) {
             return Optional.of("Raft is not running on this server");
         }
-        Optional<String> objection = LeaderLossVote.objection(claim, view.get());
+        if (!isVoter(RatisTypes.peerId(claim.candidate()))) {
+            return Optional.of("it is not a voter");
+        }
+        // A leader that is alive still extends the logs, so comparing them here would prove nothing.
+        boolean hasFailed = verdict.failure().isPresent()
+                && verdict.term() == view.get().term()
+                && (verdict.leader().equals(view.get().leader())
+                        || view.get().leader().isEmpty())
+                && verdict.term() <= claim.term();
+        Optional<String> objection = hasFailed ? Optional.empty() : objectionUnlessGone(claim, view.get());
         if (objection.isPresent()) {
             return objection;
-        }
-        RaftPeerId leader = RatisTypes.peerId(view.get().leader().getAsInt());
-        if (rpc.isConnected(leader)) {
-            return Optional.of("server " + leader + " is connected");
-        }
-        if (!rpc.isRefusedBy(leader)) {
-            return Optional.of("server " + leader + " does not refuse connections");
         }
         return lossVote.promise(claim, nowMs())
                 ? Optional.empty()
                 : Optional.of("this server already supports another candidate");
+    }
+
+    private Optional<String> objectionUnlessGone(Claim claim, View view) throws IOException {
+        Optional<String> objection = LeaderLossVote.objection(claim, view);
+        if (objection.isPresent()) {
+            return objection;
+        }
+        RaftPeerId leader = RatisTypes.peerId(view.leader().getAsInt());
+        if (rpc.isConnected(leader)) {
+            return Optional.of("server " + leader + " is connected");
+        }
+        return rpc.isRefusedBy(leader)
+                ? Optional.empty()
+                : Optional.of("server " + leader + " does not refuse connections");
+    }
+
+    /**
+     * Answers a candidate. If that is the one that this server has supported, but its log has turned out shorter, this
+     * server campaigns at once: the new term has deposed the leader.
+     */
+    public RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        Claim candidate = claimIn(request);
+        if (request.getPreVote() && progress.isBeingReplaced(candidate.candidate())) {
+            return reply(request, false);
+        }
+        boolean wasSupported =
+                !request.getPreVote() && lossVote.wasPromisedTo(candidate.candidate(), candidate.term() - 1);
+        Verdict verdict = progress.verdict();
+        if (wasSupported && verdict.term() == candidate.term() - 1) {
+            progress.replacing(verdict);
+        }
+        RequestVoteReplyProto reply = division.requestVote(request);
+        if (wasSupported
+                && !reply.getServerReply().getSuccess()
+                && view().filter(now -> LeaderLossVote.isLonger(now.last(), candidate.last()))
+                        .isPresent()
+                && mayClaim()) {
+            boolean unused = campaign(candidate.term(), OptionalInt.empty(), false);
+        }
+        return reply;
     }
 
     private static long nowMs() {

@@ -53,7 +53,8 @@ final class LeaderLossVote {
     }
 
     /**
-     * Returns why a voter with this view cannot support the claim, regardless of the leader's state. Empty if it can.
+     * Returns why a voter with this view cannot support the claim against a dead leader, regardless of the leader's state.
+     * Empty if it can.
      */
     static Optional<String> objection(Claim claim, View view) {
         if (!view.isFollower()) {
@@ -65,10 +66,15 @@ final class LeaderLossVote {
         if (view.leader().isEmpty()) {
             return Optional.of("this server knows of no leader of term " + claim.term());
         }
-        if (compare(view.last(), claim.last()) > 0) {
+        if (isLonger(view.last(), claim.last())) {
             return Optional.of("this server's log is longer: it ends at " + view.last());
         }
         return Optional.empty();
+    }
+
+    /** Returns whether a voter with the first log refuses a candidate with the second. */
+    static boolean isLonger(LogPosition own, LogPosition other) {
+        return compare(own, other) > 0;
     }
 
     private static int compare(LogPosition left, LogPosition right) {
@@ -91,6 +97,12 @@ final class LeaderLossVote {
         return held.candidate() == claim.candidate()
                 || held.term() != claim.term()
                 || (held.candidate() == self && claim.outranks(held));
+    }
+
+    /** Returns whether the last promise was to this successor of the leader of this term, however old it is. */
+    synchronized boolean wasPromisedTo(int candidate, long term) {
+        return promised.filter(claim -> claim.candidate() == candidate && claim.term() == term)
+                .isPresent();
     }
 
     /** Returns whether this server's own claim still has its promise. Another claim may have taken precedence. */

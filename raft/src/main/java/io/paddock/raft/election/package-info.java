@@ -1,5 +1,2 @@
-/**
- * Replaces a leader that is dead or whose disk stalls, reports who leads, and withholds the vote of a server that has
- * lost its data.
- */
+/** Replaces a leader that is dead or makes no progress, notices when this server is left behind, and reports who leads. */
 package io.paddock.raft.election;

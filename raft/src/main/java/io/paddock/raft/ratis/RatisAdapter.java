@@ -12,6 +12,7 @@ import io.paddock.ratis.protocol.Message;
 import io.paddock.ratis.protocol.RaftGroupId;
 import io.paddock.ratis.protocol.RaftGroupMemberId;
 import io.paddock.ratis.protocol.RaftPeerId;
+import io.paddock.ratis.protocol.exceptions.StateMachineException;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.server.raftlog.segmented.FsyncTimes;
@@ -73,7 +74,7 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
     private volatile SnapshotInfo latestCheckpoint;
     private volatile Checkpoint candidate;
     private volatile boolean closing;
-    private long alreadyApplied;
+    private LogPosition alreadyApplied = LogPosition.START;
 
     public RatisAdapter(ReplicatedState state, LogVolume volume, FatalHandler fatal, Events events) {
         this.state = state;
@@ -84,7 +85,7 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
 
     /** Before the start: where Ratis begins. */
     public void beginAt(LogPosition checkpoint) {
-        alreadyApplied = state.applied().index();
+        alreadyApplied = state.applied();
         volume.restartAfter(checkpoint.index());
         TermIndex at = RatisTypes.termIndex(checkpoint);
         latestCheckpoint = checkpoint.index() < 0 ? null : new CheckpointInfo(at);
@@ -92,8 +93,9 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
     }
 
     /** The last entry that the state has. Any thread. */
-    long appliedIndex() {
-        return Math.max(alreadyApplied, applied().index());
+    public LogPosition inState() {
+        LogPosition applied = applied();
+        return applied.includes(alreadyApplied.index()) ? applied : alreadyApplied;
     }
 
     /** The last entry that Ratis has applied in this run, or knows from the snapshot. Any thread. */
@@ -124,12 +126,21 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
         getLifeCycle().startAndTransition(() -> {});
     }
 
+    /** The leader calls this under the lock that guards its term, and appends the entry before it releases that lock. */
+    @Override
+    public TransactionContext preAppendTransaction(TransactionContext transaction) throws IOException {
+        if (transaction.getClientRequest().getMessage() instanceof EntryOfTerm entry && entry.isOutdated()) {
+            throw new StateMachineException("term " + entry.term() + " is over", /* leaderShouldStepDown= */ false);
+        }
+        return transaction;
+    }
+
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
         try {
             ByteString data = entry.getStateMachineLogEntry().getLogData();
-            if (entry.getIndex() > alreadyApplied) {
+            if (entry.getIndex() > alreadyApplied.index()) {
                 state.apply(ArrayTaker.take(data), entry.getTerm(), entry.getIndex());
             }
             setLastAppliedTermIndex(TermIndex.valueOf(entry));
@@ -139,7 +150,7 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
             throw t;
         }
         // Not while entries are skipped: the state is further than Ratis then.
-        if (entry.getIndex() > alreadyApplied && volume.isSnapshotDue()) {
+        if (entry.getIndex() > alreadyApplied.index() && volume.isSnapshotDue()) {
             events.snapshotDue();
         }
         return DONE;
@@ -158,7 +169,7 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
         List<RaftMember> members = configurations.remove(index);
         configurations.keySet().removeIf(older -> older < index);
         try {
-            if (members != null && index > alreadyApplied) {
+            if (members != null && index > alreadyApplied.index()) {
                 state.membersChanged(members, term, index);
             }
         } catch (Throwable t) {

@@ -1,7 +1,10 @@
 package io.paddock.raft.ratis;
 
+import io.paddock.ratis.protocol.RaftGroupId;
 import io.paddock.ratis.server.RaftServer;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -53,10 +56,34 @@ public final class RatisShutdown {
 
     private void closeServer() {
         try {
+            List<RaftServer.Division> divisions = divisions();
             server.close();
+            divisions.forEach(RatisShutdown::awaitRoleChange);
             ended.complete(null);
         } catch (IOException | RuntimeException failed) {
             ended.completeExceptionally(failed);
+        }
+    }
+
+    private List<RaftServer.Division> divisions() {
+        List<RaftServer.Division> divisions = new ArrayList<>();
+        for (RaftGroupId group : server.getGroupIds()) {
+            try {
+                divisions.add(server.getDivision(group));
+            } catch (IOException notCreated) {
+                // A division that Ratis could not create writes nothing.
+            }
+        }
+        return divisions;
+    }
+
+    /**
+     * A change of the role writes term and vote under the division's lock, and Ratis closes without taking it. That write
+     * must not overlap the next start in this process. {@code RoleChange} refuses those that begin later.
+     */
+    private static void awaitRoleChange(RaftServer.Division division) {
+        synchronized (division) {
+            // Getting the lock is all that is needed.
         }
     }
 }

@@ -14,6 +14,7 @@ import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.impl.GroupQuorums;
+import io.paddock.ratis.server.impl.RaftServerImpl;
 import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.server.raftlog.RaftLog;
 import java.util.ArrayList;
@@ -75,7 +76,18 @@ public final class RatisStatus {
                 log.getStartIndex(),
                 snapshotIndex,
                 bytesSinceSnapshot,
+                leaderSilentMs(division),
                 peers(division));
+    }
+
+    /** Returns the time since the leader's last request, or 0 without one. Ratis' own status omits a removed leader. */
+    public static long leaderSilentMs(RaftServer.Division division) {
+        return ((RaftServerImpl) division)
+                .getRole()
+                .getFollowerState()
+                .filter(follower -> division.getInfo().getLeaderId() != null)
+                .map(follower -> follower.getLastRpcTime().elapsedTimeMs())
+                .orElse(0L);
     }
 
     private static RaftRole role(RaftPeerRole role) {

@@ -202,7 +202,8 @@ public final class SnapshotInstallation {
             gap = Optional.empty();
         }
         LOG.info("discarding the snapshot at {}: the log has the same entries", unneeded.position());
-        discard(unneeded.directory());
+        // The role thread must not wait for the disk.
+        new Thread(() -> discard(unneeded.directory()), "raft-snapshot-discarded").start();
         return false;
     }
 

@@ -84,7 +84,8 @@ public final class SnapshotOffers {
 
     /** The last entry that this server knows to be committed; after a restart its state knows more than its log. */
     public long committed() {
-        return Math.max(division.getRaftLog().getLastCommittedIndex(), adapter.appliedIndex());
+        return Math.max(
+                division.getRaftLog().getLastCommittedIndex(), adapter.inState().index());
     }
 
     private InstallSnapshotReplyProto reply(

@@ -4,20 +4,19 @@ import io.paddock.raft.AuthenticationExchange;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 
 /** Conducts a {@link AuthenticationExchange} on a socket within a time limit. Used by one thread. */
 final class AuthenticationStream {
 
-    private final Socket socket;
+    private final PeerSocket socket;
     private final InputStream in;
     private final int limitMs;
     private final long startNanos = System.nanoTime();
 
     /** @param in reads from the socket */
-    AuthenticationStream(Socket socket, InputStream in, int limitMs) {
+    AuthenticationStream(PeerSocket socket, InputStream in, int limitMs) {
         this.socket = socket;
         this.in = in;
         this.limitMs = limitMs;
@@ -32,7 +31,7 @@ final class AuthenticationStream {
         while (!exchange.isOver()) {
             byte[] header = receive(AuthenticationExchange.HEADER_BYTES);
             byte[] token = receive(AuthenticationExchange.tokenBytes(header));
-            socket.getOutputStream().write(exchange.next(header, token));
+            socket.output().write(exchange.next(header, token));
         }
         if (!exchange.refusal().isEmpty()) {
             throw new IOException(exchange.refusal());
@@ -48,7 +47,7 @@ final class AuthenticationStream {
             if (leftMs <= 0) {
                 throw new SocketTimeoutException("the authentication took longer than " + limitMs + " ms");
             }
-            socket.setSoTimeout((int) leftMs);
+            socket.tcp().setSoTimeout((int) leftMs);
             int count = in.read(bytes, received, length - received);
             if (count < 0) {
                 throw new EOFException("it closed the connection during the authentication");

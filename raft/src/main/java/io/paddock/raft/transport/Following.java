@@ -1,10 +1,12 @@
 package io.paddock.raft.transport;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.raft.LogPosition;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.server.raftlog.RaftLog;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +17,8 @@ public final class Following {
 
     private final LongConsumer commit;
     private final Supplier<FollowerNote> ownNote;
+    private final ObjLongConsumer<LogPosition> mismatch;
+    private final LeaderReports leaderReports = new LeaderReports();
 
     /** The newest term with a request. The other fields belong to it. */
     @GuardedBy("this")
@@ -40,10 +44,17 @@ public final class Following {
     /**
      * @param commit commits this server's log up to an index
      * @param ownNote returns what this server currently reports to its leader
+     * @param mismatch gets an entry after which this server has refused to append, and its leader's term
      */
-    public Following(LongConsumer commit, Supplier<FollowerNote> ownNote) {
+    public Following(LongConsumer commit, Supplier<FollowerNote> ownNote, ObjLongConsumer<LogPosition> mismatch) {
+        this.mismatch = mismatch;
         this.commit = commit;
         this.ownNote = ownNote;
+    }
+
+    /** Returns the reports of leaders, even those that Ratis has not taken. */
+    public LeaderReports leaderReports() {
+        return leaderReports;
     }
 
     /** Called for each request that Ratis has taken, before {@link #acknowledged}. */
@@ -67,8 +78,15 @@ public final class Following {
         commitWhatIsDue();
     }
 
-    /** Called when this server has sent a reply to the leader of {@code leaderTerm}. */
-    void acknowledged(long leaderTerm, AppendEntriesReplyProto reply) {
+    /**
+     * Called when this server has sent a reply to the leader of {@code leaderTerm}.
+     *
+     * @param previous the entry before those of the request, or the start of the log if it names none
+     */
+    void acknowledged(long leaderTerm, LogPosition previous, AppendEntriesReplyProto reply) {
+        if (reply.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY) {
+            mismatch.accept(previous, leaderTerm);
+        }
         synchronized (this) {
             if (leaderTerm != term || reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS) {
                 return;
@@ -90,13 +108,19 @@ public final class Following {
         commit.accept(due);
     }
 
+    /** Returns the last entry that this server has applied. */
+    long applied() {
+        return ownNote.get().applied();
+    }
+
     /** Returns the reply as it is sent. */
-    AppendEntriesReplyProto withNote(AppendEntriesReplyProto reply) {
-        return reply.getIsHearbeat() ? ownNote.get().addTo(reply) : reply;
+    AppendEntriesReplyProto withNote(AppendEntriesReplyProto reply, long intervalNanos) {
+        return reply.getIsHearbeat() ? ownNote.get().addTo(reply, intervalNanos) : reply;
     }
 
     /** Called for a snapshot notification: the leader has committed everything before the first entry of its log. */
-    public synchronized void offered(long leaderTerm, long firstIndex) {
+    public synchronized void offered(long leaderTerm, long firstIndex, OfferNote note) {
+        leaderReports.offered(leaderTerm, firstIndex, note);
         if (leaderTerm == term) {
             leaderCommit = Math.max(leaderCommit, firstIndex - 1);
         }

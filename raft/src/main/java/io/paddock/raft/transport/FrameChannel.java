@@ -11,7 +11,6 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
 
@@ -22,7 +21,7 @@ final class FrameChannel implements Closeable {
     /** The first byte of TLS. A frame that starts with it would have more than 350 MiB. */
     private static final int TLS_HANDSHAKE = 22;
 
-    private final Socket socket;
+    private final PeerSocket socket;
     private final int bodyBytesMax;
     private final InputStream buffered;
     private final DataInputStream in;
@@ -40,12 +39,12 @@ final class FrameChannel implements Closeable {
      *
      * @param bodyBytesMax the longest accepted body
      */
-    FrameChannel(Socket socket, int bodyBytesMax) throws IOException {
+    FrameChannel(PeerSocket socket, int bodyBytesMax) throws IOException {
         this.socket = socket;
         this.bodyBytesMax = bodyBytesMax;
-        this.buffered = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
+        this.buffered = new BufferedInputStream(socket.input(), BUFFER_BYTES);
         this.in = new DataInputStream(buffered);
-        this.out = CodedOutputStream.newInstance(socket.getOutputStream(), BUFFER_BYTES);
+        this.out = CodedOutputStream.newInstance(socket.output(), BUFFER_BYTES);
     }
 
     /** Sends a message. Blocks until the network accepts it. */
@@ -167,6 +166,7 @@ final class FrameChannel implements Closeable {
         return new Frame(kind, callId, body);
     }
 
+    /** Never blocks. Threads that send or receive fail. */
     @Override
     public void close() throws IOException {
         socket.close();
@@ -174,6 +174,6 @@ final class FrameChannel implements Closeable {
 
     @Override
     public String toString() {
-        return String.valueOf(socket.getRemoteSocketAddress());
+        return String.valueOf(socket.tcp().getRemoteSocketAddress());
     }
 }

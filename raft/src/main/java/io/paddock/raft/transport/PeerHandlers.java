@@ -33,7 +33,7 @@ public record PeerHandlers(
                 throw new IOException("this server does not vote yet");
             },
             PeerGuard.OPEN,
-            new Following(index -> {}, () -> FollowerNote.NONE));
+            new Following(index -> {}, () -> FollowerNote.NONE, (previous, term) -> {}));
 
     /** Answers one kind of request. */
     public interface Handler<Q, A> {

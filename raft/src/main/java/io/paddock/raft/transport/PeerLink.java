@@ -5,17 +5,17 @@ import io.paddock.raft.PeerGuard;
 import io.paddock.ratis.thirdparty.com.google.protobuf.MessageLite;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ public final class PeerLink implements Closeable {
     private volatile Connection current;
     private volatile boolean isClosed;
     private volatile LongSupplier clusterId = PeerGuard.OPEN::clusterId;
-    private volatile Runnable receiptListener = () -> {};
+    private volatile Consumer<Optional<Receipt>> receiptListener = receipt -> {};
 
     /** Hears what became of a question: one of the two, once. Runs in the thread that reads the connection, or in one that found it broken. */
     public interface Answer {
@@ -100,7 +100,7 @@ public final class PeerLink implements Closeable {
     }
 
     /** From now on, the reading thread calls the listener when the other server has received a part of a request. */
-    public void onReceipt(Runnable listener) {
+    public void onReceipt(Consumer<Optional<Receipt>> listener) {
         receiptListener = listener;
     }
 
@@ -191,7 +191,7 @@ public final class PeerLink implements Closeable {
         }
         Connection connection;
         try {
-            connection = new Connection(sockets.connect(resolved(address), CONNECT_MS));
+            connection = new Connection(sockets.connect(address, CONNECT_MS));
             pauseMs = PAUSE_MS_MIN;
         } catch (IOException unreachable) {
             notBeforeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
@@ -205,12 +205,6 @@ public final class PeerLink implements Closeable {
         if (isClosed) {
             connection.end(new IOException("the link was closed"));
         }
-    }
-
-    static InetSocketAddress resolved(String hostAndPort) {
-        int colon = hostAndPort.lastIndexOf(':');
-        return new InetSocketAddress(
-                hostAndPort.substring(0, colon), Integer.parseInt(hostAndPort.substring(colon + 1)));
     }
 
     /** Closes the connection for good. Threads that wait to send fail. */
@@ -232,9 +226,9 @@ public final class PeerLink implements Closeable {
         private final Map<Long, Waiting> waiting = new ConcurrentHashMap<>();
         private volatile boolean isOpen = true;
 
-        Connection(Socket socket) throws IOException {
+        Connection(PeerSocket socket) throws IOException {
             // So that what is overdue is looked for now and then.
-            socket.setSoTimeout(Math.max(1, answerMs / LOOKS_PER_TIMEOUT));
+            socket.tcp().setSoTimeout(Math.max(1, answerMs / LOOKS_PER_TIMEOUT));
             channel = new FrameChannel(socket, bodyBytesMax);
         }
 
@@ -296,7 +290,7 @@ public final class PeerLink implements Closeable {
 
         private void take(Frame frame) {
             if (frame.callId() == Frame.NO_ANSWER) {
-                receiptListener.run();
+                receiptListener.accept(Receipt.decode(frame.body()));
                 return;
             }
             Waiting question = waiting.remove(frame.callId());

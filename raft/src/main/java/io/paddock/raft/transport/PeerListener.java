@@ -1,6 +1,7 @@
 package io.paddock.raft.transport;
 
 import io.paddock.raft.AuthenticationExchange;
+import io.paddock.raft.LogPosition;
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.ratis.RaftThreads;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -15,7 +16,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
@@ -101,25 +101,25 @@ final class PeerListener implements Closeable {
         }
     }
 
-    private void welcome(Socket accepted) throws IOException {
+    private void welcome(PeerSocket accepted) throws IOException {
         if (channels.size() >= CONNECTIONS_MAX) {
             accepted.close();
             throw new IOException(CONNECTIONS_MAX + " connections are open already");
         }
         try {
-            new PeerReader(() -> serve(accepted), "raft-peer-" + accepted.getRemoteSocketAddress()).start();
+            new PeerReader(() -> serve(accepted), "raft-peer-" + accepted.tcp().getRemoteSocketAddress()).start();
         } catch (OutOfMemoryError tooManyThreads) {
             accepted.close();
             throw tooManyThreads;
         }
     }
 
-    private void serve(Socket accepted) {
+    private void serve(PeerSocket accepted) {
         FrameChannel channel = null;
         try (accepted) {
-            accepted.setTcpNoDelay(true);
-            accepted.setKeepAlive(true);
-            accepted.setSoTimeout(FIRST_FRAME_MS);
+            accepted.tcp().setTcpNoDelay(true);
+            accepted.tcp().setKeepAlive(true);
+            accepted.tcp().setSoTimeout(FIRST_FRAME_MS);
             channel = new FrameChannel(accepted, bodyBytesMax);
             channels.add(channel);
             awaitFirstByte(channel);
@@ -128,8 +128,8 @@ final class PeerListener implements Closeable {
                 awaitFirstByte(channel);
             }
             authenticate(accepted, channel);
-            accepted.setSoTimeout(0);
-            Receipts receipts = new Receipts(server, requests, channel);
+            accepted.tcp().setSoTimeout(0);
+            Receipts receipts = new Receipts(server, requests, channel, handlers.following());
             boolean isKnown = false;
             while (!isClosed) {
                 Frame frame = channel.receive(receipts);
@@ -147,10 +147,13 @@ final class PeerListener implements Closeable {
                 handle(channel, frame, receipts);
             }
         } catch (EOFException ended) {
-            LOG.debug("{} closed its connection", accepted.getRemoteSocketAddress());
+            LOG.debug("{} closed its connection", accepted.tcp().getRemoteSocketAddress());
         } catch (IOException broken) {
             if (!isClosed) {
-                LOG.info("closing the connection from {}: {}", accepted.getRemoteSocketAddress(), broken.getMessage());
+                LOG.info(
+                        "closing the connection from {}: {}",
+                        accepted.tcp().getRemoteSocketAddress(),
+                        broken.getMessage());
             }
         } finally {
             if (channel != null) {
@@ -166,19 +169,20 @@ final class PeerListener implements Closeable {
     }
 
     /** Replaces the channel of a connection that has turned out to use TLS. */
-    private FrameChannel encrypted(Socket accepted, FrameChannel plain) throws IOException {
+    private FrameChannel encrypted(PeerSocket accepted, FrameChannel plain) throws IOException {
         FrameChannel secure = new FrameChannel(sockets.encrypt(accepted, plain.takeReceived()), bodyBytesMax);
         channels.add(secure);
         channels.remove(plain);
         return secure;
     }
 
-    private void authenticate(Socket accepted, FrameChannel channel) throws IOException {
+    private void authenticate(PeerSocket accepted, FrameChannel channel) throws IOException {
         PeerAuthentication proof = sockets.proof();
         if (channel.startsWith(AuthenticationExchange.MAGIC)) {
-            channel.authenticate(AuthenticationExchange.accepting(proof, accepted.getInetAddress()));
+            channel.authenticate(
+                    AuthenticationExchange.accepting(proof, accepted.tcp().getInetAddress()));
         } else if (proof.isRequired()) {
-            proof.refused(accepted.getInetAddress(), AuthenticationExchange.MISSING);
+            proof.refused(accepted.tcp().getInetAddress(), AuthenticationExchange.MISSING);
             throw new IOException(AuthenticationExchange.MISSING);
         }
     }
@@ -216,18 +220,30 @@ final class PeerListener implements Closeable {
     private void append(FrameChannel channel, Frame frame, Receipts receipts) throws IOException {
         Frame question = frame.withoutBody();
         AppendEntriesRequestProto request = requests.append(frame);
-        if (request.getEntriesCount() == 0) {
-            receipts.heartbeatArrived(frame);
-        }
+        long intervalNanos = request.getEntriesCount() == 0 ? receipts.heartbeatArrived(frame) : 0;
         long term = request.getLeaderTerm();
-        CompletableFuture<AppendEntriesReplyProto> flushed = server.appendEntriesAsync(vouched(request));
+        long commit = commitOfSender(request);
+        LogPosition previous = request.hasPreviousLog()
+                ? new LogPosition(
+                        request.getPreviousLog().getTerm(),
+                        request.getPreviousLog().getIndex())
+                : LogPosition.START;
+        LeaderNote note = LeaderNote.in(request);
+        LeaderReports leaderReports = handlers.following().leaderReports();
+        leaderReports.arrived(term, commit, note);
+        CompletableFuture<AppendEntriesReplyProto> flushed;
+        try {
+            flushed = server.appendEntriesAsync(vouched(request));
+        } finally {
+            leaderReports.taken();
+        }
         if (!flushed.isCompletedExceptionally()) {
-            handlers.following().received(term, commitOfSender(request), LeaderNote.in(request));
+            handlers.following().received(term, commit, note);
         }
         flushed.whenComplete((reply, failure) -> {
-            appended(channel, question, reply, failure);
+            appended(channel, question, intervalNanos, reply, failure);
             if (failure == null) {
-                handlers.following().acknowledged(term, reply);
+                handlers.following().acknowledged(term, previous, reply);
             }
         });
     }
@@ -256,14 +272,15 @@ final class PeerListener implements Closeable {
                 : request.toBuilder().setLeaderCommit(last).build();
     }
 
-    private void appended(FrameChannel channel, Frame frame, AppendEntriesReplyProto reply, Throwable failure) {
+    private void appended(
+            FrameChannel channel, Frame frame, long intervalNanos, AppendEntriesReplyProto reply, Throwable failure) {
         try {
             if (failure == null && frame.callId() != Frame.NO_ANSWER) {
                 answer(
                         channel,
                         frame,
                         hasClients.getAsBoolean() ? frame.kind() : Frame.Kind.APPENDED_WITHOUT_CLIENTS,
-                        handlers.following().withNote(reply));
+                        handlers.following().withNote(reply, intervalNanos));
             } else if (failure != null) {
                 fail(channel, frame, failure);
             }

@@ -1,6 +1,7 @@
 package io.paddock.raft.transport;
 
 import io.paddock.raft.AuthenticationExchange;
+import io.paddock.raft.HostAddresses;
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
 import java.io.IOException;
@@ -10,10 +11,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Creates sockets between servers, without encryption or with TLS. Immutable.
@@ -21,8 +24,9 @@ import javax.net.ssl.SSLSocket;
  * @param bindHost the address to listen on, empty for all
  * @param tls empty for no encryption
  * @param proof how the servers authenticate in addition to that
+ * @param hosts resolves the names of servers
  */
-public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerAuthentication proof) {
+public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerAuthentication proof, HostAddresses hosts) {
 
     private static final int BACKLOG = 50;
     /** Shorter than the limit of the accepting side, because requests for votes wait for the connection. */
@@ -30,8 +34,13 @@ public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerAuthentica
     /** A server that has just started with little CPU time needs seconds for TLS. Another attempt would add to its load. */
     private static final int HANDSHAKE_MS = 5_000;
 
+    /** Creates sockets that share their addresses with no other port. */
+    public PeerSockets(String bindHost, Optional<PeerTls> tls, PeerAuthentication proof) {
+        this(bindHost, tls, proof, new HostAddresses());
+    }
+
     ServerSocket listen(int port) throws IOException {
-        InetAddress address = bindHost.isEmpty() ? null : InetAddress.getByName(bindHost);
+        InetAddress address = bindHost.isEmpty() ? null : hosts.own(bindHost);
         ServerSocket socket = new ServerSocket();
         socket.setReuseAddress(true);
         socket.bind(new InetSocketAddress(address, port), BACKLOG);
@@ -42,8 +51,8 @@ public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerAuthentica
      * Accepts the next connection of a socket from {@link #listen}. The TLS handshake takes place at the first read or
      * write. If the port {@link #acceptsBoth}, the connection is in plain text until {@link #encrypt}.
      */
-    Socket accept(ServerSocket listener) throws IOException {
-        Socket accepted = listener.accept();
+    PeerSocket accept(ServerSocket listener) throws IOException {
+        PeerSocket accepted = new PeerSocket(listener.accept());
         if (tls.isEmpty() || acceptsBoth()) {
             return accepted;
         }
@@ -65,9 +74,10 @@ public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerAuthentica
      *
      * @param consumed what was already read from it
      */
-    Socket encrypt(Socket accepted, InputStream consumed) throws IOException {
+    PeerSocket encrypt(PeerSocket accepted, InputStream consumed) throws IOException {
         PeerTls settings = tls.orElseThrow();
-        SSLSocket secure = (SSLSocket) settings.context().getSocketFactory().createSocket(accepted, consumed, true);
+        SSLSocket secure =
+                (SSLSocket) settings.context().getSocketFactory().createSocket(accepted.tcp(), consumed, true);
         SSLParameters parameters = restricted(secure.getSSLParameters());
         switch (settings.clientAuth()) {
             case NEED -> parameters.setNeedClientAuth(true);
@@ -75,24 +85,48 @@ public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerAuthentica
             case NONE -> parameters.setWantClientAuth(false);
         }
         secure.setSSLParameters(parameters);
-        return secure;
+        return accepted.with(secure);
+    }
+
+    /** Looks up the host of {@code host:port} before a connection needs it. Does not wait. */
+    void prepare(String hostAndPort) {
+        if (hostAndPort.lastIndexOf(':') > 0) {
+            hosts.prepare(hostOf(hostAndPort));
+        }
+    }
+
+    /** Connects to the last known address of {@code host:port}. */
+    PeerSocket connect(String hostAndPort, int timeoutMs) throws IOException {
+        InetSocketAddress address = current(hostAndPort);
+        PeerSocket socket = connect(address, timeoutMs);
+        hosts.connected(hostOf(hostAndPort), address.getAddress());
+        return socket;
+    }
+
+    private InetSocketAddress current(String hostAndPort) throws UnknownHostException {
+        int port = Integer.parseInt(hostAndPort.substring(hostAndPort.lastIndexOf(':') + 1));
+        return new InetSocketAddress(hosts.current(hostOf(hostAndPort)), port);
+    }
+
+    private static String hostOf(String hostAndPort) {
+        return hostAndPort.substring(0, hostAndPort.lastIndexOf(':'));
     }
 
     /**
      * Connects, including the TLS handshake and the authentication of this server. Refuses a certificate for another
      * host, unless the trust manager accepts any host.
      */
-    Socket connect(InetSocketAddress address, int timeoutMs) throws IOException {
+    PeerSocket connect(InetSocketAddress address, int timeoutMs) throws IOException {
         if (!proof.isOffered()) {
             return connectUnproven(address, timeoutMs);
         }
         // Obtaining a Kerberos ticket may take long, and the other server would not wait for it.
         AuthenticationExchange exchange = AuthenticationExchange.connecting(proof, address.getHostString());
         byte[] opening = exchange.opening();
-        Socket socket = connectUnproven(address, timeoutMs);
+        PeerSocket socket = connectUnproven(address, timeoutMs);
         try {
-            socket.getOutputStream().write(opening);
-            new AuthenticationStream(socket, socket.getInputStream(), PROOF_MS).conduct(exchange);
+            socket.output().write(opening);
+            new AuthenticationStream(socket, socket.input(), PROOF_MS).conduct(exchange);
             return socket;
         } catch (IOException failed) {
             socket.close();
@@ -100,35 +134,39 @@ public record PeerSockets(String bindHost, Optional<PeerTls> tls, PeerAuthentica
         }
     }
 
-    private Socket connectUnproven(InetSocketAddress address, int timeoutMs) throws IOException {
-        Socket socket = tls.filter(PeerTls::connectsWithTls).isEmpty()
-                ? new Socket()
-                : tls.orElseThrow().context().getSocketFactory().createSocket();
+    private PeerSocket connectUnproven(InetSocketAddress address, int timeoutMs) throws IOException {
+        Socket tcp = new Socket();
         try {
-            socket.connect(address, timeoutMs);
-            socket.setTcpNoDelay(true);
-            socket.setKeepAlive(true);
-            if (socket instanceof SSLSocket secure) {
-                SSLParameters parameters = restricted(secure.getSSLParameters());
-                parameters.setEndpointIdentificationAlgorithm("HTTPS");
-                secure.setSSLParameters(parameters);
-                secure.setSoTimeout(HANDSHAKE_MS);
-                secure.startHandshake();
-            }
-            return socket;
-        } catch (IOException failed) {
-            socket.close();
+            tcp.connect(address, timeoutMs);
+            tcp.setTcpNoDelay(true);
+            tcp.setKeepAlive(true);
+            PeerSocket plain = new PeerSocket(tcp);
+            return tls.filter(PeerTls::connectsWithTls).isEmpty() ? plain : shakeHands(plain, address);
+        } catch (IOException | RuntimeException failed) {
+            tcp.close();
             throw failed;
         }
+    }
+
+    private PeerSocket shakeHands(PeerSocket plain, InetSocketAddress address) throws IOException {
+        SSLSocketFactory factory = tls.orElseThrow().context().getSocketFactory();
+        SSLSocket secure =
+                (SSLSocket) factory.createSocket(plain.tcp(), address.getHostString(), address.getPort(), true);
+        SSLParameters parameters = restricted(secure.getSSLParameters());
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        secure.setSSLParameters(parameters);
+        secure.setSoTimeout(HANDSHAKE_MS);
+        secure.startHandshake();
+        return plain.with(secure);
     }
 
     /**
      * Returns whether the host refuses the connection because nobody listens on the port. False if somebody does, or if
      * there is no reply.
      */
-    static boolean isRefused(InetSocketAddress address, int timeoutMs) {
+    boolean isRefused(String hostAndPort, int timeoutMs) {
         try (Socket socket = new Socket()) {
-            socket.connect(address, timeoutMs);
+            socket.connect(current(hostAndPort), timeoutMs);
             return false;
         } catch (ConnectException refused) {
             return true;

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * by the thread that reads the connection.
  *
  * <p>As long as bytes arrive, the follower repeats the connection's last heartbeat to itself, without its log
- * positions. Raft permits duplicates, and checks the term as usual. If the sender still leads, it gets a receipt: an
- * empty reply with the number 0, which acknowledges no entry. Earlier releases ignore it, but keep the connection.
+ * positions. Raft permits duplicates, and checks the term as usual. If the sender still leads, it gets a {@link Receipt}: a
+ * reply with the number 0, which acknowledges no entry. Earlier releases ignore it, but keep the connection.
  */
 final class Receipts implements FrameChannel.Progress {
 
@@ -27,23 +27,30 @@ final class Receipts implements FrameChannel.Progress {
     private final RaftServer server;
     private final GuardedRequests requests;
     private final FrameChannel channel;
+    private final Following following;
     /** Null before the first one. */
     private Frame heartbeat;
 
+    private long heartbeatNanos;
     private long contactNanos;
 
-    Receipts(RaftServer server, GuardedRequests requests, FrameChannel channel) {
+    Receipts(RaftServer server, GuardedRequests requests, FrameChannel channel, Following following) {
+        this.following = following;
         this.server = server;
         this.requests = requests;
         this.channel = channel;
     }
 
-    /** Called for each request without entries that the guard has accepted. */
-    void heartbeatArrived(Frame frame) {
-        if (frame.callId() != Frame.NO_ANSWER) {
-            heartbeat = frame;
-            contactNanos = System.nanoTime();
+    /** Called for each request without entries that the guard has accepted. Returns the time since the last one, or 0. */
+    long heartbeatArrived(Frame frame) {
+        if (frame.callId() == Frame.NO_ANSWER) {
+            return 0;
         }
+        contactNanos = System.nanoTime();
+        long intervalNanos = heartbeat == null ? 0 : contactNanos - heartbeatNanos;
+        heartbeat = frame;
+        heartbeatNanos = contactNanos;
+        return intervalNanos;
     }
 
     @Override
@@ -59,19 +66,23 @@ final class Receipts implements FrameChannel.Progress {
                     .clearCommitInfos()
                     .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
                     .build();
+            following.leaderReports().partArrived(repeated.getLeaderTerm());
+            Receipt receipt =
+                    new Receipt(repeated.getServerRequest().getCallId(), now - heartbeatNanos, following.applied());
             // After a failure there is no receipt, and the request itself gets the error.
-            CompletableFuture<Void> unused = server.appendEntriesAsync(repeated).thenAccept(this::confirm);
+            CompletableFuture<Void> unused =
+                    server.appendEntriesAsync(repeated).thenAccept(reply -> confirm(reply, receipt));
         } catch (IOException | RuntimeException rejected) {
             LOG.debug("{} gets no receipt", channel, rejected);
         }
     }
 
-    private void confirm(AppendEntriesReplyProto reply) {
+    private void confirm(AppendEntriesReplyProto reply, Receipt receipt) {
         if (reply.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
             return;
         }
         try {
-            channel.send(Frame.Kind.APPEND, Frame.NO_ANSWER, Frame.NO_BODY);
+            channel.send(Frame.Kind.APPEND, Frame.NO_ANSWER, receipt.encode());
         } catch (IOException broken) {
             LOG.debug("the receipt for {} could not be sent", channel, broken);
         }

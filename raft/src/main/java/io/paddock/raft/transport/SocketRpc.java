@@ -121,6 +121,7 @@ public final class SocketRpc implements RaftServerRpc {
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
         for (RaftPeer peer : peers) {
+            sockets.prepare(current.apply(peer.getId(), peer.getAddress()));
             String before = addresses.put(peer.getId(), peer.getAddress());
             if (before != null && !before.equals(peer.getAddress())) {
                 close(links.remove(peer.getId()));
@@ -176,7 +177,7 @@ public final class SocketRpc implements RaftServerRpc {
 
     /** Returns whether the host of {@code peer} refuses connections to its port. */
     public boolean isRefusedBy(RaftPeerId peer) throws IOException {
-        return PeerSockets.isRefused(PeerLink.resolved(addressOf(peer)), REFUSAL_MS);
+        return sockets.isRefused(addressOf(peer), REFUSAL_MS);
     }
 
     private PeerLink linkOf(RaftRpcRequestProto request) throws IOException {

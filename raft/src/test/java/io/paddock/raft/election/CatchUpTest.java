@@ -12,45 +12,40 @@ final class CatchUpTest {
 
     private final CatchUp catchUp = new CatchUp();
 
-    private boolean check(long second, long leaderCommit, long applied, long flushed) {
+    private boolean check(long second, long leaderCommit, long applied) {
         return catchUp.check(
-                TERM,
-                OptionalLong.of(leaderCommit),
-                new LogPosition(TERM, applied),
-                flushed,
-                TimeUnit.SECONDS.toNanos(second));
+                TERM, OptionalLong.of(leaderCommit), new LogPosition(TERM, applied), TimeUnit.SECONDS.toNanos(second));
     }
 
     @Test
     void aFollowerCatchesUpWithALeaderThatKeepsWriting() {
-        assertThat(check(0, 100, 5, 50)).isFalse();
-        assertThat(check(1, 120, 100, 110)).isTrue();
+        assertThat(check(0, 100, 5)).isFalse();
+        assertThat(check(1, 120, 100)).isTrue();
     }
 
     @Test
     void aTargetFromLongAgoIsNotEnough() {
-        assertThat(check(0, 100, 5, 5)).isFalse();
-        assertThat(check(60, 9_000, 100, 100)).isFalse();
+        assertThat(check(0, 100, 5)).isFalse();
+        assertThat(check(60, 9_000, 100)).isFalse();
     }
 
     @Test
     void aFollowerNeedsAnEntryOfItsLeader() {
-        assertThat(catchUp.check(TERM, OptionalLong.of(5), new LogPosition(TERM - 1, 5), 5, 0))
+        assertThat(catchUp.check(TERM, OptionalLong.of(5), new LogPosition(TERM - 1, 5), 0))
                 .isFalse();
     }
 
     @Test
-    void aFollowerFallsBehindWithItsLogButNotWithASlowEntry() {
-        assertThat(check(0, 100, 100, 100)).isTrue();
-        assertThat(check(30, 200, 100, 150)).isTrue();
-        assertThat(check(45, 300, 100, 150)).isFalse();
+    void aFollowerCatchesUpOnlyOnceWithALeader() {
+        assertThat(check(0, 100, 100)).isTrue();
+        assertThat(check(30, 200, 100)).isTrue();
     }
 
     @Test
     void aFollowerCatchesUpAgainAfterItHadNoLeader() {
-        assertThat(check(0, 100, 100, 100)).isTrue();
-        assertThat(catchUp.check(TERM, OptionalLong.empty(), new LogPosition(TERM, 100), 100, 1))
+        assertThat(check(0, 100, 100)).isTrue();
+        assertThat(catchUp.check(TERM, OptionalLong.empty(), new LogPosition(TERM, 100), 1))
                 .isFalse();
-        assertThat(check(2, 900, 100, 100)).isFalse();
+        assertThat(check(2, 900, 100)).isFalse();
     }
 }

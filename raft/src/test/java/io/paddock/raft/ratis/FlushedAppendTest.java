@@ -47,8 +47,10 @@ final class FlushedAppendTest {
 
         @Override
         public CompletableFuture<Void> flush(long index) {
+            // The test replaces this future as soon as it is notified.
+            CompletableFuture<Void> current = flushed;
             isFlushing.complete(null);
-            return flushed;
+            return current;
         }
 
         void hold() {

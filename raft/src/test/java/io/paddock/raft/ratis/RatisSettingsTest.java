@@ -98,7 +98,7 @@ class RatisSettingsTest {
     @Test
     void timeoutsFollowTheTick() {
         assertThat(RaftTimeouts.ofTicks(2_000, 5)).isEqualTo(new RaftTimeouts(1_000, 1_600, 250, 1_000));
-        assertThat(RaftTimeouts.ofTicks(100, 5).electionMinMs()).isEqualTo(300);
+        assertThat(RaftTimeouts.ofTicks(100, 5).electionMinMs()).isEqualTo(500);
         assertThat(RaftTimeouts.ofTicks(60_000, 5).electionMinMs()).isEqualTo(10_000);
     }
 

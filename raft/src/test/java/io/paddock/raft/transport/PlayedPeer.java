@@ -179,7 +179,7 @@ public final class PlayedPeer implements AutoCloseable {
 
     private void read(Socket socket) {
         try (socket) {
-            FrameChannel channel = new FrameChannel(socket, BYTES_MAX);
+            FrameChannel channel = new FrameChannel(new PeerSocket(socket), BYTES_MAX);
             while (true) {
                 questions.add(new Question(channel.receive(), channel));
             }

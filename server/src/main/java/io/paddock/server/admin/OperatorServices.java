@@ -101,8 +101,11 @@ public final class OperatorServices implements AutoCloseable {
     /** Exists once this server can ask the other members. */
     private volatile Optional<Overview> overview = Optional.empty();
 
-    /** Collects figures and checks the health, which waits for the disk and for other servers. */
+    /** Checks the health, which waits for other servers. */
     private final ExecutorService monitoring;
+
+    /** Collects the statistics of this server, which may wait for a disk for any time. */
+    private final ExecutorService measuring;
 
     /** Has threads only during a restore: for the trial of this server, and to coordinate. */
     private final ThreadPoolExecutor restores;
@@ -144,6 +147,7 @@ public final class OperatorServices implements AutoCloseable {
                 new NamedThreads("restore", fatal),
                 new ThreadPoolExecutor.DiscardPolicy());
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
+        this.measuring = OnDemandThreads.atMost(1, new NamedThreads("statistics", fatal));
         this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
         this.rights = new OperatorRights(config.operators().listed(), published, scans);
         this.backups = Backups.schedule(
@@ -196,7 +200,11 @@ public final class OperatorServices implements AutoCloseable {
         threads.timer().every(IDLE_SNAPSHOTS_MS, () -> threads.worker().execute(cleanUp));
         new LimitLoader(published, connections, rights::isNamed, threads.timer(), limits).start();
         return new Operations(
-                rights::check, settings, threads.worker(), handlers(settings, ensemble, changes, snapshots), audit);
+                rights::check,
+                settings,
+                new Operations.Threads(threads.worker(), monitoring),
+                handlers(settings, ensemble, changes, snapshots),
+                audit);
     }
 
     private Function<ReservedRequest, Handler> handlers(
@@ -285,7 +293,7 @@ public final class OperatorServices implements AutoCloseable {
                 statistics,
                 new OwnCondition(folders, statistics, backups, keys, refusals),
                 growth()::spareBytes,
-                monitoring);
+                measuring);
     }
 
     /** Creates the overview, and starts to follow health, load and disk space. From now on, the requests can name the other servers. */
@@ -325,13 +333,14 @@ public final class OperatorServices implements AutoCloseable {
     public void close() {
         restores.shutdownNow();
         monitoring.shutdownNow();
+        measuring.shutdownNow();
         limits.shutdownNow();
         backups.close();
         past.close();
         disks.close();
         try {
             // A check of the health reads the state of Raft and the store, which close next.
-            for (ExecutorService threads : List.of(restores, monitoring, limits)) {
+            for (ExecutorService threads : List.of(restores, monitoring, measuring, limits)) {
                 boolean unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException interrupted) {

@@ -75,6 +75,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private RequestMemory memory;
     private FlowControl flow;
     private LimitCheck limit;
+    private LeaseCheck lease;
     private boolean isWorking;
     private boolean isTurnDue;
     private boolean isReadOnly;
@@ -144,6 +145,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         memory = RequestMemory.of(gate, tasks, this::readLong);
         flow = new FlowControl(gate, pipeline, tasks, this::resume);
         limit = new LimitCheck(gate, pipeline, flow, refusals);
+        lease = new LeaseCheck(gate.lease(), tasks, this::flush, this::close);
         proof = new ClientAuthentication(gate.access(), pipeline, address);
         Optional<Refusal> refusal = gate.admit(this);
         if (refusal.isPresent()) {
@@ -198,13 +200,17 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         isWorking = true;
         boolean isBehind = pipeline.isBehind();
-        if (state != State.CLOSING && !flow.isPaused() && isTaking() && dispatch() && !isBehind) {
+        if (state != State.CLOSING && !flow.isPaused() && isTaking() && isLeased() && dispatch() && !isBehind) {
             takeFrames();
             dispatch();
         }
         frames.trim(context.alloc(), gate.budget().isCrowded() && !memory.isHeld());
         isWorking = false;
         send();
+    }
+
+    private boolean isLeased() {
+        return state == State.CLOSING || isReadOnly || pipeline.timeoutMs() == 0 || lease.permits(pipeline.timeoutMs());
     }
 
     private void takeFrames() {
@@ -249,11 +255,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Sends what the client reads, and schedules another turn if there is more. */
     private void send() {
-        sender.send();
-        if (state == State.CLOSING) {
-            endIfSent();
-        } else if (sender.isTaking() && !flow.isPaused() && mayGoOn()) {
-            nextTurn();
+        if (isLeased()) {
+            sender.send();
+            if (state == State.CLOSING) {
+                endIfSent();
+            } else if (sender.isTaking() && !flow.isPaused() && mayGoOn()) {
+                nextTurn();
+            }
         }
         adjust();
     }
@@ -520,6 +528,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         context.executor().execute(() -> {
             if (state != State.FRESH && !(keepsReader && isReadOnly)) {
                 endAfterFlush(reason);
+            }
+        });
+    }
+
+    /** Closes the connection of a session at once: a client that still reads a backlog is not warned. Thread-safe. */
+    void endLapsed() {
+        context.executor().execute(() -> {
+            if (state != State.FRESH && !isReadOnly && !isFourLetterCommand) {
+                close(LeaseCheck.LAPSED);
             }
         });
     }

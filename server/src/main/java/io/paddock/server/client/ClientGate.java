@@ -2,6 +2,7 @@ package io.paddock.server.client;
 
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.client.limit.ActiveLimits;
+import io.paddock.server.ensemble.lease.ClientLease;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.pipeline.RequestPath;
@@ -29,11 +30,14 @@ public interface ClientGate {
     /** Returns the id for a new session. */
     long nextSessionId();
 
-    /** Returns whether clients are served: there is a leader, and this server is not too far behind. */
+    /** Returns whether clients are served: there is a leader, and this server has a lease. */
     boolean isServing();
 
     /** Returns whether this server has just lost its leader and will probably have a new one in a moment. */
     boolean servesSoon();
+
+    /** Returns the lease of this server. */
+    ClientLease lease();
 
     /**
      * Returns whether only clients that accept a read-only server are served, because the other servers cannot be

@@ -1,6 +1,8 @@
 package io.paddock.server.client;
 
 import io.paddock.server.client.limit.ActiveLimits;
+import io.paddock.server.ensemble.lease.ClientLease;
+import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.ensemble.replica.ConnectedClients;
 import io.paddock.server.process.SocketBudget;
 import java.net.InetSocketAddress;
@@ -136,12 +138,14 @@ public final class ConnectionTable implements ConnectedClients {
         connections.forEach(connection -> connection.sendAway(reason, true));
     }
 
-    /** A leader elsewhere may expire these sessions. Their clients need the other half of the timeout to move, or to give up their locks. */
-    void sendAwayBeforeExpiry(long aloneMs) {
+    /** Closes the connections for which the lease has lapsed, except those of read-only mode. */
+    void sendAwayLapsed(ClientLease lease) {
         for (ClientConnection connection : connections) {
             int timeoutMs = connection.pipeline().timeoutMs();
-            if (timeoutMs > 0 && aloneMs > timeoutMs / 2) {
-                connection.sendAway("no leader for " + aloneMs + " ms", false);
+            // A handshake that has not asked for its session yet ends by itself.
+            if (connection.pipeline().sessionId() != 0
+                    && lease.standing(timeoutMs > 0 ? timeoutMs : LeaseRule.ANY_TIMEOUT) == LeaseRule.Standing.LAPSED) {
+                connection.endLapsed();
             }
         }
     }

@@ -4,6 +4,8 @@ import io.paddock.budget.MemoryBudget;
 import io.paddock.server.client.limit.ActiveLimits;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.leader.SessionIds;
+import io.paddock.server.ensemble.lease.ClientLease;
+import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
@@ -37,9 +39,6 @@ public final class ServerGate implements ClientGate {
     /** After this time without a leader, clients are asked to connect to another server. */
     private static final long LOOKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-    /** Leaves 2^20 connection numbers for each ms of the incarnation, so that those of two starts never overlap. */
-    private static final int NUMBERS_SHIFT = 20;
-
     private final ServerConfig config;
     private final RequestPath path;
     private final ServerStatistics statistics;
@@ -59,6 +58,7 @@ public final class ServerGate implements ClientGate {
     private final RefusedClients refusals = new RefusedClients(System::nanoTime);
     private volatile FourLetterAnswers words;
     private volatile boolean isReadOnly;
+    private volatile ClientLease lease = ClientLease.ENDLESS;
 
     /**
      * The threads that answer four-letter commands.
@@ -89,7 +89,7 @@ public final class ServerGate implements ClientGate {
         this.leadership = leadership;
         this.sessionIds = new SessionIds(server, incarnation);
         this.server = server;
-        this.lastConnection = new AtomicLong(incarnation << NUMBERS_SHIFT);
+        this.lastConnection = new AtomicLong(SessionIds.firstConnection(incarnation));
         this.memoryRefusals = newRefusalLog();
         this.connections = connections;
         this.rules = new RequestRules(
@@ -176,6 +176,10 @@ public final class ServerGate implements ClientGate {
 
     @Override
     public boolean isServing() {
+        return hasLeader() && lease.standing(LeaseRule.ANY_TIMEOUT) != LeaseRule.Standing.LAPSED;
+    }
+
+    private boolean hasLeader() {
         return leadership.role() != Leadership.ServingRole.ALONE;
     }
 
@@ -186,7 +190,7 @@ public final class ServerGate implements ClientGate {
         }
         isReadOnly = true;
         // A leader may have been found between the check and the line above.
-        if (isServing()) {
+        if (hasLeader()) {
             isReadOnly = false;
         }
         return isReadOnly;
@@ -207,6 +211,16 @@ public final class ServerGate implements ClientGate {
     @Override
     public boolean servesSoon() {
         return System.nanoTime() - leadership.sinceNanos() < LOOKING_NANOS_MAX;
+    }
+
+    /** Sets the lease of a server in an ensemble. Call before the client ports open. */
+    public void obey(ClientLease ofServer) {
+        lease = ofServer;
+    }
+
+    @Override
+    public ClientLease lease() {
+        return lease;
     }
 
     @Override

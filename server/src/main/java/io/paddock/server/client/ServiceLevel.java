@@ -5,18 +5,21 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.AdmissionState;
 import io.paddock.server.ensemble.admission.Phase;
+import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.ensemble.replica.Leadership;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides whom this server serves while it has no leader: only clients that read, or nobody. Owned by the timer's thread. */
+/** Decides whom this server serves while it has no leader or no lease: only clients that read, or nobody. Owned by the timer's thread. */
 public final class ServiceLevel {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceLevel.class);
     /** ZooKeeper 3.9.5 waits as long until it becomes read-only, or one tick if that is longer. */
     private static final long READ_ONLY_AFTER_MS = 2_000;
+
+    private static final int SHORTEST_TIMEOUT_MS = 1;
 
     private final EnsembleSettings settings;
     private final boolean offersReadOnlyMode;
@@ -24,6 +27,7 @@ public final class ServiceLevel {
     private final Admission admission;
     private final ServerGate gate;
     private final BooleanSupplier isStoreBehind;
+    private boolean hadLease;
 
     /** Creates the decision, which {@link #check} applies. */
     public ServiceLevel(
@@ -42,8 +46,9 @@ public final class ServiceLevel {
         this.isStoreBehind = isStoreBehind;
     }
 
-    /** If this server has had no leader for long, asks its clients to connect to another server. */
+    /** Disconnects the clients that this server no longer serves, and begins or ends read-only mode. */
     public void check() {
+        checkLease();
         if (leadership.role() != Leadership.ServingRole.ALONE) {
             return;
         }
@@ -59,10 +64,18 @@ public final class ServiceLevel {
             gate.connections().sendAllAway("this server is not a member of the ensemble");
         } else if (offersReadOnlyMode && mayServeReads) {
             serveReaders(aloneMs);
-        } else if (aloneMs > settings.syncLimitMs()) {
-            gate.connections().sendAllAway("no leader for " + aloneMs + " ms");
-        } else {
-            gate.connections().sendAwayBeforeExpiry(aloneMs);
+        }
+    }
+
+    private void checkLease() {
+        boolean hasLapsed = gate.lease().standing(SHORTEST_TIMEOUT_MS) == LeaseRule.Standing.LAPSED;
+        if (hasLapsed && hadLease) {
+            LOG.info(
+                    "the lease of this server was not renewed in time: it disconnects its clients, short sessions first");
+        }
+        hadLease = !hasLapsed;
+        if (hasLapsed) {
+            gate.connections().sendAwayLapsed(gate.lease());
         }
     }
 

@@ -2,6 +2,7 @@ package io.paddock.server.client;
 
 import io.netty.buffer.ByteBuf;
 import io.paddock.command.Command;
+import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.pipeline.RequestPipeline;
@@ -88,6 +89,10 @@ final class SessionHandshake {
         if (!gate.isServing() && !isReadOnly) {
             return awaitLeader();
         }
+        int timeoutMs = gate.limits().timeoutMs(hello.timeoutMs());
+        if (!isReadOnly && gate.lease().standing(timeoutMs) != LeaseRule.Standing.SERVED) {
+            return mayWait() ? Outcome.NOT_YET : refuse(LeaseCheck.LAPSED);
+        }
         if (!isCounted && !isAdmitted()) {
             return refuse(Refusal.CONNECTION_RATE);
         }
@@ -105,7 +110,6 @@ final class SessionHandshake {
         if (gate.skipsAcl()) {
             pipeline.addIdentity(AccessPolicy.UNCHECKED);
         }
-        int timeoutMs = gate.limits().timeoutMs(hello.timeoutMs());
         return isReadOnly ? openReadOnly(timeoutMs) : ask(timeoutMs);
     }
 

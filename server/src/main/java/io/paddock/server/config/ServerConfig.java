@@ -21,6 +21,7 @@ import java.util.List;
  * @param peerTls TLS between servers
  * @param peerAuth how servers authenticate to each other by SASL
  * @param admin what operators may ask
+ * @param periods how often background work runs
  * @param effective the same values by their names, for comparing them with ZooKeeper's
  */
 public record ServerConfig(
@@ -40,6 +41,7 @@ public record ServerConfig(
         PeerTlsSettings peerTls,
         PeerAuthSettings peerAuth,
         AdminSettings admin,
+        Periods periods,
         EffectiveSettings effective) {
 
     /** Returns these settings with other {@code server.N} lines. */
@@ -61,6 +63,7 @@ public record ServerConfig(
                 peerTls,
                 peerAuth,
                 admin,
+                periods,
                 effective);
     }
 }

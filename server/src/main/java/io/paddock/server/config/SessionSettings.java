@@ -13,6 +13,8 @@ public record SessionSettings(int timeoutMinMs, int timeoutMaxMs, int handshakeT
     private static final int TICKS_MIN = 2;
     private static final int TICKS_MAX = 20;
     private static final int UNSET = -1;
+    private static final int CHECKS_PER_TIMEOUT = 4;
+    private static final int CHECK_PERIOD_MS_MIN = 100;
 
     static SessionSettings from(SettingSource source, int tickTimeMs) throws ConfigException {
         int min = source.number("minSessionTimeout");
@@ -29,6 +31,15 @@ public record SessionSettings(int timeoutMinMs, int timeoutMaxMs, int handshakeT
         }
         int handshake = source.number("nio.sessionlessCnxnTimeout");
         return new SessionSettings(timeoutMin, timeoutMax, handshake);
+    }
+
+    /**
+     * Returns the pause between two reports of sessions to the leader, and between its checks for expiry: half a tick,
+     * or less if a session may be shorter than two ticks. Such a session would otherwise expire between two reports.
+     */
+    public int checkPeriodMs(int tickTimeMs) {
+        int forShortest = Math.max(CHECK_PERIOD_MS_MIN, timeoutMinMs / CHECKS_PER_TIMEOUT);
+        return Math.max(1, Math.min(tickTimeMs / 2, forShortest));
     }
 
     private static int ticks(int count, int tickTimeMs) {

@@ -102,6 +102,7 @@ public final class ZooCfgParser {
                 PeerTlsSettings.from(source, environment.files()),
                 PeerAuthSettings.from(source),
                 admin,
+                Periods.from(environment.systemProperties()),
                 effective(auth, admin));
         if (hasFile()) {
             new SpellingReview(config, source, environment.files()).run();

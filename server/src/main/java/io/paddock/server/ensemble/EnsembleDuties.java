@@ -31,9 +31,6 @@ import java.util.function.BooleanSupplier;
  */
 public final class EnsembleDuties {
 
-    /** How often {@link #raiseMarks} must run. */
-    public static final int MARKS_MS = 5_000;
-
     /** How often {@link #followFiles} must run. */
     public static final int FILES_MS = 1_000;
 

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.raft.HostAddresses;
 import io.paddock.raft.LogLimits;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerAuthentication;
@@ -59,6 +60,7 @@ public final class MembershipFactory {
                 ? List.of(new RaftMember(id, LOOPBACK, RaftMember.NO_PORT, RaftMember.NO_PORT, false, ""))
                 : ensemble.members().stream().map(RaftMembers::raft).toList();
         String host = self(members, id).host();
+        HostAddresses hosts = new HostAddresses();
         return new RaftSettings(
                 id,
                 ensemble.clusterName(),
@@ -69,9 +71,10 @@ public final class MembershipFactory {
                 ensemble.quorumListenOnAllIps() ? "" : host,
                 ensemble.isStandalone() ? timeouts.alone() : timeouts,
                 logLimits(config),
-                peerTls(config, keys),
+                peerTls(config, keys, hosts),
                 peerProof(config, members),
-                moved);
+                moved,
+                hosts);
     }
 
     /**
@@ -98,7 +101,8 @@ public final class MembershipFactory {
                 raft.limits(),
                 raft.tls(),
                 raft.proof(),
-                raft.moved());
+                raft.moved(),
+                raft.hosts());
     }
 
     private static PeerAuthentication peerProof(ServerConfig config, List<RaftMember> members) throws IOException {
@@ -110,7 +114,8 @@ public final class MembershipFactory {
                         members.stream().map(RaftMember::host).toList());
     }
 
-    private static Optional<PeerTls> peerTls(ServerConfig config, KeyFiles keys) throws IOException {
+    private static Optional<PeerTls> peerTls(ServerConfig config, KeyFiles keys, HostAddresses hosts)
+            throws IOException {
         if (config.peerTls().isNone()) {
             return Optional.empty();
         }
@@ -122,7 +127,7 @@ public final class MembershipFactory {
             case NONE -> PeerTls.ClientAuth.NONE;
         };
         return Optional.of(new PeerTls(
-                () -> keysOf(tls.get()),
+                () -> keysOf(tls.get(), hosts),
                 settings.protocols(),
                 settings.ciphers(),
                 modeOf(config.peerTls()),
@@ -136,8 +141,8 @@ public final class MembershipFactory {
         return PeerTls.Mode.REQUIRED;
     }
 
-    private static PeerTls.Keys keysOf(TlsMaterial material) {
-        return new PeerTls.Keys(material.key(), material.trust());
+    private static PeerTls.Keys keysOf(TlsMaterial material, HostAddresses hosts) {
+        return new PeerTls.Keys(material.key(), material.trustKnowing(hosts::namesAt));
     }
 
     private static boolean isReconfigurable(EnsembleSettings ensemble) {
@@ -194,8 +199,10 @@ public final class MembershipFactory {
                 isReconfigurable(config.ensemble()) ? "" : RaftMember.roster(raft.members()),
                 Math.max(PeerSettings.FRAME_BYTES_MAX, entryBytesMax(config)),
                 config.ensemble().syncLimitMs(),
+                raft.timeouts().heartbeatMs(),
                 raft.tls(),
                 raft.proof(),
-                raft.moved());
+                raft.moved(),
+                raft.hosts());
     }
 }

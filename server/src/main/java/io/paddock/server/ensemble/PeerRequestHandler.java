@@ -7,10 +7,12 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.ServerReport;
-import io.paddock.server.ensemble.leader.SessionDuties;
+import io.paddock.server.ensemble.lease.LeaseKeeper;
 import io.paddock.server.ensemble.peer.PeerHandler;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
+import io.paddock.server.ensemble.protocol.LeaseGrant;
+import io.paddock.server.ensemble.protocol.LeaseRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.OperatorQuestion;
 import io.paddock.server.ensemble.protocol.PeerReport;
@@ -49,7 +51,7 @@ public final class PeerRequestHandler implements PeerHandler {
     public record Parts(
             RaftNode raft,
             WriteBatcher batcher,
-            SessionDuties sessions,
+            LeaseKeeper leases,
             Leadership leadership,
             PublishedState published,
             ReconfigCoordinator members,
@@ -112,7 +114,17 @@ public final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public void onSessionReport(int server, SessionReport report) {
-        parts.ifPresent(open -> open.sessions().heard(report.sessions()));
+        parts.ifPresent(open -> open.leases().reported(server, report));
+    }
+
+    @Override
+    public Optional<LeaseGrant> onLeaseRequest(int server, LeaseRequest request) {
+        return parts.flatMap(open -> open.leases().grant(server, request));
+    }
+
+    @Override
+    public void onLease(LeaseGrant grant) {
+        parts.ifPresent(open -> open.leases().granted(grant));
     }
 
     @Override

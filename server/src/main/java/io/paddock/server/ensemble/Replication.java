@@ -9,7 +9,10 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.leader.EnsembleTime;
 import io.paddock.server.ensemble.leader.SessionDuties;
+import io.paddock.server.ensemble.leader.SessionIds;
 import io.paddock.server.ensemble.leader.UnusedZnodes;
+import io.paddock.server.ensemble.lease.LeaseKeeper;
+import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.ensemble.replica.BatchProposer;
 import io.paddock.server.ensemble.replica.ConnectedClients;
 import io.paddock.server.ensemble.replica.Elections;
@@ -23,6 +26,7 @@ import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.ensemble.replica.StateRestorer;
 import io.paddock.server.ensemble.replica.VerifiedSnapshots;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.process.LoopPulse;
 import io.paddock.server.process.NamedThreads;
 import io.paddock.server.process.OnDemandThreads;
 import io.paddock.server.process.ServerTimer;
@@ -62,15 +66,19 @@ public final class Replication {
     private final ServerStatistics statistics;
     private final EnsembleTime time;
     private final WriteBatcher batcher;
+    private final PeerWritePath writePath;
+    private final long checkPeriodMs;
     private final ClientWakeups wakeups;
     private final Leadership leadership;
     private final Elections elections = new Elections();
     private final SessionDuties sessions;
+    private final LeaseKeeper leases;
     private final UnusedZnodes unused;
     private final StateRestorer restorer;
     private final RestoreDryRun trial;
     private final ExecutorService pastThread;
     private final PastKeeper past;
+    private final FatalEntries fatalEntries;
     private final Replica replica;
     private final RaftNode raft;
     private final ConnectedClients connections;
@@ -94,6 +102,7 @@ public final class Replication {
             PublishedState published,
             ConnectedClients connections,
             ServerTimer timer,
+            LoopPulse loops,
             ServerStatistics statistics,
             AuditLog audit,
             Optional<ChangeFeed> changes,
@@ -110,21 +119,23 @@ public final class Replication {
         batcher = new WriteBatcher(
                 BatchSettingsFactory.settings(config, membership.id(), membership.incarnation()),
                 new RaftLog(),
-                membership.peers()::send,
+                this::forward,
                 published::costOf,
                 time.log()::nowMs,
                 timer::later,
                 fault -> fatal.halt("cannot send writes to the leader any more", fault));
+        checkPeriodMs = config.sessions().checkPeriodMs(tickMs);
+        writePath = new PeerWritePath(batcher, membership.peers(), membership.owner(), checkPeriodMs);
         wakeups = new ClientWakeups(published.lock());
         leadership = new Leadership(membership.id(), batcher, statistics, onRoleChange);
-        sessions = new SessionDuties(
-                published, batcher, membership.owner(), membership.peers()::report, statistics, tickMs);
+        LeaseRule rule = new LeaseRule(
+                tickMs, config.ensemble().syncLimitMs(), config.ensemble().isStandalone());
+        sessions = new SessionDuties(published, batcher, membership.owner(), statistics, rule);
         unused = new UnusedZnodes(published, batcher, membership.owner(), config.znodes(), time.log());
         trial = trial(config.limits(), data, opener);
         restorer = new StateRestorer(data.unfinishedStore(), opener::openToFill, trial::take);
         long applied = published.machine().position().index();
-        FatalEntries fatalEntries =
-                FatalEntries.open(data.root(), config.storage().skippedEntries(), applied, published::costOf);
+        fatalEntries = FatalEntries.open(data.root(), config.storage().skippedEntries(), applied, published::costOf);
         pastThread = OnDemandThreads.atMost(1, new NamedThreads("past", fatal));
         past = newPast(config, timer, applied);
         replica = new Replica(
@@ -140,12 +151,25 @@ public final class Replication {
                 fatalEntries,
                 past);
         raft = newRaft();
+        leases = newLeases(rule, timer, loops);
+    }
+
+    private LeaseKeeper newLeases(LeaseRule rule, ServerTimer timer, LoopPulse loops) {
+        LeaseHost host = new LeaseHost(published, membership.peers(), raft, timer, loops, this::expireSessions);
+        return new LeaseKeeper(membership.id(), SessionIds.firstConnection(membership.incarnation()), rule, raft, host);
+    }
+
+    private void forward(byte[] batch) {
+        // The batcher sends it again when there is a connection.
+        boolean unused = membership.peers().send(batch);
+        raft.writeForwarded();
     }
 
     private ReplicaEvents events(ConnectedClients connections, RequestSettings settings) {
         return new ReplicaEvents(
                 this::startLeading,
                 membership.peers(),
+                writePath,
                 connections,
                 statistics,
                 elections,
@@ -194,10 +218,10 @@ public final class Replication {
 
     private final class RaftLog implements EntryLog {
         @Override
-        public void submit(byte[] entry, Done done) {
+        public void submit(long term, byte[] entry, Done done) {
             long begin = System.nanoTime();
             statistics.proposalMade(entry.length);
-            raft.submit(entry, outcome -> {
+            raft.submitIn(term, entry, outcome -> {
                 if (outcome == SubmitOutcome.APPLIED) {
                     statistics.proposalApplied(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
                 }
@@ -211,13 +235,13 @@ public final class Replication {
         }
     }
 
-    private void startLeading(long lastMs) {
+    private void startLeading(long term, long lastMs) {
         // Clients may write before the next tick, so this is the moment to find out.
         leadsNewEnsemble = published.zxid() == 0;
         time.lead(raft, lastMs);
         new FirstEntry(raft, membership.peers(), time.log()::nowMs).submit(membership.id(), published.machine());
-        sessions.startLeading();
-        unused.startLeading();
+        sessions.startLeading(leases.startLeading(term));
+        unused.startLeading(term);
     }
 
     /**
@@ -229,6 +253,7 @@ public final class Replication {
         leadership.holdBack(true);
         try {
             membership.admission().startRaft(raft, new Admitted());
+            fatalEntries.logEndsAt(raft.status().lastIndex());
             past.logChanged();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -273,22 +298,47 @@ public final class Replication {
         return switch (membership.admission().state().phase()) {
             case OUTSIDE -> "this server is not a member of the ensemble";
             case FENCED -> "this server is out of service";
-            case ASKING, WAITING, LEARNING, MEMBER ->
-                leadership.leader().isPresent()
-                        ? "this server is catching up with its leader"
-                        : "this server waits for a leader";
+            case ASKING, WAITING, LEARNING, MEMBER -> obstacleOfMember();
         };
+    }
+
+    private String obstacleOfMember() {
+        if (leadership.role() != Leadership.ServingRole.ALONE) {
+            return "this server waits for a lease from its leader";
+        }
+        return leadership.leader().isPresent()
+                ? "this server is catching up with its leader"
+                : "this server waits for a leader";
     }
 
     /** Does the work of each tick. The timer's thread. */
     public void tick() {
         time.compare(raft);
-        sessions.run(leadership.role(), raft.term());
+    }
+
+    /** Renews the lease, and expires silent sessions. The timer's thread. */
+    public void checkSessions() {
+        leases.renew();
+        expireSessions();
+        writePath.ticked();
+        raft.checkProgress(checkPeriodMs);
+    }
+
+    private void expireSessions() {
+        if (leadership.role() == Leadership.ServingRole.LEADING) {
+            sessions.expireSilent();
+        }
+        batcher.move();
     }
 
     /** Whether the ensemble had no transaction yet when this server last became its leader. */
     boolean leadsNewEnsemble() {
         return leadsNewEnsemble;
+    }
+
+    /** Renews and grants leases. */
+    public LeaseKeeper leases() {
+        return leases;
     }
 
     /** Proposes writes. */
@@ -383,6 +433,7 @@ public final class Replication {
         membership.admission().close();
         try {
             raft.close();
+            fatalEntries.close();
             return true;
         } catch (IOException failed) {
             LOG.error("Raft did not stop cleanly; the next start repairs the store", failed);

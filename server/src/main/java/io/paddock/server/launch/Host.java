@@ -32,6 +32,8 @@ interface Host extends ConfigEnvironment.TextFiles {
 
     int javaRelease();
 
+    boolean isLinux();
+
     /** Returns whether Java starts with these options, and with these additional variables. */
     boolean javaAccepts(List<String> options, Map<String, String> variables) throws ConfigException;
 

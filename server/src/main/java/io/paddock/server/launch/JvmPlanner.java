@@ -2,6 +2,7 @@ package io.paddock.server.launch;
 
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.process.Launcher;
+import io.paddock.server.process.NameCache;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,10 @@ final class JvmPlanner {
             matching("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC");
     private static final Predicate<String> TENURING =
             matching("-XX:((Initial|Max)TenuringThreshold=.*|\\+AlwaysTenure)");
+
+    /** OpenJDK declares this option in globals_linux.hpp. On other systems, Java does not start with it. */
+    private static final Predicate<String> LINUX_ONLY = matching("-XX:[+-]UseTransparentHugePages");
+
     private static final Predicate<String> OPENS_PORT =
             matching(JMX + ".*\\.port=.*|-javaagent:.*|-agentlib:jdwp=.*|-Xrunjdwp:.*");
     private static final Predicate<String> TAKES_MEMORY =
@@ -83,7 +88,10 @@ final class JvmPlanner {
         List<String> given = givenOptions();
         Environment.IMPLICIT_OPTIONS.forEach(name -> implicit.put(name, environment.get(name)));
         String heap = Heap.alone(environment, given);
-        return complete(heap, Heap.options(heap, environment, given), usable(given));
+        List<String> usable = usable(given);
+        List<String> leading = new ArrayList<>(Heap.options(heap, environment, given));
+        leading.addAll(NameCache.options(withImplicit(usable), Path.of(environment.get("PADDOCK_ROOT"))));
+        return complete(heap, leading, usable);
     }
 
     /** The options are ZooKeeper's own then, and it still has their ports, memory and files. */
@@ -213,6 +221,7 @@ final class JvmPlanner {
                 .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .filter(option -> host.isLinux() || !LINUX_ONLY.test(option))
                 .forEach(fromFile::add);
     }
 
@@ -242,8 +251,7 @@ final class JvmPlanner {
 
     private List<String> defaults(List<String> given) {
         List<String> options = new ArrayList<>(fromFile);
-        List<String> chosen = new ArrayList<>(given);
-        implicit.keySet().forEach(name -> chosen.addAll(environment.words(name)));
+        List<String> chosen = withImplicit(given);
         // Java rejects two collectors, and an initial threshold above the maximum.
         for (Predicate<String> kind : List.of(COLLECTOR, TENURING)) {
             if (chosen.stream().anyMatch(kind)) {
@@ -260,9 +268,15 @@ final class JvmPlanner {
         return options;
     }
 
-    private JvmPlan complete(String heap, List<String> heapOptions, List<String> given) {
+    private List<String> withImplicit(List<String> given) {
+        List<String> chosen = new ArrayList<>(given);
+        implicit.keySet().forEach(name -> chosen.addAll(environment.words(name)));
+        return chosen;
+    }
+
+    private JvmPlan complete(String heap, List<String> leading, List<String> given) {
         List<String> defaults = defaults(given);
-        defaults.addAll(0, heapOptions);
+        defaults.addAll(0, leading);
         if (environment.has("PADDOCK_IGNORED_JAVA")) {
             ignored.add(0, "JAVA_HOME=" + environment.get("PADDOCK_IGNORED_JAVA"));
         }

@@ -127,6 +127,11 @@ final class LocalHost implements Host {
     }
 
     @Override
+    public boolean isLinux() {
+        return System.getProperty("os.name").equals("Linux");
+    }
+
+    @Override
     public boolean javaAccepts(List<String> options, Map<String, String> variables) throws ConfigException {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
         command.addAll(options);

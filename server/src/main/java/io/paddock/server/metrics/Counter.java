@@ -4,6 +4,8 @@ import java.util.Locale;
 
 /** Counters in {@code mntr}. The key is the name in lower case. */
 public enum Counter {
+    /** Lines of the audit log that were dropped because its disk or pipe did not take them in time. */
+    AUDIT_LINES_DROPPED,
     /** Times a client failed to authenticate. */
     AUTH_FAILED_COUNT,
     /** Bytes of packets from clients, without their length fields. */
@@ -58,6 +60,8 @@ public enum Counter {
     KEEPER_READS_REJECTED,
     /** Requests refused because large ones took too much memory. */
     LARGE_REQUESTS_REJECTED,
+    /** Log messages that were dropped because the log's disk or pipe did not take them in time. */
+    LOG_MESSAGES_DROPPED,
     /** Connections that a client closed because it got a reply longer than its limit. */
     LONG_REPLIES_REJECTED,
     /** Long requests that had to wait because clients hold as much memory as they may. */

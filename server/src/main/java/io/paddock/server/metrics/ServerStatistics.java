@@ -33,8 +33,13 @@ public final class ServerStatistics {
 
     /** Begins with nothing counted. */
     public ServerStatistics() {
+        this(new LongAdder());
+    }
+
+    /** @param droppedLogMessages counted by the log, which outlives a server that restarts */
+    public ServerStatistics(LongAdder droppedLogMessages) {
         for (Counter counter : Counter.values()) {
-            counters.put(counter, new LongAdder());
+            counters.put(counter, counter == Counter.LOG_MESSAGES_DROPPED ? droppedLogMessages : new LongAdder());
         }
         for (Timing timing : Timing.values()) {
             timings.put(timing, new Summary());

@@ -1,7 +1,12 @@
 package io.paddock.server.process;
 
+import java.nio.file.Path;
 import java.security.Security;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Java's cache of host names. It keeps addresses for 30 s and failures for 10 s. For so long, a server would not find
@@ -15,15 +20,49 @@ public final class NameCache {
 
     private static final String SECONDS = "1";
 
+    private static final String FOUND_OPTION = "sun.net.inetaddr.ttl";
+    private static final String MISSING_OPTION = "sun.net.inetaddr.negative.ttl";
+    private static final String FILE_OPTION = "java.security.properties";
+
+    /** Options that run code before the main class, and files of options, which may contain those. */
+    private static final Predicate<String> RUNS_EARLY = Pattern.compile(
+                    "-Dcom\\.sun\\.management.*|-javaagent:.*|-agent(lib|path):.*|@.*|-XX:VMOptionsFile=.*")
+            .asMatchPredicate();
+
     private NameCache() {}
+
+    /**
+     * Returns the JVM options that do the work of {@link #shorten}, if the operator's options would resolve a name before
+     * that can run. Java reads both times only once. It prefers the security properties to these options, and every JDK
+     * sets one of them, so a file has to remove that.
+     *
+     * @param chosen the operator's options
+     * @param home the directory of the installation
+     */
+    public static List<String> options(List<String> chosen, Path home) {
+        if (chosen.stream().noneMatch(RUNS_EARLY)) {
+            return List.of();
+        }
+        List<String> options =
+                new ArrayList<>(List.of("-D" + FOUND_OPTION + "=" + SECONDS, "-D" + MISSING_OPTION + "=" + SECONDS));
+        if (MISSING_DEFAULT_SECONDS.equals(Security.getProperty(MISSING))) {
+            options.add("-D" + FILE_OPTION + "=" + home.resolve("conf").resolve("name-cache.security"));
+        }
+        // JAVA_TOOL_OPTIONS comes before the command line, and would lose.
+        options.removeIf(option -> {
+            String name = option.substring(0, option.indexOf('=') + 1);
+            return chosen.stream().anyMatch(own -> own.startsWith(name));
+        });
+        return options;
+    }
 
     /** Shortens both times, unless the operator has set them. Call before the first name is resolved. */
     public static void shorten(Properties system) {
-        if (Security.getProperty(FOUND) == null && !system.containsKey("sun.net.inetaddr.ttl")) {
+        if (Security.getProperty(FOUND) == null && !system.containsKey(FOUND_OPTION)) {
             Security.setProperty(FOUND, SECONDS);
         }
         if (MISSING_DEFAULT_SECONDS.equals(Security.getProperty(MISSING))) {
-            Security.setProperty(MISSING, system.getProperty("sun.net.inetaddr.negative.ttl", SECONDS));
+            Security.setProperty(MISSING, system.getProperty(MISSING_OPTION, SECONDS));
         }
     }
 }

@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The version of this server, in the form of ZooKeeper's: {@code 3.9.7-paddock-0.4.0, built on 2026-01-31 12:00 UTC}.
+ * The version of this server, in the form of ZooKeeper's: {@code 3.9.7-paddock-0.5.0, built on 2026-01-31 12:00 UTC}.
  * It begins with the version of ZooKeeper whose protocol this server implements, because clients derive its features from that.
  */
 public final class ProductVersion {
@@ -24,7 +24,7 @@ public final class ProductVersion {
         return TEXT;
     }
 
-    /** This release alone: {@code 0.4.0}. */
+    /** This release alone: {@code 0.5.0}. */
     public static String release() {
         String version = ProductVersion.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;

@@ -28,6 +28,8 @@ public final class ServerTimer implements AutoCloseable {
     /** When the tasks of the last tick ended. The timer's thread, once it runs. */
     private volatile long tickEndNanos;
 
+    private volatile boolean hasStoppedPeriodic;
+
     /**
      * Has no tasks yet.
      *
@@ -46,6 +48,15 @@ public final class ServerTimer implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // tasks handle their own failures
     public void later(long delayNanos, Runnable task) {
         thread.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Runs {@code task} once, unless the periodic tasks have ended. Its failure stops the process. */
+    public void laterOrHalt(long delayNanos, Runnable task) {
+        later(delayNanos, () -> {
+            if (!hasStoppedPeriodic) {
+                runSafely(task);
+            }
+        });
     }
 
     /** Runs {@code tasks} in this order, twice in each tick. Call once. */
@@ -79,6 +90,7 @@ public final class ServerTimer implements AutoCloseable {
 
     /** Ends the periodic tasks. {@link #later} still works. */
     public void stopPeriodic() {
+        hasStoppedPeriodic = true;
         periodic.forEach(task -> task.cancel(false));
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.server.process;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,6 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,17 +36,47 @@ public final class StartReport {
     private static final int WARNING_BYTES_MAX = 60_000;
 
     private final Optional<Path> file;
+
+    /** Reports the states of a running server, whose threads must not wait for the file's disk. */
+    private final Executor writer;
+
+    /** Not the lock of this, because a thread that logs a warning must not wait for the file's disk. */
+    private final Object stateLock = new Object();
+
+    @GuardedBy("stateLock")
+    private boolean hasFailed;
+
     private Optional<Path> pipe;
     private int warningBytes;
 
-    private StartReport(Optional<Path> file, Optional<Path> pipe) {
+    private StartReport(Optional<Path> file, Optional<Path> pipe, Executor writer) {
         this.file = file;
         this.pipe = pipe;
+        this.writer = writer;
     }
 
     /** Creates a report to the file and the pipe in these system properties, if any. */
     public static StartReport of(Properties systemProperties) {
-        return new StartReport(path(systemProperties, FILE), path(systemProperties, PIPE));
+        // Only the newest state waits for the thread.
+        Executor writer = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.MILLISECONDS,
+                new ArrayBlockingQueue<>(1),
+                StartReport::writerThread,
+                new ThreadPoolExecutor.DiscardOldestPolicy());
+        return of(systemProperties, writer);
+    }
+
+    static StartReport of(Properties systemProperties, Executor writer) {
+        return new StartReport(path(systemProperties, FILE), path(systemProperties, PIPE), writer);
+    }
+
+    private static Thread writerThread(Runnable task) {
+        Thread thread = new Thread(task, "status");
+        thread.setDaemon(true);
+        return thread;
     }
 
     private static Optional<Path> path(Properties properties, String name) {
@@ -49,6 +85,9 @@ public final class StartReport {
 
     /** Reports a problem that does not prevent the start. */
     public synchronized void warning(String text) {
+        if (pipe.isEmpty()) {
+            return;
+        }
         byte[] line = ("warning: " + line(text) + "\n").getBytes(StandardCharsets.UTF_8);
         warningBytes += line.length;
         if (warningBytes <= WARNING_BYTES_MAX) {
@@ -61,14 +100,14 @@ public final class StartReport {
         toScript(("console: " + url + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The server serves clients at this address. */
+    /** The server serves clients at this address. Does not wait for the disk. */
     public void serving(String address) {
-        become("serving " + address);
+        writer.execute(() -> become("serving " + address));
     }
 
-    /** The server runs and waits for others of its ensemble. */
+    /** The server runs and waits for others of its ensemble. Does not wait for the disk. */
     public void waitingForPeers() {
-        become("waiting-for-peers");
+        writer.execute(() -> become("waiting-for-peers"));
     }
 
     /** The process takes over from ZooKeeper, and has got this far. */
@@ -76,28 +115,42 @@ public final class StartReport {
         become("taking-over " + line(progress));
     }
 
-    /** The server could not start or had to stop. */
+    /** The server could not start or had to stop. This state is final, although other threads run until the process ends. */
     public void failed(String reason) {
-        become("failed: " + line(reason));
+        synchronized (stateLock) {
+            become("failed: " + line(reason));
+            hasFailed = true;
+        }
     }
 
+    /** A regular expression would take quadratic time for spaces, and the text may contain a client's path. */
     private static String line(String text) {
-        return text.strip().replaceAll("\\s*[\r\n]+\\s*", "; ");
+        return text.lines().map(String::strip).filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
     }
 
     /** The file comes first, because a caller may read it when the script returns. A warning about it goes only to the log. */
-    private synchronized void become(String state) {
+    private void become(String state) {
+        synchronized (stateLock) {
+            if (hasFailed) {
+                return;
+            }
+            Optional<Path> script = takePipe();
+            file.ifPresent(path -> replace(path, state));
+            script.ifPresent(path -> send(path, (state + "\n").getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    private synchronized Optional<Path> takePipe() {
         Optional<Path> script = pipe;
         pipe = Optional.empty();
-        file.ifPresent(path -> replace(path, state));
-        script.ifPresent(path -> send(path, (state + "\n").getBytes(StandardCharsets.UTF_8)));
+        return script;
     }
 
     private void toScript(byte[] line) {
         pipe.ifPresent(path -> send(path, line));
     }
 
-    private void send(Path script, byte[] line) {
+    private synchronized void send(Path script, byte[] line) {
         try (OutputStream out = new FileOutputStream(script.toFile())) {
             out.write(line);
         } catch (IOException unreadable) {

@@ -15,8 +15,11 @@ public interface ConnectedClient extends PendingRequest.Requester {
     /** Returns the event loop, which runs tasks in the thread that reads the connection. Thread-safe. */
     Executor loop();
 
-    /** Returns when the client was last heard from, in {@link System#nanoTime}. Thread-safe. */
-    long lastHeardNanos();
+    /** Returns whether the client was heard from since the last call. Only for one thread. */
+    boolean takeHeard();
+
+    /** Returns false if the client had missed a ping by this {@link System#nanoTime}. Thread-safe. */
+    boolean wasRunningAt(long nanos);
 
     /**
      * Requests memory for a long reply, which the caller then creates at once. The caller holds the publish lock.

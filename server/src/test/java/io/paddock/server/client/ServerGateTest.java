@@ -12,6 +12,7 @@ import io.paddock.raft.Wait;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.lease.LeaseRule.Standing;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.ProcessLimits;
@@ -29,12 +30,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Properties;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections behind a gate, whose event loop is the test's thread. */
 class ServerGateTest {
@@ -132,7 +137,7 @@ class ServerGateTest {
     @Test
     void aClientMayResumeItsSessionWithAZxidThatIsAboutToBeApplied() {
         leadership.leaderChanged(OptionalInt.of(ID));
-        leadership.ready();
+        leadership.ready(1);
         long session = server.makeSession();
         long seen = server.path().zxid() + 1;
         server.batcher().add(ServerRequester.write(new Owner(ID, 0), new Command.Sync(), outcome -> {}));
@@ -163,6 +168,114 @@ class ServerGateTest {
             channel.runPendingTasks();
             sent += sentBytes(channel);
         }
+    }
+
+    @Test
+    void aPingIsAnsweredOnlyOnceTheLeaseIsRenewed() {
+        SetLease lease = new SetLease();
+        gate.obey(lease);
+        EmbeddedChannel channel = connect();
+        lease.set(Standing.HELD);
+
+        channel.writeInbound(ping());
+        int whileHeld = sentBytes(channel);
+        lease.set(Standing.SERVED);
+        channel.runPendingTasks();
+
+        assertThat(whileHeld).isZero();
+        assertThat(sentBytes(channel)).isEqualTo(PING_REPLY_BYTES);
+    }
+
+    @Test
+    void aHeldConnectionEndsWithTheLeaseWithoutAnotherThread() {
+        SetLease lease = new SetLease();
+        gate.obey(lease);
+        EmbeddedChannel channel = connect();
+        lease.set(Standing.HELD);
+        channel.writeInbound(ping());
+
+        lease.set(Standing.LAPSED);
+        channel.advanceTimeBy(SetLease.REMAINING_MS + 1, TimeUnit.MILLISECONDS);
+        channel.runPendingTasks();
+        channel.runPendingTasks();
+
+        assertThat(sentBytes(channel)).isZero();
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(gate.isServing()).isFalse();
+    }
+
+    /** While such a client reads its backlog, it would believe that it is connected. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLapsedConnectionEndsAlthoughItsClientHasMoreToRead(boolean isFoundByTimer) {
+        SetLease lease = new SetLease();
+        gate.obey(lease);
+        EmbeddedChannel channel = connect();
+        channel.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
+        lease.set(Standing.LAPSED);
+
+        if (isFoundByTimer) {
+            gate.connections().sendAwayLapsed(lease);
+        } else {
+            channel.writeInbound(ping());
+        }
+        channel.runPendingTasks();
+
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aLapsedLeaseSparesReadersAndConnectionsWithoutAHandshake() {
+        SetLease lease = new SetLease();
+        gate.obey(lease);
+        lease.set(Standing.LAPSED);
+        assertThat(gate.beginReadOnly()).isTrue();
+        EmbeddedChannel silent = new EmbeddedChannel(new ClientConnection(gate));
+        EmbeddedChannel reader = new EmbeddedChannel(new ClientConnection(gate));
+        ByteBuf hello = handshake(0, 0, OneServer.password(0));
+        reader.writeInbound(hello.setBoolean(hello.writerIndex() - 1, true));
+
+        gate.connections().sendAwayLapsed(lease);
+        List.of(silent, reader).forEach(EmbeddedChannel::runPendingTasks);
+
+        assertThat(sentBytes(reader)).isPositive();
+        assertThat(List.of(silent, reader)).allMatch(EmbeddedChannel::isOpen);
+    }
+
+    @Test
+    void theLastPingOfAClosedConnectionIsStillReported() {
+        EmbeddedChannel channel = connect();
+        assertThat(server.published().takeHeard(OptionalLong.empty())).hasSize(1);
+        assertThat(server.published().takeHeard(OptionalLong.empty())).isEmpty();
+
+        channel.writeInbound(ping());
+        channel.close().syncUninterruptibly();
+
+        assertThat(server.published().takeHeard(OptionalLong.empty())).hasSize(1);
+        assertThat(server.published().takeHeard(OptionalLong.of(System.nanoTime())))
+                .isEmpty();
+    }
+
+    /** Otherwise a host that died without closing its connection would keep its locks for as long as the server is busy. */
+    @Test
+    void aStopOfTheServerCountsAsAPingOnlyForClientsThatHadMissedNone() {
+        OptionalLong early = OptionalLong.of(System.nanoTime());
+        EmbeddedChannel channel = connect();
+        OptionalLong late = OptionalLong.of(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS));
+        assertThat(server.published().takeHeard(OptionalLong.empty())).hasSize(1);
+
+        assertThat(server.published().takeHeard(early)).hasSize(1);
+        assertThat(server.published().takeHeard(late)).isEmpty();
+
+        channel.close().syncUninterruptibly();
+
+        assertThat(server.published().takeHeard(early))
+                .as("closed before its ping was read")
+                .hasSize(1);
+    }
+
+    private static ByteBuf ping() {
+        return Unpooled.buffer().writeInt(2 * Integer.BYTES).writeInt(PING_XID).writeInt(OpCode.PING.number());
     }
 
     @Test
@@ -252,7 +365,7 @@ class ServerGateTest {
     @Test
     void aNewSessionIsRefusedOnlyWhenManySessionsExistAndTheBudgetIsUsedUp() {
         leadership.leaderChanged(OptionalInt.of(ID));
-        leadership.ready();
+        leadership.ready(1);
         long others = server.budget().bytesMax() * 7 / 8;
         server.budget().addLasting(others);
         assertThat(getsNewSession()).isTrue();
@@ -290,7 +403,7 @@ class ServerGateTest {
     /** Opens a connection that has a session. */
     private EmbeddedChannel connect() {
         leadership.leaderChanged(OptionalInt.of(ID));
-        leadership.ready();
+        leadership.ready(1);
         long session = server.makeSession();
         EmbeddedChannel channel = new EmbeddedChannel(new ClientConnection(gate));
         channel.writeInbound(handshake(0, session, OneServer.password(session)));
@@ -326,7 +439,7 @@ class ServerGateTest {
         assertThat(gate.beginReadOnly()).isTrue();
         assertThat(gate.endReadOnly()).isTrue();
         leadership.leaderChanged(OptionalInt.of(ID));
-        leadership.ready();
+        leadership.ready(1);
 
         assertThat(gate.beginReadOnly()).isFalse();
         assertThat(gate.isReadOnly()).isFalse();

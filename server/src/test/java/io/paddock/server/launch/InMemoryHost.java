@@ -30,6 +30,7 @@ final class InMemoryHost implements Host {
     private final Map<String, String> variables = new TreeMap<>(Map.of("PADDOCK_ROOT", "/paddock"));
     private final Set<Path> readOnly = new HashSet<>();
     private int cpuCount = 8;
+    private boolean isLinux = true;
 
     InMemoryHost() {
         file("/paddock/conf/jvm.options", "-XX:+UseParallelGC");
@@ -68,6 +69,11 @@ final class InMemoryHost implements Host {
 
     InMemoryHost withCpus(int count) {
         cpuCount = count;
+        return this;
+    }
+
+    InMemoryHost withoutLinux() {
+        isLinux = false;
         return this;
     }
 
@@ -135,6 +141,11 @@ final class InMemoryHost implements Host {
     @Override
     public int javaRelease() {
         return 17;
+    }
+
+    @Override
+    public boolean isLinux() {
+        return isLinux;
     }
 
     @Override

@@ -2,6 +2,9 @@ package io.paddock.server.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +106,37 @@ final class JvmPlannerTest {
         host.file("/paddock/conf/jvm.options", "-XX:InitialTenuringThreshold=1");
 
         assertThat(host.with(variable).jvmPlan().defaults()).containsExactly("-Xmx1g", "-Xms64m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"jvm.options, 8", "jvm-small.options, 2"})
+    void onlyLinuxGetsTheShippedOptionForHugePages(String name, int cpus) throws Exception {
+        String hugePages = "-XX:+UseTransparentHugePages";
+        host.withCpus(cpus).file("/paddock/conf/" + name, Files.readString(Path.of("../conf", name)));
+
+        List<String> onLinux = host.jvmPlan().defaults();
+        List<String> elsewhere = host.withoutLinux().jvmPlan().defaults();
+
+        assertThat(onLinux).contains(hugePages);
+        assertThat(elsewhere)
+                .isEqualTo(onLinux.stream()
+                        .filter(option -> !option.equals(hugePages))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JMXPORT=9010, -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 -Djava.security.properties=/paddock/conf/name-cache.security",
+        "JAVA_TOOL_OPTIONS=-javaagent:a.jar~-Dsun.net.inetaddr.ttl=9~-Djava.security.properties=own, -Dsun.net.inetaddr.negative.ttl=1",
+        "JVMFLAGS=-Dkept=yes, ''"
+    })
+    void jmxAndAgentsStartWithShortCacheTimesUnlessTheOperatorSetsThem(String variable, String options)
+            throws Exception {
+        List<String> properties = host.with(variable).jvmPlan().defaults().stream()
+                .filter(option -> option.startsWith("-D"))
+                .toList();
+
+        assertThat(String.join(" ", properties)).isEqualTo(options);
     }
 
     @Test

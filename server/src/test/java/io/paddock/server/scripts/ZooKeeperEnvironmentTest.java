@@ -75,7 +75,9 @@ class ZooKeeperEnvironmentTest {
         Installation.Outcome started = run("zkServer.sh", "start-foreground", config.toString());
 
         assertThat(started.text())
-                .contains("=flag, -Dfirst, -Dsecond, -Dpaddock.launcher.shell", "[-Xmx1000m, -Xms64m, -XX");
+                .contains(
+                        "=flag, -Dfirst, -Dsecond, -Dpaddock.launcher.shell",
+                        "[-Xmx1000m, -Xms64m, -Dsun.net.inetaddr.ttl=1, ");
     }
 
     @Test

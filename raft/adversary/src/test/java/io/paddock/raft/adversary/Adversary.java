@@ -1,110 +1,122 @@
 package io.paddock.raft.adversary;
 
-import io.paddock.raft.adversary.Faults.Fault;
 import io.paddock.simulation.Reverted;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Simulates one ensemble after the other in a JVM whose classes are woven, and prints each violation of Raft's
- * guarantees.
+ * Simulates one ensemble after the other in a JVM whose classes are woven, and prints each violation.
  *
- * <p>Killed servers leave memory behind, so a search ends after some runs. The next JVM continues it, with the file
- * {@link #TOTALS}.
- *
- * <p>Arguments: the first seed, the duration in seconds, and a directory for that file and the logs of runs with a
- * violation. Names of fixes may follow, as {@code FIX=FAULT}. Each fix is reverted in turn until there is a violation, with this kind of
- * fault only.
+ * <p>Arguments: a directory for {@link #TOTALS} and the logs of runs with a violation, the first seed, and the number of
+ * runs. If names of {@link Safeguard}s follow, each is reverted in turn, for at most so many runs.
  */
 final class Adversary {
 
     /** The prefix of a line that reports a violation. */
     static final String VIOLATION = "VIOLATION ";
-    /** The prefix of a line that names a fix without which a violation occurred. */
+    /** The prefix of a line that names a safeguard without which its property has failed. */
     static final String FOUND = "FOUND ";
 
-    /** The file with the sums of the search so far. */
+    /** The file with the sums of the search so far, which the next JVM continues. */
     static final String TOTALS = "totals";
 
     /** The system property that sets how many of seven runs have groups. */
     static final String GROUPS = "paddock.adversary.groups";
+    /** The system property that sets how many of 20 runs with disasters may leave no witness. */
+    static final String WITHOUT_WITNESS = "paddock.adversary.withoutWitness";
+
+    /** The system property that makes each run one with {@link Incidents}. */
+    static final String INCIDENTS = "paddock.adversary.incidents";
 
     static final int RUNS_WITH_GROUPS = Integer.getInteger(GROUPS, 2);
+    static final int RUNS_WITHOUT_WITNESS = Integer.getInteger(WITHOUT_WITNESS, 1);
 
-    private static final int RUNS_MAX = 20;
-    private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private final Path directory;
+    private final long firstSeed;
+    private final int runs;
 
-    private final long end;
-    private final Path logs;
-
-    private Adversary(long seconds, Path logs) {
-        this.end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        this.logs = logs;
+    private Adversary(Path directory, long firstSeed, int runs) {
+        this.directory = directory;
+        this.firstSeed = firstSeed;
+        this.runs = runs;
     }
 
-    public static void main(String[] arguments) throws IOException {
-        Adversary adversary = new Adversary(Long.parseLong(arguments[1]), Path.of(arguments[2]));
-        long seed = Long.parseLong(arguments[0]);
-        if (arguments.length == 3) {
-            adversary.search(seed, Optional.empty());
+    public static void main(String[] arguments) {
+        // Threads of killed processes may still be running, so the JVM does not end by itself.
+        try {
+            new Adversary(Path.of(arguments[0]), Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]))
+                    .run(List.of(arguments).subList(3, arguments.length));
+            System.exit(0);
+        } catch (IOException | RuntimeException | Error failed) {
+            failed.printStackTrace();
+            System.exit(1);
         }
-        for (String demonstration : List.of(arguments).subList(3, arguments.length)) {
-            String[] parts = demonstration.split("=", 2);
-            Reverted.use(Set.of(parts[0]));
-            if (adversary.search(seed, Optional.of(Fault.valueOf(parts[1])))) {
-                System.out.println(FOUND + parts[0]);
-            }
-        }
-        // Threads of killed processes may still be running.
-        System.exit(0);
     }
 
-    /** Returns whether there was a violation. With a given kind of fault, the search ends with the first one. */
-    private boolean search(long firstSeed, Optional<Fault> fault) throws IOException {
-        Path file = logs.resolve(TOTALS);
-        Totals totals = fault.isPresent() ? Totals.NONE : Totals.read(file);
-        int last = fault.isPresent() ? Integer.MAX_VALUE : totals.runs() + RUNS_MAX;
-        boolean hasFound = false;
-        long reported = System.nanoTime();
-        do {
-            long seed = firstSeed + totals.runs();
-            Run run = new Run(fault.map(kind -> Plan.of(seed, kind)).orElseGet(() -> randomPlan(seed)));
-            Run.Result result = run.run();
-            totals = totals.plus(result);
-            hasFound |= !result.violations().isEmpty();
-            print(seed, run, result);
-            if (fault.isEmpty()) {
-                totals.write(file);
+    private void run(List<String> safeguards) throws IOException {
+        if (safeguards.isEmpty()) {
+            search();
+        }
+        for (Safeguard safeguard : Safeguard.ALL) {
+            if (safeguards.contains(safeguard.name())) {
+                searchWithout(safeguard);
             }
-            if (System.nanoTime() - reported > REPORT_NANOS) {
-                reported = System.nanoTime();
-                System.out.println(totals);
-            }
-        } while (System.nanoTime() < end && totals.runs() < last && !(hasFound && fault.isPresent()));
+        }
+    }
+
+    private void search() throws IOException {
+        Path file = directory.resolve(TOTALS);
+        Totals totals = Totals.read(file);
+        for (int i = 0; i < runs; i++) {
+            totals.add(simulate(randomPlan(firstSeed + i), "run"));
+            totals.write(file);
+        }
         System.out.println(totals);
-        return hasFound;
     }
 
     /** Three of five runs have disasters, and two of seven have groups. */
     private static Plan randomPlan(long seed) {
-        Plan plan = Math.floorMod(seed, 5) < 3 ? Plan.withDisasters(seed) : Plan.of(seed);
+        if (Boolean.getBoolean(INCIDENTS)) {
+            Plan plan = Plan.of(seed, Faults.Fault.SICK_SERVER);
+            return Math.floorMod(seed, 7) < RUNS_WITH_GROUPS ? plan.withGroups() : plan;
+        }
+        int place = Math.floorMod(seed, 5);
+        long ofDisasters = 3 * Math.floorDiv(seed, 5) + place;
+        Plan plan = place < 3
+                ? Plan.withDisasters(seed, Math.floorMod(ofDisasters, 20) >= RUNS_WITHOUT_WITNESS)
+                : Plan.of(seed);
         return Math.floorMod(seed, 7) < RUNS_WITH_GROUPS ? plan.withGroups() : plan;
     }
 
-    private void print(long seed, Run run, Run.Result result) throws IOException {
-        for (String violation : result.violations()) {
-            System.out.println(VIOLATION + "with seed " + seed + ": " + violation);
+    private void searchWithout(Safeguard safeguard) throws IOException {
+        Reverted.use(Set.of(safeguard.name()));
+        for (int i = 0; i < runs; i++) {
+            Run.Result result = simulate(Plan.of(firstSeed + i, safeguard.fault()), safeguard.name());
+            if (result.violations().stream().anyMatch(violation -> violation.property() == safeguard.property())) {
+                System.out.println(FOUND + safeguard.name());
+                return;
+            }
+        }
+    }
+
+    private Run.Result simulate(Plan plan, String name) throws IOException {
+        Run run = new Run(plan);
+        Run.Result result = run.run();
+        if (!result.limits().isEmpty()) {
+            System.out.println(
+                    "seed " + plan.seed() + " reaches " + result.limits() + "; excused: " + result.excused());
         }
         if (!result.violations().isEmpty()) {
             List<String> lines = new ArrayList<>();
             run.timeline().print(lines::add);
-            System.out.println("log: " + Files.write(logs.resolve("run-" + seed + ".log"), lines));
+            Path log = Files.write(directory.resolve(name + "-" + plan.seed() + ".log"), lines);
+            System.out.println(VIOLATION + "with seed " + plan.seed() + ": "
+                    + result.violations().get(0) + "; see " + log);
         }
+        return result;
     }
 }

@@ -2,7 +2,7 @@ package io.paddock.raft.adversary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.raft.adversary.Faults.Fault;
+import io.paddock.raft.adversary.Totals.Sum;
 import io.paddock.simulation.weave.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,93 +10,151 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
- * Looks for violations of the guarantees of Raft and admission in simulated ensembles whose network, disks and clocks fail.
- * CONTRIBUTING.md describes longer runs and how to repeat a run.
+ * Looks for violations of the guarantees of Raft and admission in simulated ensembles whose network, disks and clocks
+ * fail. The amount of work is fixed, so the speed of the machine has no effect on the result.
  */
 @Tag("long")
+// A search can be asked to take days. HANG_MINUTES bounds each of its JVMs.
+@Timeout(value = 30, unit = TimeUnit.DAYS)
 class AdversaryTest {
 
-    private static final int SECONDS = Integer.getInteger("paddock.adversary.seconds", 150);
-    /** All bugs are found in far less time, unless the machine is very slow. */
-    private static final int SEARCH_SECONDS = 1_200;
+    private static final String RUNS_PROPERTY = "paddock.adversary.runs";
+    private static final int RUNS_MIN = 100;
+    private static final int RUNS_OF_COMMIT = 15;
+    private static final int RUNS_WITH_INCIDENTS = 15;
+    /** Killed servers leave about 5 MB behind in each run. */
+    private static final int RUNS_PER_JVM = 100;
 
-    /** Far longer than the runs of one JVM take. */
-    private static final int HANG_MINUTES = 25;
+    /*
+     * Any change to the product gives the fixed seeds other runs, so these bounds must hold for any seeds. Of 60 runs
+     * with disasters, about 15 have a rollback, 30 have an order, and about two are exempt.
+     */
+    private static final int DISASTERS_MIN = 60;
+    private static final int ROLLBACKS_MIN = 3;
+    private static final int ORDERS_MIN = 10;
+    /** 100 runs have about 80. */
+    private static final int EXPIRIES_MIN = 30;
 
-    /** For each fix, a kind of fault that triggers the bug if the fix is reverted. */
-    private static final Map<String, Fault> FAULTS_BY_FIX = new TreeMap<>(Map.of(
-            "RoleChange",
-            Fault.HEAR_LEADER_LATE,
-            "FlushedAppend",
-            Fault.REPEAT_ENTRIES,
-            "LatestMembers",
-            Fault.CHANGE_MEMBERS,
-            "FollowerProgress",
-            Fault.WIPE,
-            UnsafeEarlyCommit.LEADERS_FLUSH,
-            Fault.SLOW_DISK,
-            UnsafeEarlyCommit.CHECK_OF_THE_TERM,
-            Fault.REPLACE_OLD_ENTRIES,
-            OldInstallation.ENDS_WITH_AN_OFFER,
-            Fault.LOSE_LEADER_DURING_SNAPSHOT,
-            OldInstallation.ONE_AT_A_TIME,
-            Fault.LOSE_LEADER_DURING_SNAPSHOT));
+    /** The search for a reverted safeguard ends with the first violation, usually within five runs. */
+    private static final int RUNS_PER_SAFEGUARD_MAX = 100;
+
+    /** Far longer than the runs of one JVM take on a busy machine. */
+    private static final int HANG_MINUTES = 40;
 
     private final long seed = Long.getLong("paddock.seed", 1);
 
     @Test
     void raftKeepsItsPromisesWhateverFails() throws IOException, InterruptedException {
-        Files.deleteIfExists(Path.of("target", "adversary", Adversary.TOTALS));
-        List<String> violations = new ArrayList<>();
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-        for (long left = SECONDS; left > 0; left = TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime())) {
-            print("adversary", seed, (int) left, List.of()).stream()
-                    .filter(line -> line.startsWith(Adversary.VIOLATION))
-                    .forEach(violations::add);
+        int runs = Integer.getInteger(RUNS_PROPERTY, RUNS_MIN);
+
+        Totals totals = search("adversary", seed, runs, Adversary.RUNS_WITHOUT_WITNESS);
+
+        assertThat(totals.of(Sum.RUNS)).isEqualTo(runs);
+        // A shorter search repeats a violation, and one with fewer witnesses explores the limits.
+        if (runs >= RUNS_MIN && Adversary.RUNS_WITHOUT_WITNESS <= 1) {
+            assertThat(totals.of(Sum.RUNS_WITH_DISASTERS))
+                    .as("runs with disasters")
+                    .isGreaterThanOrEqualTo(DISASTERS_MIN);
+            assertThat(totals.of(Sum.RUNS_WITH_ROLLBACK))
+                    .as("runs with a rollback")
+                    .isGreaterThanOrEqualTo(ROLLBACKS_MIN);
+            assertThat(totals.of(Sum.RUNS_WITH_ORDER))
+                    .as("runs with a recovery order")
+                    .isGreaterThanOrEqualTo(ORDERS_MIN);
+            assertThat(totals.of(Sum.EXPIRIES)).as("checked expiries").isGreaterThanOrEqualTo(EXPIRIES_MIN);
+            assertThat(totals.of(Sum.RUNS_EXEMPT))
+                    .as("exempt runs")
+                    .isLessThanOrEqualTo(totals.of(Sum.RUNS_WITH_DISASTERS) / 10);
         }
-        assertThat(violations).isEmpty();
+    }
+
+    /** These runs are too few for statistics. All leave a witness, so that nearly all check every property. */
+    @Test
+    void theSeedsOfThisCommitRevealNoViolation() throws IOException, InterruptedException {
+        long first = CommitSeed.of(Path.of("..", ".."));
+
+        Totals totals = search("adversary-commit", first, RUNS_OF_COMMIT, 0);
+
+        assertThat(totals.of(Sum.RUNS)).isEqualTo(RUNS_OF_COMMIT);
     }
 
     @Test
-    void theAdversaryFindsEachFaultWithoutItsFix() throws IOException, InterruptedException {
-        List<String> lines = print(
-                "adversary-without-fixes",
-                seed,
-                SEARCH_SECONDS,
-                FAULTS_BY_FIX.entrySet().stream().map(Object::toString).toList());
+    void oneSickServerNeverStopsTheOthers() throws IOException, InterruptedException {
+        int runs = Integer.getInteger(RUNS_PROPERTY, RUNS_WITH_INCIDENTS);
+        Path directory = directory("adversary-incidents");
+        Files.deleteIfExists(directory.resolve(Adversary.TOTALS));
 
-        assertThat(lines)
-                .containsAll(FAULTS_BY_FIX.keySet().stream()
-                        .map(fix -> Adversary.FOUND + fix)
-                        .toList());
+        Output output = simulate(
+                directory,
+                List.of("-D" + Adversary.INCIDENTS + "=true"),
+                List.of(Long.toString(seed), Integer.toString(runs)));
+
+        assertThat(output.after(Adversary.VIOLATION)).isEmpty();
+        assertThat(output.status()).as("exit status of the simulator").isZero();
+        assertThat(Totals.read(directory.resolve(Adversary.TOTALS)).of(Sum.RUNS))
+                .isEqualTo(runs);
     }
 
-    /** Returns the output of {@link Adversary}, which runs in a separate JVM. */
-    private static List<String> print(String name, long seed, int seconds, List<String> demonstrations)
-            throws IOException, InterruptedException {
-        Path directory = Files.createDirectories(Path.of("target", name)).toAbsolutePath();
+    @Test
+    void theSimulatorNoticesEachRevertedSafeguard() throws IOException, InterruptedException {
+        List<String> names = Safeguard.ALL.stream().map(Safeguard::name).toList();
         List<String> arguments =
-                new ArrayList<>(List.of(Long.toString(seed), Integer.toString(seconds), directory.toString()));
-        arguments.addAll(demonstrations);
-        List<String> command = Launcher.command(
-                directory,
-                RaftWeaving.class,
-                Adversary.class,
-                List.of(
-                        "-Xmx1g",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-D" + Adversary.GROUPS + "=" + Adversary.RUNS_WITH_GROUPS),
-                arguments);
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+                new ArrayList<>(List.of(Long.toString(seed), Integer.toString(RUNS_PER_SAFEGUARD_MAX)));
+        arguments.addAll(names);
+
+        Output output = simulate(directory("adversary-reverted"), List.of(), arguments);
+
+        assertThat(output.status()).as("exit status of the simulator").isZero();
+        assertThat(output.after(Adversary.FOUND)).containsExactlyElementsOf(names);
+    }
+
+    /** Fails after the first JVM with a violation. */
+    private static Totals search(String name, long firstSeed, int runs, int withoutWitness)
+            throws IOException, InterruptedException {
+        Path directory = directory(name);
+        Files.deleteIfExists(directory.resolve(Adversary.TOTALS));
+        List<String> options = List.of(
+                "-D" + Adversary.GROUPS + "=" + Adversary.RUNS_WITH_GROUPS,
+                "-D" + Adversary.WITHOUT_WITNESS + "=" + withoutWitness);
+        for (int done = 0; done < runs; done += RUNS_PER_JVM) {
+            long first = firstSeed + done;
+            int count = Math.min(RUNS_PER_JVM, runs - done);
+            System.out.println("simulates the seeds " + first + " to " + (first + count - 1));
+            Output output = simulate(directory, options, List.of(Long.toString(first), Integer.toString(count)));
+            String repetition = "to repeat these runs: mvn -pl raft/adversary -am test -Dtest='AdversaryTest#raft*'"
+                    + " -Dsurefire.failIfNoSpecifiedTests=false -Dpaddock.seed=" + first + " -D" + RUNS_PROPERTY + "="
+                    + count + " " + String.join(" ", options);
+            assertThat(output.after(Adversary.VIOLATION)).as(repetition).isEmpty();
+            assertThat(output.status())
+                    .as("exit status of the simulator; %s", repetition)
+                    .isZero();
+        }
+        return Totals.read(directory.resolve(Adversary.TOTALS));
+    }
+
+    private static Path directory(String name) throws IOException {
+        return Files.createDirectories(Path.of("target", name)).toAbsolutePath();
+    }
+
+    /** Runs {@link Adversary} in a separate JVM. */
+    private static Output simulate(Path directory, List<String> properties, List<String> arguments)
+            throws IOException, InterruptedException {
+        List<String> options =
+                new ArrayList<>(List.of("-Xmx2g", "-Xmn200m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        options.addAll(properties);
+        List<String> all = new ArrayList<>(List.of(directory.toString()));
+        all.addAll(arguments);
+        Process process = new ProcessBuilder(
+                        Launcher.command(directory, RaftWeaving.class, Adversary.class, options, all))
+                .redirectErrorStream(true)
+                .start();
         // A simulation that hangs must not look like a search without violations.
         CompletableFuture.delayedExecutor(HANG_MINUTES, TimeUnit.MINUTES).execute(process::destroyForcibly);
         List<String> lines = new ArrayList<>();
@@ -105,10 +163,20 @@ class AdversaryTest {
                 System.out.println(line);
                 lines.add(line);
             }
-            assertThat(process.waitFor()).as("status of the adversary").isZero();
+            return new Output(lines, process.waitFor());
         } finally {
             process.destroyForcibly().waitFor(1, TimeUnit.MINUTES);
         }
-        return lines;
+    }
+
+    private record Output(List<String> lines, int status) {
+
+        /** Returns the rest of each line with this prefix. */
+        List<String> after(String prefix) {
+            return lines.stream()
+                    .filter(line -> line.startsWith(prefix))
+                    .map(line -> line.substring(prefix.length()))
+                    .toList();
+        }
     }
 }

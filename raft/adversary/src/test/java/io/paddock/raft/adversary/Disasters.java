@@ -33,14 +33,20 @@ final class Disasters {
         actions.put(Faults.Fault.LOSE_RECORD, server -> strike(server, this::loseRecord));
         actions.put(Faults.Fault.UPDATE_LINES, this::updateLines);
         actions.put(Faults.Fault.MISTYPE_LINE, this::mistypeLine);
+        actions.put(Faults.Fault.LOSE_ALL_RECORDS, server -> strike(servers, this::loseRecordAndPerhapsWrites));
+        actions.put(Faults.Fault.LOSE_ALL_LOGS, server -> strike(servers, Disasters::deleteLog));
     }
 
-    /** Now and then takes a snapshot of the volumes of a server, which may be running. */
+    /** Now and then takes a snapshot of the volumes of a server. A restart after the copy gives its peers evidence at once. */
     void backUp() {
         Server server = servers.get(random.nextInt(servers.size()));
         if (!copies.containsKey(server.id()) || random.nextInt(6) == 0) {
             server.note("-- is copied");
             copies.put(server.id(), server.data().copy());
+            if (server.isServing() && random.nextBoolean()) {
+                server.kill(false);
+                server.start();
+            }
         }
     }
 
@@ -50,12 +56,25 @@ final class Disasters {
     }
 
     private void strike(List<Server> victims, Consumer<Server> loss) {
-        victims.forEach(loss);
+        lose(victims, loss);
         for (Server server : victims) {
             server.crashSoon(Math.max(0, random.nextInt(6) - 2));
             if (random.nextInt(5) > 0) {
                 server.start();
             }
+        }
+    }
+
+    /** Lets these servers lose data, and starts them again at once. */
+    void cause(List<Server> victims, Consumer<Server> loss) {
+        lose(victims, loss);
+        victims.forEach(Server::start);
+    }
+
+    private void lose(List<Server> victims, Consumer<Server> loss) {
+        victims.forEach(loss);
+        if (plan.leavesWitnesses()) {
+            new Witnesses(servers.get(0).ledger()).provide();
         }
     }
 
@@ -68,9 +87,10 @@ final class Disasters {
                 this::restore);
     }
 
-    private void restore(Server server) {
+    /** The generator excludes copies from before a rollback, because a second one would skip the same terms. */
+    void restore(Server server) {
         ServerFiles.Copy copy = copies.get(server.id());
-        if (copy != null) {
+        if (copy != null && !server.ledger().precedesRollback(copy.store())) {
             server.lose("everything since its copy", data -> data.restore(copy));
         }
     }
@@ -83,12 +103,25 @@ final class Disasters {
 
     private void loseLog(Server server) {
         if (random.nextBoolean()) {
-            server.lose("its log", data -> data.lose(data.log()));
+            deleteLog(server);
         } else {
             server.lose(
                     "its term",
                     data -> data.corrupt(server.settings().logDirectory().resolve("raft-meta")));
         }
+    }
+
+    static void deleteLog(Server server) {
+        server.lose("its log", data -> data.lose(data.log()));
+    }
+
+    /** Each server keeps a log if it has one, so the voters can roll back. */
+    private void loseRecordAndPerhapsWrites(Server server) {
+        ServerFiles.Copy copy = copies.get(server.id());
+        if (copy != null && !copy.store().equals(Store.EMPTY) && random.nextBoolean()) {
+            restore(server);
+        }
+        loseRecord(server);
     }
 
     private void loseRecord(Server server) {
@@ -113,6 +146,7 @@ final class Disasters {
         for (RaftMember line : plan.strangers()) {
             Server stranger = world.servers().get(line.host());
             if (line.id() != server.id()
+                    && (server.data().owesClusterId() || !plan.leavesWitnesses())
                     && server.ledger().acknowledged() > 0
                     && stranger.ledger().acknowledged() > 0) {
                 server.list(

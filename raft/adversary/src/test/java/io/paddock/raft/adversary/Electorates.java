@@ -44,6 +44,11 @@ final class Electorates {
                 .forEach(all::add);
     }
 
+    /** Called for a rollback, which may return to the membership of any earlier entry. */
+    void anyMayReturn() {
+        firstPossible = 0;
+    }
+
     boolean wasEverVoter(int server) {
         return all.stream().anyMatch(voters -> voters.ids().contains(server));
     }
@@ -56,7 +61,7 @@ final class Electorates {
         return all.stream().skip(firstPossible).allMatch(voters -> isMajority(servers, voters));
     }
 
-    private static boolean isMajority(Set<Integer> servers, Voters voters) {
+    static boolean isMajority(Set<Integer> servers, Voters voters) {
         Map<Long, Integer> leads = new TreeMap<>();
         for (int id : voters.ids()) {
             Vote vote = voters.voteOf(id);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -56,6 +57,8 @@ final class Faults {
         NARROW_NETWORK,
         /** The server crashes several times during its start, each time before another change to its disk. */
         CRASH_WHILE_STARTING,
+        /** Stands for {@link Incidents}, which take the place of all other faults. */
+        SICK_SERVER,
         /** This one and the following ones are {@link Disasters}. */
         EMPTY_DISK,
         OLD_COPY,
@@ -64,7 +67,20 @@ final class Faults {
         LOSE_LOG,
         LOSE_RECORD,
         UPDATE_LINES,
-        MISTYPE_LINE
+        MISTYPE_LINE,
+        /** A follower of the smallest quorum is wiped, and the leader fails as soon as that follower has a floor. */
+        WIPE_AND_LOSE_LEADER,
+        /** A follower of the smallest quorum gets an old copy, and the leader fails at the same moment. */
+        RESTORE_AND_LOSE_LEADER,
+        /** All servers that have the newest entries lose their logs. */
+        LOSE_NEWEST_LOGS,
+        /** All servers lose their records, some of them with an old copy. See {@link Plan#certainDisaster}. */
+        LOSE_ALL_RECORDS,
+        LOSE_ALL_LOGS;
+
+        boolean isDisaster() {
+            return compareTo(EMPTY_DISK) >= 0;
+        }
     }
 
     /** Faults that control for some time which servers can communicate. Only one of them is active at a time. */
@@ -74,7 +90,10 @@ final class Faults {
             Fault.HEAR_LEADER_LATE,
             Fault.REPEAT_ENTRIES,
             Fault.LOSE_LEADER_DURING_SNAPSHOT,
-            Fault.REPLACE_OLD_ENTRIES);
+            Fault.REPLACE_OLD_ENTRIES,
+            Fault.WIPE_AND_LOSE_LEADER,
+            Fault.RESTORE_AND_LOSE_LEADER,
+            Fault.LOSE_NEWEST_LOGS);
 
     private static final int PAIRS = 10;
     private static final int SHORT_MS = 50;
@@ -85,6 +104,9 @@ final class Faults {
     private static final int UNSEEN_MS = 200;
     /** Enough for these entries, a restart and a request of the leader. */
     private static final int WIPE_MS = 2_500;
+
+    /** For how long a leader commits entries without one of the other servers. */
+    private static final int LAG_MS = 600;
 
     private static final int STALL_MS = 1_000;
     private static final int KINDS_MIN = 1;
@@ -162,8 +184,55 @@ final class Faults {
         disasters = plan.hasDisasters() ? Optional.of(new Disasters(world, plan, servers, random)) : Optional.empty();
         disasters.ifPresent(more -> {
             more.addTo(actions);
-            disasterKinds.addAll(someOf(EnumSet.range(Fault.EMPTY_DISK, Fault.MISTYPE_LINE)));
+            addSteps(more);
+            if (plan.kinds().isEmpty()) {
+                disasterKinds.addAll(someOf(EnumSet.range(Fault.EMPTY_DISK, Fault.LOSE_NEWEST_LOGS)));
+            }
         });
+    }
+
+    private void addSteps(Disasters losses) {
+        actions.put(
+                Fault.WIPE_AND_LOSE_LEADER,
+                server -> withLaggard(server, (leader, follower) -> {
+                    losses.cause(List.of(follower), Server::wipe);
+                    when(follower::hasFloor, () -> isolate(leader));
+                }));
+        actions.put(
+                Fault.RESTORE_AND_LOSE_LEADER,
+                server -> withLaggard(server, (leader, follower) -> {
+                    isolate(leader);
+                    losses.cause(List.of(follower), losses::restore);
+                }));
+        actions.put(
+                Fault.LOSE_NEWEST_LOGS,
+                server -> withLaggard(
+                        server,
+                        (leader, follower) -> losses.cause(
+                                servers.stream()
+                                        .filter(other -> other != laggardFor(leader, follower))
+                                        .toList(),
+                                Disasters::deleteLog)));
+    }
+
+    /** Lets the leader commit entries that one other server misses. Then calls {@code loss} with the leader and a follower. */
+    private void withLaggard(Server victim, BiConsumer<Server, Server> loss) {
+        List<Server> leaders = leaders();
+        if (leaders.isEmpty()) {
+            return;
+        }
+        Server leader = leaders.get(0);
+        Server follower = victim == leader ? next(victim) : victim;
+        Server laggard = laggardFor(leader, follower);
+        isBusy = true;
+        cut(leader, laggard);
+        cut(laggard, leader);
+        at(LAG_MS, () -> loss.accept(leader, follower));
+        at(LAG_MS + ABSENCE_MS + 2 * pairMsMax, this::endSteps);
+    }
+
+    private Server laggardFor(Server leader, Server follower) {
+        return next(follower) == leader ? next(leader) : next(follower);
     }
 
     private List<Fault> someOf(Set<Fault> choice) {
@@ -198,6 +267,14 @@ final class Faults {
         if (isBusy && IN_STEPS.contains(fault)) {
             return;
         }
+        cause(fault, server);
+    }
+
+    void cause(Fault fault) {
+        cause(fault, victim());
+    }
+
+    private void cause(Fault fault, Server server) {
         counts.merge(fault, 1, Integer::sum);
         server.note("-- " + fault);
         actions.get(fault).accept(server);
@@ -205,7 +282,7 @@ final class Faults {
 
     /** With disasters, a third of the faults are those, and a third are membership changes. */
     private Fault nextKind() {
-        List<Fault> choice = disasters.isEmpty()
+        List<Fault> choice = disasterKinds.isEmpty()
                 ? kinds
                 : List.of(kinds, disasterKinds, List.of(Fault.CHANGE_MEMBERS)).get(random.nextInt(3));
         return choice.get(random.nextInt(choice.size()));
@@ -393,7 +470,7 @@ final class Faults {
             return;
         }
         Server wiped = victim == leader ? next(victim) : victim;
-        Server other = next(wiped) == leader ? next(leader) : next(wiped);
+        Server other = laggardFor(leader, wiped);
         if (leader.ledger().electorates().wasEverMajority(Set.of(wiped.id()))) {
             // Only an operator can replace a server that is a quorum alone.
             return;
@@ -494,7 +571,12 @@ final class Faults {
     /** Runs a task in a new thread of the server, because it may block. */
     private void ask(Server server, Runnable task) {
         if (server.isStarted()) {
-            world.simulation().begin(server.process(), "operator", task);
+            world.simulation().begin(server.process(), "operator", () -> {
+                // The checks of liveness choose their quorum when the faults end, so no change may begin afterwards.
+                if (!hasEnded) {
+                    task.run();
+                }
+            });
         }
     }
 

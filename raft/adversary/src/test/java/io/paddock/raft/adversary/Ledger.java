@@ -8,6 +8,7 @@ import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.Rollback;
 import io.paddock.server.ensemble.admission.ServerRecord;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -47,6 +47,7 @@ final class Ledger {
     private final List<Server> servers = new ArrayList<>();
     private final Losses losses = new Losses(this);
     private final Electorates electorates;
+    private final Sessions sessions;
     private final Map<Store, Applied> byState = new HashMap<>();
     private final Map<Integer, Applied> byNumber = new HashMap<>();
     private final Map<Long, Store> heads = new HashMap<>();
@@ -57,19 +58,23 @@ final class Ledger {
     private final Map<Rollback, Integer> rollbacks = new LinkedHashMap<>();
 
     private final Set<Long> branches = new HashSet<>();
-    private final List<String> violations = new ArrayList<>();
+    private final Set<Integer> strays = new HashSet<>();
+    private final List<Violation> violations = new ArrayList<>();
+    private final Set<Limit> limits = EnumSet.noneOf(Limit.class);
+    private final Set<Property> excused = EnumSet.noneOf(Property.class);
+    private List<RaftMember> presentMembers;
     private Store newest = Store.EMPTY;
     private boolean hasOrders;
     private boolean wantsWrites = true;
-    private boolean isBeyondLimits;
-    private boolean isVoid;
     private int firstChecked;
     private int written;
     private int terms;
 
-    Ledger(World world, List<RaftMember> founders) {
+    Ledger(World world, Plan plan, List<RaftMember> founders) {
+        sessions = new Sessions(world, plan, this);
         this.world = world;
         this.founders = founders;
+        presentMembers = founders;
         electorates = new Electorates(founders);
     }
 
@@ -82,12 +87,24 @@ final class Ledger {
         return servers;
     }
 
+    RaftMember memberWith(int id) {
+        return servers.stream()
+                .filter(server -> server.id() == id)
+                .findFirst()
+                .orElseThrow()
+                .member();
+    }
+
     List<RaftMember> founders() {
         return founders;
     }
 
     Electorates electorates() {
         return electorates;
+    }
+
+    Sessions sessions() {
+        return sessions;
     }
 
     Entry newEntry(long clusterId) {
@@ -107,35 +124,46 @@ final class Ledger {
         return written;
     }
 
-    /** Records a violation. Beyond the limits, it only ends the run. */
-    void violated(String what) {
-        if (isVoid) {
-            return;
-        }
+    /** Records a violation, unless a limit that the ensemble has reached excuses this property. */
+    void violated(Property property, String what) {
         look();
-        world.timeline().note(isBeyondLimits ? "exempt" : "VIOLATION", what);
-        isVoid |= isBeyondLimits;
-        if (!isBeyondLimits && violations.size() < VIOLATIONS_MAX) {
-            violations.add(what);
+        Violation violation = new Violation(property, what);
+        if (excuses(property)) {
+            if (excused.add(property)) {
+                world.timeline().note("excused", violation.toString());
+            }
+        } else if (violations.size() < VIOLATIONS_MAX) {
+            world.timeline().note("VIOLATION", violation.toString());
+            violations.add(violation);
         }
     }
 
     /** Called when a documented limit of the admission applies. */
-    void reachesLimit(String which) {
-        world.timeline().note("limit", which);
-        isBeyondLimits = true;
+    void reaches(Limit limit, String how) {
+        if (limits.add(limit)) {
+            world.timeline().note("limit", limit + ": " + how);
+        }
     }
 
-    boolean isBeyondLimits() {
-        return isBeyondLimits;
+    boolean excuses(Property property) {
+        return limits.stream().anyMatch(limit -> limit.excused().contains(property));
+    }
+
+    Set<Limit> limits() {
+        return limits;
+    }
+
+    /** Returns the properties that have failed within a limit. */
+    Set<Property> excused() {
+        return excused;
     }
 
     /** Whether the rest of the run would prove nothing. */
     boolean isClosed() {
-        return isVoid || !violations.isEmpty();
+        return !violations.isEmpty();
     }
 
-    List<String> violations() {
+    List<Violation> violations() {
         return violations;
     }
 
@@ -149,6 +177,13 @@ final class Ledger {
 
     boolean hasRollbacks() {
         return !rollbacks.isEmpty();
+    }
+
+    /** Whether this state ends before the terms that a rollback has skipped. */
+    boolean precedesRollback(Store store) {
+        look();
+        return rollbacks.keySet().stream()
+                .anyMatch(rollback -> store.position().term() <= rollback.from().term());
     }
 
     boolean hasOrders() {
@@ -170,6 +205,15 @@ final class Ledger {
         return losses.hasData(server);
     }
 
+    boolean mayHavePromised(Server server) {
+        return losses.mayHavePromised(server);
+    }
+
+    /** Returns how many old copies have noticed their loss. */
+    int revealedLosses() {
+        return losses.revealed();
+    }
+
     /** Reads what the servers have decided and reported since the last look. */
     void look() {
         world.simulation()
@@ -186,20 +230,40 @@ final class Ledger {
                 && rollbacks.putIfAbsent(record.rollback().get(), written) == null) {
             server.note("reports " + record.rollback().get());
             leaders.clear();
+            electorates.anyMayReturn();
             electorates.beginAgain(record.membership());
             checkBestCopy(record);
+            noteFormerVoters(server, record);
         }
-        Optional<Ledger> joined = world.servers().values().stream()
-                .map(Server::ledger)
-                .filter(other -> other != this && other.heads.containsKey(record.clusterId()))
-                .findFirst();
-        if (joined.isPresent() && !isVoid && server.data().store().equals(Store.EMPTY)) {
-            reachesLimit(server + " is empty, and believes a line that names a server of another ensemble");
-            if (joined.get().servers.stream().anyMatch(member -> member.id() == server.id())) {
-                // Its incarnation makes the member look like an old copy.
-                joined.get().reachesLimit(server + " has joined with the id of a member");
+        if (isForeign(record.clusterId()) && strays.add(server.id())) {
+            if (server.data().owesClusterId()) {
+                violated(Property.STAYS_IN_ITS_ENSEMBLE, server + " has applied entries, and joins another ensemble");
+            } else {
+                reaches(Limit.BELIEVED_WRONG_LINES, server + " is empty, and joins another ensemble");
             }
-            isVoid = true;
+        }
+    }
+
+    /** Whether this is a cluster ID of the other ensemble. */
+    boolean isForeign(long clusterId) {
+        return world.servers().values().stream()
+                .map(Server::ledger)
+                .anyMatch(other -> other != this && other.heads.containsKey(clusterId));
+    }
+
+    /** Recognises a rollback next to a quorum of the present voters that has its data, and that the server has not reached. */
+    private void noteFormerVoters(Server server, ServerRecord record) {
+        Set<Integer> apart = new TreeSet<>();
+        for (Server other : servers) {
+            boolean isKnown = record.membership().includes(other.id())
+                    || server.lines().stream()
+                            .anyMatch(line -> line.host().equals(other.member().host()));
+            if (hasData(other) && !record.membership().hasVoter(other.id()) && (!isKnown || server.hasMissed(other))) {
+                apart.add(other.id());
+            }
+        }
+        if (Electorates.isMajority(apart, RaftMember.votes(presentMembers))) {
+            reaches(Limit.ROLLBACK_BY_FORMER_VOTERS, server + " has not reached the voters " + apart);
         }
     }
 
@@ -211,7 +275,9 @@ final class Ledger {
             if (record.membership().hasVoter(server.id())
                     && store.clusterId() == record.clusterId()
                     && from.isBefore(store.position())) {
-                violated("a rollback to " + from + " discards the copy of " + server + " at " + store.position());
+                violated(
+                        Property.ROLLBACK_KEEPS_BEST_COPY,
+                        "a rollback to " + from + " discards the copy of " + server + " at " + store.position());
             }
         }
     }
@@ -224,25 +290,33 @@ final class Ledger {
             terms++;
             server.note("leads term " + term);
         } else if (known != server.id()) {
-            violated("term " + term + " has two leaders, servers " + known + " and " + server.id());
+            violated(
+                    Property.ONE_LEADER_PER_TERM,
+                    "term " + term + " has two leaders, servers " + known + " and " + server.id());
         }
         return known == null;
     }
 
     /** Called when a server applies an entry with members. */
     void appliedMembers(long index, List<RaftMember> members) {
-        committedMembers.put(index, members);
+        if (!members.equals(committedMembers.put(index, members))) {
+            presentMembers = members;
+        }
     }
 
     /** Checks that a server which applies an entry does not use members that were replaced before that entry. */
     void uses(Server server, long index, MembersInUse used) {
-        Map.Entry<Long, List<RaftMember>> due = committedMembers.floorEntry(index);
-        boolean isOneLog = !hasOrders && !hasRollbacks();
-        if (isOneLog
+        boolean mayHaveSplit = excuses(Property.ONE_LOG) || excuses(Property.ONE_CLUSTER_ID);
+        Map.Entry<Long, List<RaftMember>> due =
+                (mayHaveSplit ? server.state().appliedMembers() : committedMembers).floorEntry(index);
+        if (!hasOrders
+                && !hasRollbacks()
                 && due != null
                 && used.index() < due.getKey()
                 && !used.members().equals(due.getValue())) {
-            violated(server + " applies the entry at " + index + " without the members of entry " + due.getKey());
+            violated(
+                    Property.CURRENT_MEMBERSHIP,
+                    server + " applies the entry at " + index + " without the members of entry " + due.getKey());
         }
     }
 
@@ -256,11 +330,11 @@ final class Ledger {
             newest = after;
             checkFlushed(now);
         } else if (!known.equals(now)) {
-            violated(server + " applies " + now + ", and others " + known);
+            violated(Property.ONE_LOG, server + " applies " + now + ", and others " + known);
         }
         long clusterId = Math.max(server.clusterId(), after.clusterId());
         if (!heads.containsKey(clusterId) && !heads.isEmpty() && !branches.contains(clusterId)) {
-            violated(server + " has begun a second ensemble");
+            violated(Property.ONE_CLUSTER_ID, server + " has begun a second ensemble");
         }
         Store head = heads.getOrDefault(clusterId, Store.EMPTY);
         if (isOnPath(after, head)) {
@@ -269,7 +343,9 @@ final class Ledger {
         if (pathTo(head).takeWhile(last -> !isOnPath(last.after(), after)).allMatch(this::isRolledBack)) {
             heads.put(clusterId, after);
         } else if (!isRolledBack(now)) {
-            violated(server + " applies " + after.position() + ", and others another log up to " + head.position());
+            violated(
+                    Property.ONE_LOG,
+                    server + " applies " + after.position() + ", and others another log up to " + head.position());
         }
     }
 
@@ -305,15 +381,17 @@ final class Ledger {
                 .filter(entry -> acknowledgedNanos.getOrDefault(entry.number(), startNanos) < startNanos)
                 .findFirst()
                 .filter(due -> !isOnPath(due.after(), store))
-                .ifPresent(due -> violated(server + " serves at " + store.position() + " without "
-                        + due.after().position()));
+                .ifPresent(due -> violated(
+                        Property.SERVES_ACKNOWLEDGED_WRITES,
+                        server + " serves at " + store.position() + " without "
+                                + due.after().position()));
     }
 
     /** Checks that a server has a cause to go out of service. */
     void fenced(Server server, String reason) {
         look();
-        if (!hasRollbacks() && !isBeyondLimits) {
-            violated(server + " is fenced, although no write was lost: " + reason);
+        if (!hasRollbacks()) {
+            violated(Property.NO_FENCE_WITHOUT_ROLLBACK, server + " is fenced, although no write was lost: " + reason);
         }
     }
 
@@ -334,7 +412,9 @@ final class Ledger {
             }
         }
         if (!electorates.wasEverMajority(holders)) {
-            violated("the entry at " + entry.index() + " is applied, and on disk only at servers " + holders);
+            violated(
+                    Property.DURABLE_BEFORE_APPLIED,
+                    "the entry at " + entry.index() + " is applied, and on disk only at servers " + holders);
         }
     }
 
@@ -342,7 +422,9 @@ final class Ledger {
     void acknowledged(Server server, Entry entry) {
         acknowledgedNanos.put(entry.number(), world.simulation().now());
         if (!byNumber.containsKey(entry.number())) {
-            violated(server + " acknowledges entry " + entry.number() + ", which nobody has applied");
+            violated(
+                    Property.APPLIED_BEFORE_ACKNOWLEDGED,
+                    server + " acknowledges entry " + entry.number() + ", which nobody has applied");
         }
     }
 }

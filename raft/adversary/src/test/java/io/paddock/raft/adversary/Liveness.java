@@ -7,6 +7,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.Phase;
 import io.paddock.server.ensemble.admission.RecoveryOrder;
+import io.paddock.server.ensemble.admission.ServerRecord.Condition;
 import io.paddock.server.ensemble.admission.ServerReport;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -73,7 +74,10 @@ final class Liveness {
             }
         }
         firstWrite = ledger.written();
-        require(() -> servers.stream().anyMatch(this::isCurrent), "a quorum with its data does not serve");
+        require(
+                Property.QUORUM_SERVES,
+                () -> servers.stream().anyMatch(this::isCurrent),
+                "a quorum with its data does not serve");
     }
 
     /** Takes the leader and as many others down as the membership permits, right after all have reported that they serve. */
@@ -84,7 +88,15 @@ final class Liveness {
     }
 
     private Set<Integer> intactServers() {
-        return servers.stream().filter(ledger::hasData).map(Server::id).collect(Collectors.toCollection(TreeSet::new));
+        return servers.stream()
+                .filter(ledger::hasData)
+                .filter(server -> !isFenced(server))
+                .map(Server::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static boolean isFenced(Server server) {
+        return server.storedRecord().condition() == Condition.FENCED;
     }
 
     /** Starts all servers. Each member must serve, and apply a new write. */
@@ -94,9 +106,27 @@ final class Liveness {
         firstWrite = ledger.written();
         int ordersMax = plan.hasDisasters() ? ORDERS_MAX : 0;
         for (int i = 0; i < ordersMax && !await(this::allServe, ORDER_DELAY_MS); i++) {
-            leader().ifPresentOrElse(this::bringBackOthers, this::branchIfNeeded);
+            if (!emptyStrays()) {
+                leader().ifPresentOrElse(this::bringBackOthers, this::branchIfNeeded);
+            }
         }
-        require(this::allServe, leader().isEmpty() ? "no entry can be written any more" : "a member never serves");
+        require(
+                Property.ALL_SERVE,
+                this::allServe,
+                leader().isEmpty() ? "no entry can be written any more" : "a member never serves");
+    }
+
+    /** Gives the servers that have joined the other ensemble an empty disk. Returns whether it has found any. */
+    private boolean emptyStrays() {
+        List<Server> strays = servers.stream()
+                .filter(server -> ledger.isForeign(server.clusterId()))
+                .toList();
+        if (!strays.isEmpty()) {
+            servers.forEach(Server::correctLines);
+            strays.forEach(Server::wipe);
+            strays.forEach(Server::start);
+        }
+        return !strays.isEmpty();
     }
 
     private Optional<Server> leader() {
@@ -123,26 +153,17 @@ final class Liveness {
     private void bringBackOthers(Server leader) {
         for (Server server : servers) {
             correctLines(server);
-            boolean isFenced = server.admission()
-                    .filter(state -> state.phase() == Phase.FENCED)
-                    .isPresent();
-            if (isFenced || ClusterId.differ(server.clusterId(), leader.clusterId())) {
+            if (isFenced(server) || ClusterId.differ(server.clusterId(), leader.clusterId())) {
                 give(server, new RecoveryOrder(leader.id(), leader.clusterId(), List.of(), LogPosition.START));
             }
         }
     }
 
-    /** Returns whether the server is empty and had a line for another ensemble. */
+    /** Only a server with its record must cope with a wrong line. Returns whether a line has changed. */
     private boolean correctLines(Server server) {
-        List<RaftMember> lines = server.lines();
-        if (server.clusterId() == ClusterId.NONE) {
-            server.list(lines.stream()
-                    .map(line -> plan.strangers().contains(line)
-                            ? servers.get(line.id() - 1).member()
-                            : line)
-                    .toList());
-        }
-        return !lines.equals(server.lines());
+        boolean needsLines = server.clusterId() == ClusterId.NONE
+                || server.storedRecord().membership().isEmpty();
+        return needsLines && server.correctLines();
     }
 
     /** Continues from the best copy, unless the ensemble has to recover by itself. */
@@ -175,18 +196,29 @@ final class Liveness {
     }
 
     private boolean mustRecoverAlone(Map<Integer, ServerReport> reports) {
-        noteRemovedVoter();
-        return !ledger.isBeyondLimits()
-                && (servers.stream().allMatch(server -> server.data().isIntact())
+        boolean hasEnoughData =
+                servers.stream().allMatch(server -> server.data().isIntact())
                         || ledger.electorates().isCertainMajority(intactServers())
-                        || allVotersHaveLogs(reports))
-                && !needsFencedVoter(reports);
+                        || allVotersHaveLogs(reports);
+        if (hasEnoughData) {
+            noteLimits();
+        }
+        return hasEnoughData && !ledger.excuses(Property.QUORUM_SERVES);
+    }
+
+    /** Recognises the limits that keep the voters from electing a leader. */
+    private void noteLimits() {
+        Map<Integer, ServerReport> reports = new TreeMap<>();
+        servers.forEach(server -> server.report().ifPresent(report -> reports.put(server.id(), report)));
+        if (needsFencedVoter(reports)) {
+            ledger.reaches(Limit.ROLLBACK_NEEDS_FENCED_SERVER, "no voter can be elected");
+        }
+        noteRemovedVoter(reports);
     }
 
     /** A rollback to the time before a removal fences the removed server, and may need its vote. */
-    private static boolean needsFencedVoter(Map<Integer, ServerReport> reports) {
-        IntPredicate isUnfenced =
-                id -> !reports.containsKey(id) || reports.get(id).phase() != Phase.FENCED;
+    private boolean needsFencedVoter(Map<Integer, ServerReport> reports) {
+        IntPredicate isUnfenced = id -> !isFenced(servers.get(id - 1));
         return reports.values().stream()
                 .filter(report -> report.phase() != Phase.FENCED && report.hasLog())
                 .max(ServerReport.BY_COPY)
@@ -196,9 +228,7 @@ final class Liveness {
     }
 
     /** Recognises the limit that only a removed voter has the end of the change, and the old quorum needs its vote. */
-    private void noteRemovedVoter() {
-        Map<Integer, ServerReport> reports = new TreeMap<>();
-        servers.forEach(server -> server.report().ifPresent(report -> reports.put(server.id(), report)));
+    private void noteRemovedVoter(Map<Integer, ServerReport> reports) {
         reports.keySet().stream()
                 .filter(id -> reports.get(id).membership().hasVoter(id))
                 .map(reports::get)
@@ -207,7 +237,7 @@ final class Liveness {
                 .filter(best -> best.membership().quorum().previous().ids().stream()
                         .anyMatch(id -> reports.containsKey(id)
                                 && best.last().isBefore(reports.get(id).last())))
-                .ifPresent(best -> ledger.reachesLimit("a removed voter has the newest log"));
+                .ifPresent(best -> ledger.reaches(Limit.REMOVED_VOTER_HAS_NEWEST_LOG, "no voter can be elected"));
     }
 
     /** A single voter also needs its record. */
@@ -239,10 +269,10 @@ final class Liveness {
         server.give(order);
     }
 
-    private void require(BooleanSupplier condition, String otherwise) {
-        if (!await(condition, ledger.isBeyondLimits() ? ORDER_DELAY_MS : RECOVERY_MS_MAX)) {
-            noteRemovedVoter();
-            ledger.violated(otherwise);
+    private void require(Property property, BooleanSupplier condition, String otherwise) {
+        if (!await(condition, ledger.excuses(property) ? ORDER_DELAY_MS : RECOVERY_MS_MAX)) {
+            noteLimits();
+            ledger.violated(property, otherwise);
             servers.forEach(Liveness::describe);
         }
     }

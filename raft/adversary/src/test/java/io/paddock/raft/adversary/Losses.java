@@ -1,8 +1,8 @@
 package io.paddock.raft.adversary;
 
+import io.paddock.raft.LogContent;
 import io.paddock.server.ensemble.admission.AdmissionState;
 import io.paddock.server.ensemble.admission.ClusterId;
-import io.paddock.server.ensemble.admission.RollbackCounters;
 import io.paddock.server.ensemble.admission.ServerRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,12 +15,15 @@ import java.util.Set;
 final class Losses {
 
     private final Ledger ledger;
-    /** The counters with which each server has first started after a loss. A recovery replaces their base. */
-    private final Map<Integer, RollbackCounters> found = new HashMap<>();
+    /** The record with which each server has first started after a loss. A recovery replaces the base of its counters. */
+    private final Map<Integer, ServerRecord> found = new HashMap<>();
     /** The peers that had evidence of the loss at that start, and have lost nothing since. */
     private final Map<Integer, List<Server>> witnesses = new HashMap<>();
 
     private final Set<Integer> joined = new HashSet<>();
+    private final Set<Integer> participants = new HashSet<>();
+    private final Set<Integer> promisers = new HashSet<>();
+    private int revealed;
 
     Losses(Ledger ledger) {
         this.ledger = ledger;
@@ -31,7 +34,19 @@ final class Losses {
         return joined.contains(server.id()) && server.data().isIntact();
     }
 
+    /** Whether a quorum may have counted a vote or an acknowledgement of this server before one of its losses. */
+    boolean mayHavePromised(Server server) {
+        return promisers.contains(server.id());
+    }
+
+    int revealed() {
+        return revealed;
+    }
+
     void lost(Server server) {
+        if (participants.contains(server.id()) && ledger.electorates().wasEverVoter(server.id())) {
+            promisers.add(server.id());
+        }
         found.remove(server.id());
         witnesses.values().forEach(peers -> peers.remove(server));
     }
@@ -41,40 +56,67 @@ final class Losses {
         if (state.phase().isSound()) {
             joined.add(server.id());
         }
-        if (server.data().isIntact()) {
-            return;
+        if (!server.data().isIntact()) {
+            follow(server, state);
         }
+        if (state.phase().takesPart()) {
+            participants.add(server.id());
+        }
+    }
+
+    private void follow(Server server, AdmissionState state) {
         ServerRecord record = state.record();
-        if (found.putIfAbsent(server.id(), record.counters()) == null) {
+        if (found.putIfAbsent(server.id(), record) == null) {
             witnesses.put(server.id(), witnessesAgainst(server, record));
         }
-        boolean isNoticed =
-                record.counters().announcedToAll() != found.get(server.id()).announcedToAll();
-        if (!isNoticed && state.phase().takesPart()) {
-            server.data().recovered();
-            witnesses.get(server.id()).stream()
-                    .filter(witness ->
-                            !server.hasMissed(witness) && record.membership().includes(witness.id()))
-                    .filter(witness -> witness.admission()
-                            .filter(peer -> peer.phase().isSound())
-                            .isPresent())
-                    .forEach(witness ->
-                            ledger.violated(server + " takes part, although " + witness + " knows of its loss"));
-            if (ledger.electorates().wasEverVoter(server.id())) {
-                ledger.reachesLimit("no reachable peer knows that " + server + " has lost data");
+        ServerRecord first = found.get(server.id());
+        if (record.counters().announcedToAll() != first.counters().announcedToAll()) {
+            revealed += server.data().isUnnoticedCopy() && first.condition() == ServerRecord.Condition.SOUND ? 1 : 0;
+            server.data().noticed();
+            if (state.phase().isSound()) {
+                server.data().recovered();
             }
-        } else if (state.phase().isSound()) {
+        } else if (state.phase().takesPart()) {
+            boolean isCopy = server.data().isUnnoticedCopy();
             server.data().recovered();
+            checkWitnesses(server, record);
+            if (isCopy || first.condition() == ServerRecord.Condition.NEW) {
+                reachLimit(server, first);
+            } else if (first.log() != LogContent.NONE) {
+                ledger.violated(Property.LOSS_IS_NOTICED, server + " takes part, although its record shows its loss");
+            }
+        }
+    }
+
+    private void checkWitnesses(Server server, ServerRecord record) {
+        witnesses.get(server.id()).stream()
+                .filter(witness ->
+                        !server.hasMissed(witness) && record.membership().includes(witness.id()))
+                .filter(witness -> witness.admission()
+                        .filter(peer -> peer.phase().isSound())
+                        .isPresent())
+                .forEach(witness -> ledger.violated(
+                        Property.LOSS_IS_NOTICED, server + " takes part, although " + witness + " knows of its loss"));
+    }
+
+    /** A copy from before the first entry can bootstrap again, like an empty disk. */
+    private void reachLimit(Server server, ServerRecord first) {
+        if (!mayHavePromised(server)) {
+            return;
+        }
+        String how = "no reachable peer knows that " + server + " has lost data";
+        if (first.condition() != ServerRecord.Condition.NEW) {
+            ledger.reaches(Limit.OLD_COPY_WITHOUT_WITNESS, how);
+        }
+        if (first.clusterId() == ClusterId.NONE) {
+            ledger.reaches(Limit.WIPED_WITHOUT_WITNESS, how);
         }
     }
 
     private List<Server> witnessesAgainst(Server server, ServerRecord record) {
         List<Server> peers = new ArrayList<>(ledger.servers());
         peers.removeIf(peer -> peer.admission()
-                .map(AdmissionState::record)
-                .filter(other -> !ClusterId.differ(other.clusterId(), record.clusterId()))
-                .filter(other ->
-                        other.counters().seenOf(server.id()) > record.counters().announcedTo(peer.id()))
+                .filter(other -> Witnesses.accuses(peer, other.record(), server, record))
                 .isEmpty());
         return peers;
     }

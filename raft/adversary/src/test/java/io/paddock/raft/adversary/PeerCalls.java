@@ -5,7 +5,6 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.admission.PeerNetwork;
 import io.paddock.server.ensemble.admission.ServerRecord;
-import io.paddock.simulation.Gate;
 import io.paddock.simulation.SimulatedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,8 +28,7 @@ final class PeerCalls implements PeerNetwork {
     private final Server server;
     private final SimulatedProcess process;
     private final Admission admission;
-    private final Deque<Runnable> tasks = new ArrayDeque<>();
-    private final Gate arrival = new Gate();
+    private final TaskLoop loop;
     private final Set<Integer> missed = new TreeSet<>();
     private List<RaftMember> members = List.of();
     private List<RaftMember> further = List.of();
@@ -45,22 +43,8 @@ final class PeerCalls implements PeerNetwork {
         this.server = server;
         this.process = server.process();
         this.admission = admission;
-        world.simulation().begin(process, "peers", this::loop);
-    }
-
-    private void loop() {
-        while (!process.isDead()) {
-            if (tasks.isEmpty()) {
-                world.simulation().await(arrival, -1);
-            } else {
-                tasks.poll().run();
-            }
-        }
-    }
-
-    private void onLoop(Runnable task) {
-        tasks.add(task);
-        world.simulation().open(arrival);
+        loop = new TaskLoop(world.simulation(), process);
+        loop.start("peers");
     }
 
     /** Whether a call to this peer has failed, or has reached a server of another ensemble. */
@@ -130,7 +114,7 @@ final class PeerCalls implements PeerNetwork {
         Deque<CompletableFuture<T>> open = new ArrayDeque<>(List.of(result));
         Consumer<Optional<T>> end = answer -> {
             if (open.poll() != null) {
-                onLoop(() -> answer.ifPresentOrElse(result::complete, () -> {
+                loop.execute(() -> answer.ifPresentOrElse(result::complete, () -> {
                     missed.add(peer);
                     result.completeExceptionally(new IOException("server " + peer + " does not answer"));
                 }));
@@ -162,7 +146,7 @@ final class PeerCalls implements PeerNetwork {
                         true,
                         () -> port.filter(open -> !open.process.isDead())
                                 .ifPresentOrElse(
-                                        receiver -> receiver.onLoop(() -> handler.handle(receiver, reply)),
+                                        receiver -> receiver.loop.execute(() -> handler.handle(receiver, reply)),
                                         () -> reply.accept(Optional.empty())));
     }
 }

@@ -8,6 +8,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftTimeouts;
 import io.paddock.simulation.Interference;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param members the founders of the ensemble
  * @param outsiders servers that can be added
  * @param strangers the only server of a second ensemble, in runs with disasters
+ * @param leavesWitnesses whether {@link Witnesses} keeps the disasters within the limits of the admission
  * @param kinds the faults to choose from; if empty, the seed chooses some
  */
 record Plan(
@@ -31,6 +33,7 @@ record Plan(
         int entryBytesMax,
         boolean hasTrueClocks,
         int faults,
+        boolean leavesWitnesses,
         List<Faults.Fault> kinds) {
 
     private static final int KIB = 1024;
@@ -62,11 +65,12 @@ record Plan(
                 (64 * KIB) >> (2 * random.nextInt(3)),
                 random.nextBoolean(),
                 10 + random.nextInt(40),
+                true,
                 List.of());
     }
 
     /** Returns a plan in which {@link Disasters} coincide with membership changes and all other faults. */
-    static Plan withDisasters(long seed) {
+    static Plan withDisasters(long seed, boolean leavesWitnesses) {
         // The first values of Random hardly differ for adjacent seeds.
         Random random = new Random(seed * 0x9e3779b97f4a7c15L);
         int voters = 1 + random.nextInt(5);
@@ -78,7 +82,7 @@ record Plan(
                 seed,
                 members(1, founders, voters),
                 members(founders + 1, all, all),
-                List.of(new RaftMember(stranger, "127.0.1.1", 2888, 3888, false, "127.0.1.1:2181")),
+                List.of(stranger(stranger)),
                 new RaftTimeouts(600, 1_200, 200, 600),
                 Stream.generate(() -> keepsLogs ? LONG_LOG : limits(random, 16 * KIB))
                         .limit(all)
@@ -87,7 +91,36 @@ record Plan(
                 4 * KIB,
                 random.nextBoolean(),
                 8 + random.nextInt(20),
+                leavesWitnesses,
                 List.of());
+    }
+
+    /** Returns a plan with the timeouts of a real ensemble, on machines that are not busy. */
+    private static Plan withIncidents(long seed) {
+        Random random = new Random(seed * 0x9e3779b97f4a7c15L);
+        int voters = random.nextBoolean() ? 5 : 3;
+        int all = voters + random.nextInt(2);
+        return new Plan(
+                seed,
+                members(1, all, voters),
+                List.of(),
+                List.of(),
+                RaftTimeouts.ofTicks(2_000, 5),
+                nCopies(all, LONG_LOG),
+                new Interference(800, 0.01, 4_000_000),
+                random.nextInt(4) == 0 ? 16 * KIB : KIB / 4,
+                true,
+                6,
+                true,
+                List.of(Faults.Fault.SICK_SERVER));
+    }
+
+    boolean hasIncidents() {
+        return kinds.contains(Faults.Fault.SICK_SERVER);
+    }
+
+    private static RaftMember stranger(int id) {
+        return new RaftMember(id, "127.0.1.1", 2888, 3888, false, "127.0.1.1:2181");
     }
 
     /** Returns a plan with only this kind of fault, in an ensemble in which this fault is likely to reveal a bug. */
@@ -99,6 +132,7 @@ record Plan(
             case LOSE_LEADER_DURING_SNAPSHOT -> directed(seed, fault, QUICK, List.of(SHORT_LOG, SHORT_LOG, LONG_LOG));
             // A former leader gets the change together with the entries that replace its own.
             case CHANGE_MEMBERS -> directed(seed, Faults.Fault.HEAR_LEADER_LATE, QUICK, nCopies(5, LONG_LOG), 2);
+            case SICK_SERVER -> withIncidents(seed);
             default -> directed(seed, fault, QUICK, nCopies(3, LONG_LOG));
         };
     }
@@ -115,13 +149,14 @@ record Plan(
                 seed,
                 members(1, founders, founders),
                 members(founders + 1, limits.size(), limits.size()),
-                List.of(),
+                fault.isDisaster() ? List.of(stranger(1)) : List.of(),
                 timeouts,
                 limits,
                 new Interference(400, 0.01, 16_000_000),
                 16 * KIB,
                 true,
                 20,
+                true,
                 List.of(fault));
     }
 
@@ -162,6 +197,7 @@ record Plan(
                 entryBytesMax,
                 hasTrueClocks,
                 faults,
+                leavesWitnesses,
                 kinds);
     }
 
@@ -173,22 +209,34 @@ record Plan(
         return !strangers.isEmpty();
     }
 
+    /** Of four runs with disasters, one gets a disaster that needs a rollback, and one a disaster that needs an order. */
+    Optional<Faults.Fault> certainDisaster() {
+        if (!hasDisasters() || !kinds.isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (Math.floorMod(Math.floorDiv(seed, 5), 4)) {
+            case 0 -> Optional.of(Faults.Fault.LOSE_ALL_RECORDS);
+            case 1 -> Optional.of(Faults.Fault.LOSE_ALL_LOGS);
+            default -> Optional.empty();
+        };
+    }
+
     int votersMin() {
         return hasDisasters() ? 1 : 3;
     }
 
-    /** Recoveries take longer than elections, and need fewer writes. */
+    /** Recoveries and expiries take longer than elections, and need fewer writes. */
     int faultPauseMsMax() {
-        return hasDisasters() ? 2_500 : 1_000;
+        return hasDisasters() || isAboutSessions() ? 2_500 : 1_000;
     }
 
     /** Far more than a recovery needs. Servers that repeat a request without a pause reach this before any timeout. */
     long recoverySwitchesMax() {
-        return kinds.isEmpty() ? 300_000 : 30_000;
+        return kinds.isEmpty() || hasIncidents() ? 300_000 : 30_000;
     }
 
     int writePauseMsMax() {
-        return hasDisasters() ? 800 : 150;
+        return (hasDisasters() && kinds.isEmpty()) || hasIncidents() || isAboutSessions() ? 800 : 150;
     }
 
     /** Whether followers commit early. In the other runs, the ensemble has not finalised its upgrade. */
@@ -199,6 +247,20 @@ record Plan(
     /** Returns a server's priority for the leadership. In most runs, all have the same. */
     int priorityOf(int server) {
         return kinds.isEmpty() && seed % 3 == 0 ? server : 0;
+    }
+
+    /** Whether the ensemble has clients with sessions. The directed runs for other safeguards have none. */
+    boolean hasSessions() {
+        return kinds.isEmpty() || hasIncidents() || isAboutSessions();
+    }
+
+    private boolean isAboutSessions() {
+        return kinds.contains(Faults.Fault.STEP_DOWN) || kinds.contains(Faults.Fault.MOVE_CLIENTS);
+    }
+
+    /** Returns the greatest share by which a time can be shorter on one clock than on another. */
+    double clockSpread() {
+        return hasTrueClocks ? 0 : 1.1 / 0.9 - 1;
     }
 
     double clockRate(Random random) {

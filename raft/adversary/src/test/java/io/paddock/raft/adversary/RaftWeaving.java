@@ -1,8 +1,12 @@
 package io.paddock.raft.adversary;
 
+import io.paddock.raft.Quorum;
 import io.paddock.raft.append.EarlyCommit;
 import io.paddock.raft.ratis.SnapshotOffers;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.server.ensemble.admission.AdmissionState;
+import io.paddock.server.ensemble.admission.PeerAnswer;
+import io.paddock.server.ensemble.lease.ServerLease;
 import io.paddock.simulation.Buffers;
 import io.paddock.simulation.Maps;
 import io.paddock.simulation.Timeline;
@@ -22,7 +26,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentMap;
 import org.slf4j.LoggerFactory;
 
-/** Weaves Ratis, Paddock's part of Raft, and the admission. */
+/** Weaves Ratis, Paddock's part of Raft, the admission and the leases. */
 public final class RaftWeaving implements WeavingPlan {
 
     @Override
@@ -40,6 +44,10 @@ public final class RaftWeaving implements WeavingPlan {
                 .replace(SnapshotOffers.class, OldInstallation.class)
                 .replace(RaftServer.class, OldInstallation.class)
                 .replace(EarlyCommit.class, UnsafeEarlyCommit.class)
+                .replace(AdmissionState.class, UnsafeAdmission.class)
+                .replace(PeerAnswer.class, UnsafeAdmission.class)
+                .replace(Quorum.class, UnsafeAdmission.class)
+                .replace(ServerLease.class, UnsafeLease.class)
                 .own("TimeoutExecutor", "getInstance")
                 .revertible("RoleChange")
                 .revertible("FlushedAppend")
@@ -49,7 +57,11 @@ public final class RaftWeaving implements WeavingPlan {
 
     @Override
     public List<String> product() {
-        return List.of("io/paddock/raft/", "io/paddock/ratis/", "io/paddock/server/ensemble/admission/");
+        return List.of(
+                "io/paddock/raft/",
+                "io/paddock/ratis/",
+                "io/paddock/server/ensemble/admission/",
+                "io/paddock/server/ensemble/lease/");
     }
 
     @Override
@@ -58,9 +70,13 @@ public final class RaftWeaving implements WeavingPlan {
                 "io/paddock/ratis/thirdparty/com/google/protobuf/",
                 "io/paddock/ratis/thirdparty/io/",
                 "io/paddock/ratis/proto/",
+                // It is loaded before the weaving begins, and calls nothing that could switch threads.
+                "io/paddock/server/ensemble/lease/ServerLease",
                 "io/paddock/raft/adversary/Adversary",
                 "io/paddock/raft/adversary/Totals",
                 "io/paddock/raft/adversary/OldInstallation",
+                "io/paddock/raft/adversary/UnsafeAdmission",
+                "io/paddock/raft/adversary/UnsafeLease",
                 "io/paddock/raft/adversary/UnsafeEarlyCommit");
     }
 }

@@ -1,15 +1,19 @@
 package io.paddock.raft.adversary;
 
 import io.paddock.simulation.Timeline;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One run of an ensemble: it starts, faults occur, it recovers, and Raft's guarantees are checked. */
 final class Run {
 
     private static final long NANOS_PER_MS = 1_000_000;
+    /** Enough to disturb the recovery from {@link Plan#certainDisaster}, and too few to replace it in most runs. */
+    private static final int FAULTS_AFTER_CERTAIN = 3;
 
     private final Plan plan;
     private final World world;
@@ -18,58 +22,44 @@ final class Run {
     private final Ledger second;
     private final Faults faults;
 
-    /** The most drastic thing that has happened to the ensemble. */
-    enum Ending {
-        NOTHING_LOST,
-        ROLLBACK,
-        RECOVERY_ORDER,
-        BEYOND_LIMITS
-    }
-
     /**
      * The result of a run.
      *
-     * @param violations violations of Raft's guarantees
+     * @param limits those that an ensemble has reached
+     * @param excused the properties that have failed within these limits
+     * @param revealed the number of old copies that have noticed their loss
      */
     record Result(
             Plan plan,
-            List<String> violations,
-            Ending ending,
+            List<Violation> violations,
+            List<Limit> limits,
+            List<Property> excused,
+            boolean hasRollback,
+            boolean hasOrder,
+            int revealed,
             Map<Faults.Fault, Integer> faults,
             int acknowledged,
             int terms,
             int installed,
-            long switches,
+            int expiries,
             long simulatedMs) {
-
-        int count(Ending wanted) {
-            return ending == wanted ? 1 : 0;
-        }
 
         int count(Faults.Fault fault) {
             return faults.getOrDefault(fault, 0);
-        }
-
-        @Override
-        public String toString() {
-            return plan.members().size() + " servers, " + acknowledged + " entries, " + terms + " terms, " + installed
-                    + " snapshots installed, " + switches + " switches, " + simulatedMs + " simulated ms, faults "
-                    + faults
-                    + (violations.isEmpty() ? "" : "\n   VIOLATIONS:\n      " + String.join("\n      ", violations));
         }
     }
 
     Run(Plan plan) {
         this.plan = plan;
         this.world = World.of(plan.seed(), plan.interference());
-        this.ledger = new Ledger(world, plan.members());
-        this.second = new Ledger(world, plan.strangers());
+        this.ledger = new Ledger(world, plan, plan.members());
+        this.second = new Ledger(world, plan, plan.strangers());
         Stream.concat(plan.members().stream(), plan.outsiders().stream())
                 .forEach(member -> ledger.add(new Server(world, plan, ledger, member)));
         plan.strangers().forEach(member -> second.add(new Server(world, plan, second, member)));
         this.faults = new Faults(world, ledger.servers(), plan);
         world.simulation().onUncaught((thread, thrown) -> {
-            ledger.violated(thread + " ends with " + thrown);
+            ledger.violated(Property.NO_UNCAUGHT_EXCEPTION, thread + " ends with " + thrown);
         });
         world.network().tap(() -> new RequestTap(world.caller(), faults)::sent);
     }
@@ -79,29 +69,26 @@ final class Run {
     }
 
     Result run() {
-
         world.simulation().run(this::script);
         return new Result(
                 plan,
-                Stream.concat(ledger.violations().stream(), second.violations().stream())
-                        .toList(),
-                ending(),
+                ofBoth(Ledger::violations),
+                ofBoth(Ledger::limits),
+                ofBoth(Ledger::excused),
+                ledger.hasRollbacks(),
+                ledger.hasOrders(),
+                ledger.revealedLosses(),
                 faults.counts(),
                 ledger.acknowledged(),
                 ledger.terms(),
                 ledger.servers().stream().mapToInt(Server::installed).sum(),
-                world.simulation().switches(),
+                ledger.sessions().expiries(),
                 world.simulation().now() / NANOS_PER_MS);
     }
 
-    private Ending ending() {
-        if (ledger.isBeyondLimits()) {
-            return Ending.BEYOND_LIMITS;
-        }
-        if (ledger.hasOrders()) {
-            return Ending.RECOVERY_ORDER;
-        }
-        return ledger.hasRollbacks() ? Ending.ROLLBACK : Ending.NOTHING_LOST;
+    private <T> List<T> ofBoth(Function<Ledger, Collection<T>> part) {
+        return Stream.concat(part.apply(ledger).stream(), part.apply(second).stream())
+                .toList();
     }
 
     private void script() {
@@ -110,16 +97,31 @@ final class Run {
             server.setClients(random.nextBoolean());
             server.start();
         }
+        if (plan.hasSessions()) {
+            ledger.sessions().startClients();
+        }
         Liveness liveness = new Liveness(world, ledger);
+        if (plan.hasIncidents()) {
+            new Incidents(world, ledger).run(plan.faults());
+            liveness.checkAllServe();
+            return;
+        }
         if (plan.hasDisasters() && random.nextInt(5) > 0) {
             liveness.checkAllServe();
         }
         for (int i = 0; i < plan.faults() && !ledger.isClosed(); i++) {
             world.supervise(random.nextInt(plan.faultPauseMsMax()));
             faults.strike();
+            if (plan.hasSessions()) {
+                SessionTrouble.strike(world, ledger);
+            }
+            if (i == plan.faults() - FAULTS_AFTER_CERTAIN - 1) {
+                plan.certainDisaster().ifPresent(faults::cause);
+            }
         }
         world.timeline().note("adversary", "-- ends all faults");
         faults.end();
+        ledger.servers().forEach(server -> server.sessionTrouble().end());
         if (plan.hasDisasters() && random.nextBoolean()) {
             liveness.checkQuorumServes();
         }

@@ -9,7 +9,9 @@ import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.ensemble.admission.AdmissionState;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.OrderFile;
+import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.admission.RecoveryOrder;
+import io.paddock.server.ensemble.admission.ServerRecord;
 import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.simulation.SimulatedProcess;
 import io.paddock.simulation.Simulation;
@@ -35,6 +37,7 @@ final class Server {
     private final RaftMember member;
     private final Host host;
     private final Trouble trouble = new Trouble();
+    private final SessionTrouble sessionTrouble;
     private final Disk disk;
     private final ServerFiles data;
     private List<RaftMember> lines;
@@ -46,6 +49,7 @@ final class Server {
 
     private Consumer<Server> onFetch = leader -> {};
     private boolean hasClients;
+    private Illness illness = Illness.NONE;
     private boolean isRestartDue;
     private int crashes;
     private int installed;
@@ -56,6 +60,7 @@ final class Server {
         this.plan = plan;
         this.ledger = ledger;
         this.member = member;
+        sessionTrouble = new SessionTrouble(world);
         host = world.network().host(member.host());
         disk = new Disk(world.simulation(), member.host(), trouble, true);
         disk.onCut(ledger::checkRecent);
@@ -87,6 +92,10 @@ final class Server {
         return trouble;
     }
 
+    SessionTrouble sessionTrouble() {
+        return sessionTrouble;
+    }
+
     ServerFiles data() {
         return data;
     }
@@ -107,6 +116,15 @@ final class Server {
         lines = List.copyOf(byId.values());
     }
 
+    /** Replaces a line for the other ensemble by the right one. Returns whether it had such a line. */
+    boolean correctLines() {
+        List<RaftMember> before = lines;
+        list(before.stream()
+                .map(line -> plan.strangers().contains(line) ? ledger.memberWith(line.id()) : line)
+                .toList());
+        return !before.equals(lines);
+    }
+
     /** Returns the start of its process, once that has read its files. */
     Optional<ServerStart> running() {
         return start.filter(any -> isUp());
@@ -117,12 +135,32 @@ final class Server {
         return start.map(last -> last.admission().state());
     }
 
+    RecordFile recordFile() {
+        RaftSettings settings = settings();
+        return new RecordFile(data.root(), settings.storageDirectory(), settings.cluster(), id());
+    }
+
+    /** Returns the record that a start would find now. */
+    ServerRecord storedRecord() {
+        return world.read(() -> {
+            try {
+                return recordFile().read();
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        });
+    }
+
     Optional<ServerReport> report() {
         return running().map(now -> world.read(now.admission()::report));
     }
 
     long clusterId() {
         return start.map(last -> world.read(last.admission()::clusterId)).orElse(ClusterId.NONE);
+    }
+
+    boolean hasFloor() {
+        return admission().filter(state -> state.record().isLearning()).isPresent();
     }
 
     boolean hasMissed(Server peer) {
@@ -139,6 +177,21 @@ final class Server {
 
     RaftNode raft() {
         return start.orElseThrow().raft();
+    }
+
+    Forwarder forwarder() {
+        return state().forwarder();
+    }
+
+    Illness illness() {
+        return illness;
+    }
+
+    void setIllness(Illness next) {
+        illness = next;
+        if (next == Illness.FROZEN_DISK) {
+            trouble.freeze();
+        }
     }
 
     boolean hasClients() {
@@ -308,7 +361,7 @@ final class Server {
         LoggerFactory.getLogger(Server.class).error("halts: {}", reason, cause);
         if (!trouble.hasFailed()) {
             note("has these threads:" + process.describeThreads());
-            ledger.violated(this + " halts though its disk works: " + reason + ": " + cause);
+            ledger.violated(Property.NO_HALT, this + " halts though its disk works: " + reason + ": " + cause);
         }
         simulation.halt(reason);
     }
@@ -322,6 +375,7 @@ final class Server {
         ledger.look();
         note((isPowerLost ? "loses its power" : "is killed") + (isUp() ? "" : ": " + process.haltReason()));
         world.simulation().kill(process);
+        start.flatMap(ServerStart::sessions).filter(any -> !isPowerLost).ifPresent(SessionServer::closeAll);
         start = Optional.empty();
         world.network().end(host, isPowerLost);
         disk.release();

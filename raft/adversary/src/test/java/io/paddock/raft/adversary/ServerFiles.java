@@ -16,6 +16,8 @@ final class ServerFiles {
     private Store store = Store.EMPTY;
     private LogPosition fetched = LogPosition.START;
     private boolean isIntact = true;
+    private boolean isUnnoticedCopy;
+    private boolean owesClusterId;
     /** It may have acknowledged, and then lost, the entries with lower numbers. */
     private int lostBelow;
 
@@ -72,6 +74,29 @@ final class ServerFiles {
 
     void recovered() {
         isIntact = true;
+        noticed();
+    }
+
+    /** Whether these are the files of an old copy, and the server has not found that out yet. */
+    boolean isUnnoticedCopy() {
+        return isUnnoticedCopy;
+    }
+
+    void noticed() {
+        isUnnoticedCopy = false;
+    }
+
+    boolean hasEntries() {
+        return disk.hasEntries();
+    }
+
+    /** Whether the server has applied an entry since it last lost its store. No crash may then take its cluster ID. */
+    boolean owesClusterId() {
+        return owesClusterId;
+    }
+
+    void hasApplied() {
+        owesClusterId = true;
     }
 
     Copy copy() {
@@ -82,12 +107,15 @@ final class ServerFiles {
         disk.restore(copy.image());
         store = copy.store();
         fetched = copy.fetched();
+        isUnnoticedCopy = true;
+        owesClusterId = !store.equals(Store.EMPTY);
         lost();
     }
 
     void wipe() {
         disk.wipe();
-        store = Store.EMPTY;
+        dropStore();
+        isUnnoticedCopy = false;
         fetched = LogPosition.START;
         lost();
     }
@@ -95,7 +123,12 @@ final class ServerFiles {
     /** The newest checkpoint and the log still have everything. */
     void loseStore() {
         fetched = fetched.isBefore(store.position()) ? store.position() : fetched;
+        dropStore();
+    }
+
+    private void dropStore() {
         store = Store.EMPTY;
+        owesClusterId = false;
     }
 
     void lose(Path file) {
@@ -105,6 +138,12 @@ final class ServerFiles {
 
     void corrupt(Path file) {
         disk.corrupt(file);
+        lost();
+    }
+
+    /** Leaves a corrupt record, also on an empty disk. */
+    void spoilRecord() {
+        disk.leaveZeros(identity());
         lost();
     }
 
@@ -119,7 +158,7 @@ final class ServerFiles {
         discard(log());
         if (task == ServerRecord.Task.SET_ASIDE_ALL) {
             discard(snapshots());
-            store = Store.EMPTY;
+            dropStore();
             fetched = LogPosition.START;
             open.startEmpty();
         }

@@ -11,10 +11,10 @@ import io.paddock.server.ensemble.admission.AdmissionSettings;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.LocalFacts;
 import io.paddock.server.ensemble.admission.Phase;
-import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.admission.ServerRecord;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
@@ -37,6 +37,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
     private SnapshotFiles snapshots;
     private SimulatedState state;
     private RaftNode raft;
+    private Optional<SessionServer> sessions = Optional.empty();
     private boolean runsRaft;
     private boolean isServing;
     private boolean isRestarting;
@@ -53,7 +54,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
         RaftSettings settings = server.settings();
         Store store = server.data().store();
         admission = new Admission(
-                new RecordFile(server.data().root(), settings.storageDirectory(), settings.cluster(), server.id()),
+                server.recordFile(),
                 new LocalFacts.Disk(
                         RaftNode.logContent(settings), termOf(settings), store.position(), store.clusterId()),
                 this);
@@ -93,7 +94,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
             server.data().setAside(task, snapshots);
             admission.filesAreSetAside(task);
         }
-        state = new SimulatedState(server, ledger, random);
+        state = new SimulatedState(world, server, ledger, random);
         raft = new RaftNode(
                 server.settings(),
                 state,
@@ -101,17 +102,27 @@ final class ServerStart implements Admission.Host, Admission.Replica {
                 new SnapshotTransfer(world, server, ledger.servers()),
                 admission,
                 this::halt);
+        if (server.plan().hasSessions() && !server.plan().strangers().contains(server.member())) {
+            sessions = Optional.of(new SessionServer(world, server, this, raft));
+            state.reportTo(sessions);
+        }
         try {
             admission.startRaft(raft, this);
         } catch (DamagedLogException corrupt) {
             if (server.data().isIntact()) {
-                ledger.violated(server + " takes its log for corrupt: " + corrupt.getMessage());
+                ledger.violated(
+                        Property.INTACT_LOG_IS_READABLE,
+                        server + " takes its log for corrupt: " + corrupt.getMessage());
             }
             admission.logIsCorrupt();
             throw corrupt;
         }
         runsRaft = true;
         server.note("has started");
+        sessions.ifPresent(SessionServer::start);
+        if (server.plan().hasIncidents()) {
+            state.forwarder().start();
+        }
         if (server.plan().hasDisasters()) {
             world.simulation().begin(server.process(), "marks", this::exchangeMarks);
         }
@@ -136,10 +147,10 @@ final class ServerStart implements Admission.Host, Admission.Replica {
             while (runsRaft
                     && ledger.wantsWrites()
                     && raft.isLeaderReady()
+                    && server.illness() != Illness.SWALLOWS_WRITES
                     && underway < IN_FLIGHT_MAX
                     && random.nextInt(3) > 0) {
-                long known = admission.clusterId();
-                Entry entry = ledger.newEntry(ClusterId.isNamed(known) ? known : newClusterId);
+                Entry entry = newEntry();
                 underway++;
                 raft.submit(entry.encode(server.plan().entryBytes(random)), outcome -> {
                     underway--;
@@ -149,6 +160,15 @@ final class ServerStart implements Admission.Host, Admission.Replica {
                 });
             }
         }
+    }
+
+    Entry newEntry() {
+        long known = admission.clusterId();
+        return ledger.newEntry(ClusterId.isNamed(known) ? known : newClusterId);
+    }
+
+    Optional<SessionServer> sessions() {
+        return sessions;
     }
 
     private void closeRaft() {
@@ -208,7 +228,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
     public void restart(String reason) {
         server.note("restarts: " + reason);
         if (isServing && !ledger.hasOrders()) {
-            ledger.violated(server + " ends its service: " + reason);
+            ledger.violated(Property.NO_RESTART_WHILE_SERVING, server + " ends its service: " + reason);
         }
         isRestarting = true;
     }

@@ -5,26 +5,45 @@ import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.ReplicatedState;
+import io.paddock.raft.WritePath;
+import io.paddock.simulation.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.TreeMap;
 
-/** The replicated state of a server. As in the product, it is stored with a delay of some entries, unless its cluster ID changes. */
+/**
+ * The replicated state of a server, in place of {@code Replica} and its RocksDB. It is stored with a delay of some
+ * entries, unless its cluster ID changes. {@code CrashAfterBootstrapTest} checks that the product does the same.
+ */
 final class SimulatedState implements ReplicatedState {
 
     private static final String FILE = "state";
     private static final int ENTRIES_PER_WRITE = 20;
 
+    private static final long LOOK_NANOS = 100_000_000;
+
+    private final World world;
+    private final Forwarder forwarder;
     private final Server server;
     private final Ledger ledger;
     private final Random random;
+    private final NavigableMap<Long, List<RaftMember>> appliedMembers = new TreeMap<>();
+    private Optional<SessionServer> sessions = Optional.empty();
     private Store store;
     private long leaderTerm;
+    private int dismissals;
+    private int slowEntry = -1;
+    private long slowNanos;
 
-    SimulatedState(Server server, Ledger ledger, Random random) {
+    SimulatedState(World world, Server server, Ledger ledger, Random random) {
+        this.world = world;
+        this.forwarder = new Forwarder(world, server);
         this.server = server;
         this.ledger = ledger;
         this.random = random;
@@ -34,6 +53,35 @@ final class SimulatedState implements ReplicatedState {
     /** Returns the term of the first leader of this start, or 0. Later ones have committed at least as much. */
     long leaderTerm() {
         return leaderTerm;
+    }
+
+    /** Returns the memberships that this start has applied, by index. */
+    NavigableMap<Long, List<RaftMember>> appliedMembers() {
+        return appliedMembers;
+    }
+
+    Forwarder forwarder() {
+        return forwarder;
+    }
+
+    /** Returns how often it has sent its clients away. */
+    int dismissals() {
+        return dismissals + sessions.map(SessionServer::dismissals).orElse(0);
+    }
+
+    void reportTo(Optional<SessionServer> listener) {
+        sessions = listener;
+    }
+
+    /** Lets the entry with this number take so long. */
+    void slowDown(int entry, long nanos) {
+        slowEntry = entry;
+        slowNanos = nanos;
+    }
+
+    @Override
+    public WritePath writePath() {
+        return server.plan().hasIncidents() ? forwarder : WritePath.NONE;
     }
 
     Store store() {
@@ -52,18 +100,29 @@ final class SimulatedState implements ReplicatedState {
                     "expected an entry after " + store.position() + " but got " + term + "/" + index);
         }
         Entry content = Entry.decode(entry);
+        if (content.number() == slowEntry) {
+            world.simulation().await(new Gate(), slowNanos);
+        }
+        while (server.illness() == Illness.STUCK_APPLY) {
+            world.simulation().await(new Gate(), LOOK_NANOS);
+        }
         Store next = store.with(term, index, content);
         ledger.applied(server, content, store, next);
         server.membersInUse().ifPresent(members -> ledger.uses(server, index, members));
+        Optional<Sessions.Change> change = ledger.sessions().applied(content, store, next);
         boolean hasNewId = next.clusterId() != store.clusterId();
         store = next;
+        change.ifPresent(one -> sessions.ifPresent(listener -> listener.applied(one, next)));
         if (random.nextInt(ENTRIES_PER_WRITE) == 0 || hasNewId) {
             server.data().store(store);
         }
+        server.data().hasApplied();
+        forwarder.applied(content);
     }
 
     @Override
     public void membersChanged(List<RaftMember> members, long term, long index) {
+        appliedMembers.put(index, members);
         ledger.appliedMembers(index, members);
     }
 
@@ -82,6 +141,7 @@ final class SimulatedState implements ReplicatedState {
         store = Store.parse(Files.readString(checkpoint.directory().resolve(FILE)));
         server.data().store(store);
         server.countInstalled();
+        sessions.ifPresent(SessionServer::closeAll);
     }
 
     @Override
@@ -90,16 +150,23 @@ final class SimulatedState implements ReplicatedState {
             leaderTerm = term;
         }
         server.note(leader.isPresent() ? "follows server " + leader.getAsInt() + " in term " + term : "has no leader");
+        sessions.ifPresent(listener -> listener.leaderChanged(leader));
+        if (server.plan().hasIncidents()) {
+            forwarder.leaderChanged(leader);
+        }
     }
 
     @Override
     public void leaderReady(long term) {
         server.note("is ready to lead term " + term);
+        forwarder.leaderReady();
+        sessions.ifPresent(listener -> listener.leaderReady(term));
     }
 
     @Override
     public void leadershipLost() {
         server.note("leads no more");
+        sessions.ifPresent(SessionServer::leadershipLost);
     }
 
     @Override
@@ -124,6 +191,7 @@ final class SimulatedState implements ReplicatedState {
 
     @Override
     public void othersGoOn(String reason) {
+        dismissals++;
         server.note("sends its clients away: " + reason);
     }
 }

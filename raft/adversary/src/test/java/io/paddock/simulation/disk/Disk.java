@@ -344,6 +344,17 @@ public final class Disk {
         }
     }
 
+    /** Creates or replaces a file at once, with a few zeros as its content. Its directory must exist. */
+    public void leaveZeros(Path file) {
+        lose(file);
+        StoredFile zeros = new StoredFile();
+        zeros.write(0, new byte[Long.BYTES]);
+        zeros.flush(1);
+        Directory parent = (Directory) find(file.getParent());
+        parent.names.put(file.getFileName().toString(), zeros);
+        parent.durableNames.put(file.getFileName().toString(), zeros);
+    }
+
     /** Deletes everything. */
     public void wipe() {
         unflushed.clear();

@@ -1,5 +1,6 @@
 package io.paddock.simulation.disk;
 
+import io.paddock.simulation.Gate;
 import io.paddock.simulation.Simulation;
 import java.io.IOException;
 
@@ -7,18 +8,25 @@ import java.io.IOException;
 public final class Trouble {
 
     private static final double LONG_TAIL = 6;
+    private static final long THAW_LOOK_NANOS = 100_000_000;
 
     private long flushNanosMin = 50_000;
     private long flushNanosMax = 5_000_000;
     private int writesUntilHalt = -1;
     private int writesUntilFailure = -1;
     private boolean hasFailed;
+    private boolean isFrozen;
     private Runnable halt = () -> {};
 
     /** Sets how long a flush takes. */
     public void delay(long nanosMin, long nanosMax) {
         flushNanosMin = nanosMin;
         flushNanosMax = nanosMax;
+    }
+
+    /** Lets every change wait until {@link #end}. */
+    public void freeze() {
+        isFrozen = true;
     }
 
     /** Runs {@code action} and halts the process after this many changes. */
@@ -40,6 +48,7 @@ public final class Trouble {
     /** Ends all faults. */
     public void end() {
         hasFailed = false;
+        isFrozen = false;
         writesUntilHalt = -1;
         writesUntilFailure = -1;
         delay(50_000, 5_000_000);
@@ -54,6 +63,9 @@ public final class Trouble {
     /** Called before each change of the disk. */
     void check(Simulation simulation, String what) throws IOException {
         simulation.point();
+        while (isFrozen) {
+            simulation.await(new Gate(), THAW_LOOK_NANOS);
+        }
         if (writesUntilHalt >= 0 && writesUntilHalt-- == 0) {
             halt.run();
             simulation.halt("the power is lost before this: " + what);

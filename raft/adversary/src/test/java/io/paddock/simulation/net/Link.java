@@ -40,6 +40,10 @@ public final class Link {
         nanosPerByte = 1_000_000_000 / bytesPerSecond;
     }
 
+    boolean isNarrow() {
+        return nanosPerByte > 0;
+    }
+
     /** Returns when the last of these bytes has left the sender. */
     long transmit(long nowNanos, int bytes) {
         busyUntilNanos = Math.max(busyUntilNanos, nowNanos) + bytes * nanosPerByte;

@@ -5,6 +5,7 @@ import io.paddock.simulation.Simulation;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 
 /** One direction of a connection. Bytes arrive later, in their order. */
@@ -12,6 +13,9 @@ final class Pipe {
 
     /** The buffers of sender and receiver together. */
     private static final int WINDOW_BYTES = 256 * 1024;
+
+    /** On a narrow link, a message arrives in parts of this size. */
+    private static final int PART_BYTES = 8 * 1024;
 
     private static final long RESEND_NANOS = 500_000_000;
     private static final byte[] END = new byte[0];
@@ -47,7 +51,13 @@ final class Pipe {
             throw new SocketException(isReset ? "Broken pipe" : "Socket closed");
         }
         bytes += message.length;
-        send(message);
+        if (!link.isNarrow()) {
+            send(message);
+            return;
+        }
+        for (int from = 0; from < message.length; from += PART_BYTES) {
+            send(Arrays.copyOfRange(message, from, Math.min(message.length, from + PART_BYTES)));
+        }
     }
 
     /** Closes the sender's side, also for a thread that waits to send. */

@@ -29,8 +29,8 @@ record AdmissionCheck(Map<Integer, ServerReport> reports, Map<Integer, Long> for
 
     private static final Duration ROLLBACK_SHOWN = Duration.ofDays(1);
 
-    /** The problems of {@link ServerCheck} that a phase or a cluster ID can cause. */
-    private static final Set<String> SYMPTOMS = Set.of("down", "repairing", "starting", "behind");
+    /** The problems of {@link ServerCheck} and {@link RaftCheck} that a phase or a cluster ID can cause. */
+    private static final Set<String> SYMPTOMS = Set.of("down", "repairing", "starting", "behind", "link");
 
     /** Combines the answers of the members with the admission of this server. */
     static AdmissionCheck of(List<Member> members, Admission own) {

@@ -29,23 +29,35 @@ final class HealthCheck {
     private HealthCheck() {}
 
     /** @param format the format that the ensemble writes */
-    static Health of(List<Member> members, AdmissionCheck admission, int format, Instant now) {
+    static Health of(List<Member> members, AdmissionCheck admission, RaftCheck.Observer self, int format, Instant now) {
         List<ServerView> servers = members.stream().map(ServerView::new).toList();
         Quorum quorum = Quorum.of(new Voters(
                 members.stream().filter(Member::isVoter).collect(Collectors.toMap(Member::id, Member::vote))));
         int voters = quorum.voters().size();
         Set<Integer> voting = ids(servers, server -> server.canVote() && admission.counts(server.id()));
-        Set<Integer> reliable = ids(servers, server -> server.isServing() && voting.contains(server.id()));
+        RaftCheck raft = new RaftCheck(servers, quorum, self);
+        Set<Integer> reliable = ids(
+                servers,
+                server -> server.isServing()
+                        && voting.contains(server.id())
+                        && raft.problemOf(server).isEmpty());
         int spare = quorum.failuresTolerated(reliable);
-        boolean isServing = quorum.isMetBy(ids(servers, ServerView::isServing));
+        // Servers of earlier releases report only whether they serve.
+        boolean isServing = raft.hasLeader() || quorum.isMetBy(ids(servers, ServerView::isServing));
 
         List<Problem> problems = new ArrayList<>();
         if (!isServing) {
             problems.add(noLeader(quorum, voting));
         }
-        servers.forEach(server -> problems.addAll(ServerCheck.of(server, isServing, now)));
+        for (ServerView server : servers) {
+            raft.problemOf(server).ifPresent(problems::add);
+            if (!raft.runsUnreached(server)) {
+                problems.addAll(ServerCheck.of(server, isServing, now));
+            }
+        }
         problems.removeIf(admission::explains);
         problems.addAll(admission.problems(now));
+        problems.addAll(raft.replacedLeaders());
         upgrade(servers, format).ifPresent(problems::add);
         backups(servers).ifPresent(problems::add);
         String summary = isServing && quorum.hasGroups() && voters > 1 && spare >= 0

@@ -83,7 +83,8 @@ public final class HealthMonitor {
     /** Returns the current health. May wait for two seconds. */
     public Report check() {
         List<MemberFigures.Member> all = members.collect();
-        Health found = HealthCheck.of(all, AdmissionCheck.of(all, admission), format.getAsInt(), Instant.now());
+        RaftCheck.Observer self = new RaftCheck.Observer(members.self(), members.heardMs(), members.unansweredMs());
+        Health found = HealthCheck.of(all, AdmissionCheck.of(all, admission), self, format.getAsInt(), Instant.now());
         Health health = noSpace.get().map(found::rejectingGrowth).orElse(found).limiting(limits.getAsInt());
         return new Report(health, dated(health.problems()));
     }

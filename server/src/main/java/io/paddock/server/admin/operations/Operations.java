@@ -28,6 +28,14 @@ public final class Operations implements OperatorActions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
 
+    /**
+     * The threads that run requests.
+     *
+     * @param worker has one thread
+     * @param health checks the health, which must not wait behind a request that waits for a disk
+     */
+    public record Threads(Executor worker, Executor health) {}
+
     /** Runs one kind of request. */
     @FunctionalInterface
     public interface Handler {
@@ -42,22 +50,23 @@ public final class Operations implements OperatorActions {
     private final BiConsumer<List<Identity>, Consumer<Sender>> rights;
     private final OperatorSettings settings;
     private final Executor worker;
+    private final Executor health;
     private final Function<ReservedRequest, Handler> handlers;
     private final AuditLog audit;
 
     /**
      * @param rights see {@link OperatorRights#check}
-     * @param worker has one thread
      */
     public Operations(
             BiConsumer<List<Identity>, Consumer<Sender>> rights,
             OperatorSettings settings,
-            Executor worker,
+            Threads threads,
             Function<ReservedRequest, Handler> handlers,
             AuditLog audit) {
         this.rights = rights;
         this.settings = settings;
-        this.worker = worker;
+        this.worker = threads.worker();
+        this.health = threads.health();
         this.handlers = handlers;
         this.audit = audit;
     }
@@ -77,7 +86,8 @@ public final class Operations implements OperatorActions {
         } else if (wanted.request() == ReservedRequest.RIGHTS || wanted.request() == ReservedRequest.TOP) {
             rights.accept(identities, sender -> worker.execute(() -> then.accept(run(wanted, sender))));
         } else {
-            worker.execute(() -> then.accept(run(wanted, Sender.of(identities, Rights.NONE))));
+            Executor thread = wanted.request() == ReservedRequest.HEALTH ? health : worker;
+            thread.execute(() -> then.accept(run(wanted, Sender.of(identities, Rights.NONE))));
         }
     }
 

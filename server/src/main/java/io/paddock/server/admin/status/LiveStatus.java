@@ -6,6 +6,7 @@ import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.PeerState;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftStatus;
+import io.paddock.raft.RaftTimeouts;
 import io.paddock.server.admin.monitor.ConnectionStatus;
 import io.paddock.server.admin.monitor.ServerMode;
 import io.paddock.server.admin.monitor.ServerStatus;
@@ -17,6 +18,7 @@ import io.paddock.server.ensemble.Replication;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.leader.EnsembleTime;
 import io.paddock.server.ensemble.leader.SessionDuties;
+import io.paddock.server.ensemble.protocol.RaftReport;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.ServerStatsCodec;
 import io.paddock.server.ensemble.protocol.Stat;
@@ -51,6 +53,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -79,6 +82,7 @@ public final class LiveStatus implements ServerStatus {
     private final SessionDuties sessions;
     private final EnsembleTime time;
     private final QuotaSums quotas;
+    private final StuckLogs stuckLogs = new StuckLogs();
 
     /** Creates a view of these parts, which reads them on each call. */
     public LiveStatus(
@@ -407,6 +411,26 @@ public final class LiveStatus implements ServerStatus {
     @Override
     public SortedMap<String, Number> paddockMetrics() {
         return ServerStatsCodec.metrics(gauges());
+    }
+
+    /** Returns the time within which a running server answers its leader, and hears from it. */
+    long heardMs() {
+        return RaftTimeouts.ofTicks(
+                        config.ensemble().tickTimeMs(), config.ensemble().syncLimitTicks())
+                .electionMaxMs();
+    }
+
+    /** Returns what Raft knows now. Does not wait for the disk. */
+    RaftReport raftReport() {
+        if (!raft.isRunning()) {
+            return RaftReport.NONE;
+        }
+        io.paddock.raft.RaftStatus status = raft.status();
+        return new RaftReport(
+                status.leaderSilentMs() < heardMs() ? status.leader() : OptionalInt.empty(),
+                raft.stall(),
+                raft.replacedLeader(),
+                stuckLogs.followersIn(status, TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
     }
 
     /** Returns the statistics that are also metrics. May wait for the disk. */

@@ -39,6 +39,10 @@ public final class MemberFigures {
     @GuardedBy("this")
     private long collectedNanos;
 
+    /** When the last requests were sent, in ms since 1970. */
+    @GuardedBy("this")
+    private long askedMs;
+
     /** When each server that does not answer has first failed to, in ms since 1970. */
     @GuardedBy("this")
     private final Map<Integer, Long> silentSinceMs = new HashMap<>();
@@ -94,9 +98,15 @@ public final class MemberFigures {
         return self;
     }
 
+    /** Returns the time within which a running member answers its leader. */
+    public long heardMs() {
+        return own.heardMs();
+    }
+
     /** Returns all members, ordered by id. May wait for two seconds. */
     public synchronized List<Member> collect() {
         if (last.isEmpty() || System.nanoTime() - collectedNanos > FRESH_NANOS) {
+            askedMs = System.currentTimeMillis();
             List<CompletableFuture<Member>> asked = new ArrayList<>();
             if (status.members().isEmpty()) {
                 asked.add(CompletableFuture.completedFuture(new Member(
@@ -104,7 +114,7 @@ public final class MemberFigures {
                         ownAddress(),
                         true,
                         Vote.PLAIN,
-                        Optional.of(own.collect()),
+                        Optional.of(own.current(WAIT_TIMEOUT_MS).join()),
                         OptionalLong.empty(),
                         Optional.empty())));
             }
@@ -127,6 +137,13 @@ public final class MemberFigures {
         return last;
     }
 
+    /** Returns for how long each server that does not answer had failed to before the last request. */
+    public synchronized Map<Integer, Long> unansweredMs() {
+        Map<Integer, Long> times = new HashMap<>();
+        silentSinceMs.forEach((id, sinceMs) -> times.put(id, Math.max(0, askedMs - sinceMs)));
+        return times;
+    }
+
     /** Returns when this server has noticed that another one does not answer, in ms since 1970. */
     public synchronized Optional<Long> silentSinceMs(int server) {
         return Optional.ofNullable(silentSinceMs.get(server));
@@ -134,7 +151,8 @@ public final class MemberFigures {
 
     private CompletableFuture<Member> ask(EnsembleMember member) {
         if (member.id() == self) {
-            return CompletableFuture.completedFuture(member(member, Optional.of(own.collect()), Optional.empty()));
+            return own.current(WAIT_TIMEOUT_MS)
+                    .thenApply(stats -> member(member, Optional.of(stats), Optional.empty()));
         }
         return others.apply(member.id())
                 .thenApply(Optional::of)

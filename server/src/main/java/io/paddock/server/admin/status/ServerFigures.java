@@ -1,7 +1,9 @@
 package io.paddock.server.admin.status;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.server.admin.monitor.ServerStatus.TreeFigures;
 import io.paddock.server.config.HostPort;
+import io.paddock.server.ensemble.protocol.RaftReport;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.Stat;
 import io.paddock.server.metrics.ServerStatistics;
@@ -10,17 +12,20 @@ import io.paddock.server.process.ProductVersion;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Collects the statistics of this server, for operators here and at other servers. Thread-safe.
  */
 public final class ServerFigures {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ServerFigures.class);
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final LiveStatus status;
@@ -29,7 +34,10 @@ public final class ServerFigures {
     private final LongSupplier spareBytes;
     private final Executor background;
     private final long startNanos = System.nanoTime();
-    private final AtomicBoolean isCollecting = new AtomicBoolean();
+
+    @GuardedBy("this")
+    private CompletableFuture<Void> collecting = CompletableFuture.allOf();
+
     private volatile Optional<ServerStats> last = Optional.empty();
     private volatile long collectedNanos = System.nanoTime() - FRESH_NANOS;
 
@@ -52,8 +60,20 @@ public final class ServerFigures {
     public ServerStats last() {
         refresh();
         // The role of some seconds ago would report an election that has ended.
-        return last.map(stats -> stats.withRole(role()).with(Stat.DISK_SPARE_BYTES, spareBytes.getAsLong()))
-                .orElse(ServerStats.NONE);
+        return last.map(stats -> stats.with(Stat.DISK_SPARE_BYTES, spareBytes.getAsLong()))
+                .orElse(ServerStats.NONE)
+                .withRole(role())
+                .with(status.raftReport());
+    }
+
+    /** Returns new statistics, or the last ones if a disk delays them for longer than the timeout. */
+    CompletableFuture<ServerStats> current(long timeoutMs) {
+        return collectSoon().copy().orTimeout(timeoutMs, TimeUnit.MILLISECONDS).handle((done, late) -> last());
+    }
+
+    /** See {@link LiveStatus#heardMs}. */
+    long heardMs() {
+        return status.heardMs();
     }
 
     private String role() {
@@ -61,25 +81,34 @@ public final class ServerFigures {
     }
 
     private void refresh() {
-        if (System.nanoTime() - collectedNanos < FRESH_NANOS || !isCollecting.compareAndSet(false, true)) {
-            return;
+        if (System.nanoTime() - collectedNanos >= FRESH_NANOS) {
+            CompletableFuture<Void> unused = collectSoon();
         }
+    }
+
+    private synchronized CompletableFuture<Void> collectSoon() {
         try {
-            background.execute(() -> {
-                try {
-                    last = Optional.of(collect());
-                    collectedNanos = System.nanoTime();
-                } finally {
-                    isCollecting.set(false);
-                }
-            });
+            if (collecting.isDone()) {
+                collecting = CompletableFuture.runAsync(this::store, background);
+            }
         } catch (RejectedExecutionException stopping) {
-            isCollecting.set(false);
+            LOG.debug("not collecting statistics, because the server is stopping", stopping);
+        }
+        return collecting;
+    }
+
+    private void store() {
+        try {
+            last = Optional.of(collect());
+            collectedNanos = System.nanoTime();
+        } catch (RuntimeException failed) {
+            // As when the store is being replaced. Watching a server must not stop it.
+            LOG.debug("cannot collect the statistics", failed);
         }
     }
 
     /** Returns the current statistics. May wait for the disk. */
-    ServerStats collect() {
+    private ServerStats collect() {
         ServerStats gauges = status.gauges();
         TreeFigures tree = status.tree();
         Runtime memory = Runtime.getRuntime();
@@ -108,6 +137,7 @@ public final class ServerFigures {
                 Optional.of(condition.recentRefusals()),
                 numbers,
                 gauges.lags(),
+                RaftReport.NONE,
                 Map.of());
     }
 }

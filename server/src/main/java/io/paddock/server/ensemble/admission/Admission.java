@@ -55,6 +55,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private volatile Optional<Calls> calls = Optional.empty();
     private volatile Map<Integer, Long> foreign = Map.of();
     private volatile Set<Integer> sources = Set.of();
+    private volatile Optional<String> contradiction = Optional.empty();
     private volatile boolean hasEnded;
     private ServerRecord stored;
     private boolean isFenced;
@@ -219,6 +220,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
 
     /** Makes one step, and returns the pause before the next. */
     private long round() throws IOException {
+        contradiction.filter(reason -> state.phase().takesPart()).ifPresent(this::fence);
         Optional<RecoveryOrder> order = takeOrder();
         Probes.Results results = calls.orElseThrow().probes().results();
         AdmissionState before;
@@ -540,6 +542,13 @@ public final class Admission implements PeerGuard, AutoCloseable {
     @Override
     public boolean accepts(long clusterId) {
         return !ClusterId.differ(clusterId(), clusterId);
+    }
+
+    @Override
+    public void contradicted(LogPosition applied) {
+        contradiction = Optional.of("the leader's log lacks entry " + applied.index() + " of term " + applied.term()
+                + ", which this server has applied");
+        wakeups.release();
     }
 
     @Override

@@ -76,10 +76,15 @@ record Disputes(ServerRecord record, Survey survey) {
                 .filter(report ->
                         !isVoter(survey.self()) || !report.membership().hasVoter(survey.self()))
                 .flatMap(report -> report.rollback().stream())
-                .filter(rollback -> rollback.hasLost(last))
+                .filter(rollback -> rollback.hasLost(last) && !hasJoinedAfter(rollback))
                 .map(rollback -> "the voters were rolled back to entry "
                         + rollback.from().index() + ", and this server has entries up to " + last.index())
                 .findFirst();
+    }
+
+    /** A voter can decide from outdated answers while the others go on. Its rollback then loses nothing. */
+    private boolean hasJoinedAfter(Rollback rollback) {
+        return record.rollback().isEmpty() && record.termMin() > rollback.term();
     }
 
     /** The service goes on, so this server yields, unless it can form a quorum without that service. */

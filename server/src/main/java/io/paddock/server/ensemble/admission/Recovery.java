@@ -15,9 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /** Decides what replaces the promises that a server has lost. Each result is its next record. */
 record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
+    /** The seconds of 12 days. A zxid has room for 2,000 times as many terms. */
+    static final long EXTRA_TERMS = 1 << 20;
+
     /** Returns the record with which the server takes part again, or nothing while it must wait. */
     Optional<ServerRecord> decide() {
         if (!survey.isComplete() || survey.own().copy() == Copy.UNREAD_LOG) {
@@ -73,7 +77,7 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         Set<Integer> voters = voters();
         if (!voters.contains(survey.self())
                 || !absentVoters().isEmpty()
-                || !absentListedVoters().isEmpty()
+                || (!absentListedVoters().isEmpty() && !hasRollbackBegun())
                 || survey.reports().anyMatch(ServerReport::leads)) {
             return Optional.empty();
         }
@@ -86,10 +90,25 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         LogPosition last = survey.report(best).last();
         if (survey.report(best).hasLog()) {
             Rollback rollback = new Rollback(last, facts.nowMs());
-            return Optional.of(learner(Math.max(survey.term(), rollback.term()), last)
-                    .edited(draft -> draft.rollback = Optional.of(rollback)));
+            return Optional.of(
+                    learner(lastSkippedTerm(rollback), last).edited(draft -> draft.rollback = Optional.of(rollback)));
         }
         return best == survey.self() ? Optional.of(source(survey.membership().asOneList(), last)) : Optional.empty();
+    }
+
+    /** Returns whether a voter has decided on the same rollback. That may have fenced a server which this one lists. */
+    private boolean hasRollbackBegun() {
+        LogPosition best = survey.report(bestOf(voters())).last();
+        return voters().stream()
+                .flatMap(voter -> survey.report(voter).rollback().stream())
+                .anyMatch(rollback -> rollback.from().equals(best));
+    }
+
+    /** An earlier rollback to the same copies has left no trace on them, so only the clock avoids its terms. */
+    private long lastSkippedTerm(Rollback rollback) {
+        long extra =
+                hasRollbackBegun() ? 0 : Math.floorMod(TimeUnit.MILLISECONDS.toSeconds(rollback.atMs()), EXTRA_TERMS);
+        return Math.max(survey.term(), rollback.term() + extra);
     }
 
     /** A single voter without its record may be a learner that has replayed only the start of the ensemble. */
@@ -125,9 +144,9 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
     /** If the records are lost, the logs may be those of learners, whose memberships are long past. */
     private Set<Integer> absentListedVoters() {
         boolean isVouchedFor = !record.membership().isEmpty() || isLossAllowed();
-        return isVouchedFor
-                ? Set.of()
-                : absent(RaftMember.voters(facts.settings().listed()));
+        Set<Integer> absent = absent(RaftMember.voters(facts.settings().listed()));
+        absent.removeIf(voter -> isVouchedFor || survey.isFencedBehind(voter));
+        return absent;
     }
 
     private Set<Integer> absent(Set<Integer> servers) {

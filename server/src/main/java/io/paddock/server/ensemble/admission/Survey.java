@@ -17,6 +17,7 @@ final class Survey {
     private final ServerReport own;
     private final SortedMap<Integer, ProbeReply> peers = new TreeMap<>();
     private final SortedMap<Integer, ProbeReply> foreign = new TreeMap<>();
+    private final SortedMap<Integer, LogPosition> fenced = new TreeMap<>();
     private final Set<Integer> asked;
     private final long clusterId;
     private final LogMembership known;
@@ -32,6 +33,8 @@ final class Survey {
                 foreign.put(peer, reply);
             } else if (reply.report().phase() != Phase.FENCED) {
                 peers.put(peer, reply);
+            } else {
+                fenced.put(peer, reply.report().last());
             }
         });
         known = reports().map(ServerReport::membership).reduce(own.membership(), LogMembership::orNewer);
@@ -93,6 +96,13 @@ final class Survey {
     /** Returns the answers of the servers of other ensembles. */
     SortedMap<Integer, ProbeReply> foreign() {
         return foreign;
+    }
+
+    /** Returns whether this peer is fenced, and its log is older than that of another server. */
+    boolean isFencedBehind(int peer) {
+        return fenced.containsKey(peer)
+                && Stream.concat(Stream.of(own), reports())
+                        .anyMatch(report -> fenced.get(peer).isBefore(report.last()));
     }
 
     Stream<ServerReport> reports() {

@@ -46,12 +46,6 @@ public final class ExpiryPace {
         this.lotMax = firstMax;
     }
 
-    /** Forgets the current batch, because its end will not be reported. */
-    public synchronized void reset() {
-        underWay.clear();
-        nextLotMs = Long.MIN_VALUE;
-    }
-
     /**
      * Returns the sessions to close now. The caller must pass the others again later.
      *

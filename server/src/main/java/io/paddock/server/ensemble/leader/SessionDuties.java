@@ -2,9 +2,9 @@ package io.paddock.server.ensemble.leader;
 
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
-import io.paddock.server.ensemble.protocol.SessionReport;
-import io.paddock.server.ensemble.protocol.SessionReport.Heard;
-import io.paddock.server.ensemble.replica.Leadership;
+import io.paddock.outcome.Outcome;
+import io.paddock.server.ensemble.lease.LeaseRule;
+import io.paddock.server.ensemble.lease.SessionClock;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.apply.EntryApplier;
@@ -21,15 +21,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps sessions alive or expires them. Each server reports the sessions of its clients to the leader; the leader expires those that no server
- * reported in time.
+ * Proposes the expiries that the leader's {@link SessionClock} finds. Such an expiry belongs to its term: a leader that is cut
+ * off gets no reports, and finds all sessions of other servers silent.
  *
- * <p>The timer's thread calls {@link #run}, and the apply thread reports attached and ended sessions.
+ * <p>The timer's thread calls {@link #expireSilent}, and the apply thread reports attached and ended sessions.
  */
 public final class SessionDuties implements EntryApplier.SessionListener {
 
@@ -43,108 +42,64 @@ public final class SessionDuties implements EntryApplier.SessionListener {
 
     private final PublishedState published;
     private final WriteBatcher batcher;
-    private final SessionClock clock;
-    private final ExpiryPace pace = new ExpiryPace(EPHEMERALS_AT_ONCE);
     private final ServerStatistics statistics;
     private final Owner self;
-    private final Predicate<SessionReport> leader;
-    private final Set<Long> expiring = ConcurrentHashMap.newKeySet();
-    private long reportedNanos = System.nanoTime();
+    private volatile Tenure tenure;
 
     /**
      * @param self this server, as the requester of its own writes
-     * @param leader sends a report to the leader; false if it cannot be reached
      * @param statistics counts expired sessions
-     * @param tickMs {@code tickTime}; if the clock is not used for longer, this process was stopped
      */
     public SessionDuties(
-            PublishedState published,
-            WriteBatcher batcher,
-            Owner self,
-            Predicate<SessionReport> leader,
-            ServerStatistics statistics,
-            int tickMs) {
-        this.leader = leader;
+            PublishedState published, WriteBatcher batcher, Owner self, ServerStatistics statistics, LeaseRule rule) {
         this.statistics = statistics;
         this.published = published;
         this.batcher = batcher;
         this.self = self;
-        this.clock = new SessionClock(tickMs);
+        this.tenure = new Tenure(new SessionClock(0, rule));
     }
 
-    /** This server has become the leader. */
-    public void startLeading() {
-        clock.reset();
-        expiring.clear();
-        pace.reset();
-    }
-
-    /** Reports or expires sessions, depending on this server's role. */
-    public void run(Leadership.ServingRole standing, long term) {
-        List<Heard> heard = heardHere();
-        switch (standing) {
-            case LEADING -> {
-                heard(heard);
-                expire();
-            }
-            // A server that is catching up still has its clients, and a leader that would expire them.
-            case FOLLOWING, ALONE -> {
-                if (!leader.test(new SessionReport(term, heard))) {
-                    LOG.debug("could not report {} sessions: the leader cannot be reached", heard.size());
-                }
-            }
-        }
-    }
-
-    /** Clients of these sessions sent something, to this server or to another one. Any thread. */
-    public void heard(List<Heard> sessions) {
-        long now = nowMs();
-        for (Heard session : sessions) {
-            clock.heard(session.sessionId(), now);
-        }
+    /** This server has become the leader of the clock's term. */
+    public void startLeading(SessionClock clock) {
+        tenure = new Tenure(clock);
     }
 
     @Override
     public void attached(Session session) {
-        clock.attached(session, nowMs());
+        tenure.clock().attached(session, nowMs());
     }
 
     @Override
     public void ended(long sessionId) {
-        clock.forget(sessionId);
-        expiring.remove(sessionId);
-    }
-
-    /** The sessions whose clients sent something to this server since the last call. */
-    private List<Heard> heardHere() {
-        long since = reportedNanos;
-        reportedNanos = System.nanoTime();
-        return published.attached().values().stream()
-                .filter(pipeline -> pipeline.lastHeardNanos() - since >= 0)
-                .map(pipeline ->
-                        new Heard(pipeline.sessionId(), pipeline.owner().connection()))
-                .toList();
+        Tenure current = tenure;
+        current.clock().forget(sessionId);
+        current.expiring().remove(sessionId);
     }
 
     /** The time until the leader expires the session if its client stays silent. */
     public long remainingMs(Session session) {
-        return clock.remainingMs(session, nowMs());
+        return tenure.clock().remainingMs(session, nowMs());
     }
 
     /** Proposes to expire silent sessions; those with very many ephemerals {@link ExpiryPace one after the other}. */
-    private void expire() {
-        long now = nowMs();
-        if (!clock.isAnyDue(now)) {
+    public void expireSilent() {
+        expireSilent(nowMs());
+    }
+
+    void expireSilent(long now) {
+        Tenure current = tenure;
+        if (!current.clock().isAnyDue(now)) {
             return;
         }
-        List<Session> due = due(now);
-        due.forEach(session -> expiring.add(session.id()));
+        List<Session> due = due(current, now);
+        due.forEach(session -> current.expiring().add(session.id()));
         for (Session session : due) {
             LOG.info("expiring {}", session);
-            batcher.add(ServerRequester.write(
+            batcher.add(ServerRequester.writeIn(
+                    current.clock().term(),
                     self,
                     new Command.ExpireSession(session.id(), session.owner()),
-                    outcome -> ended(session, outcome.error())));
+                    outcome -> ended(current, session, outcome)));
         }
     }
 
@@ -187,29 +142,41 @@ public final class SessionDuties implements EntryApplier.SessionListener {
         }
     }
 
-    private List<Session> due(long now) {
+    private List<Session> due(Tenure current, long now) {
         published.lock().lockShared();
         try {
             SessionTable sessions = published.sessions();
             List<Session> all = new ArrayList<>();
             sessions.forEach(all::add);
-            List<Session> over = clock.expired(all, now);
-            over.removeIf(session -> expiring.contains(session.id()));
-            return pace.next(over, session -> sessions.ephemeralCount(session.id()), now);
+            List<Session> over = current.clock().expired(all, now);
+            over.removeIf(session -> current.expiring().contains(session.id()));
+            return current.pace().next(over, session -> sessions.ephemeralCount(session.id()), now);
         } finally {
             published.lock().unlockShared();
         }
     }
 
-    private void ended(Session session, ErrorCode outcome) {
-        expiring.remove(session.id());
-        pace.ended(session, nowMs());
-        if (outcome == ErrorCode.OK) {
+    private void ended(Tenure decider, Session session, Outcome outcome) {
+        decider.expiring().remove(session.id());
+        decider.pace().ended(session, nowMs());
+        if (outcome.closed() == session.id()) {
             statistics.count(Counter.STALE_SESSIONS_EXPIRED);
         }
     }
 
     private static long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /**
+     * The state of this server as the leader of one term. A thread that is late from an earlier term holds that term's
+     * object, so it can neither use the new term nor change its clock.
+     *
+     * @param expiring the sessions whose expiry is proposed and not applied yet
+     */
+    private record Tenure(SessionClock clock, ExpiryPace pace, Set<Long> expiring) {
+        Tenure(SessionClock clock) {
+            this(clock, new ExpiryPace(EPHEMERALS_AT_ONCE), ConcurrentHashMap.newKeySet());
+        }
     }
 }

@@ -11,6 +11,8 @@ public final class SessionIds {
     private static final int SERVER_SHIFT = 56;
     private static final int TIME_SHIFT = 24;
     private static final int SERVER_BITS = 8;
+    /** Leaves 2^20 connection numbers for each ms of the incarnation. */
+    private static final int CONNECTIONS_SHIFT = 20;
 
     private final AtomicLong next;
 
@@ -23,6 +25,11 @@ public final class SessionIds {
     public SessionIds(int server, long startMs) {
         long counter = startMs << TIME_SHIFT >>> SERVER_BITS;
         next = new AtomicLong((long) server << SERVER_SHIFT | counter);
+    }
+
+    /** Returns the number after which the connections of a start count. Those of two starts never overlap. */
+    public static long firstConnection(long incarnation) {
+        return incarnation << CONNECTIONS_SHIFT;
     }
 
     /** Returns an id that was never used before. */

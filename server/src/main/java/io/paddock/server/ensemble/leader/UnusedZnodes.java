@@ -31,6 +31,9 @@ public final class UnusedZnodes {
     /** Whether the last sweep reached its limit, so that the next one must not wait for the whole interval. */
     private boolean isMore;
 
+    /** The last term that this server has led. In a later one, a path may name a new container that is still empty. */
+    private volatile long term;
+
     /**
      * @param self this server, as the requester of its own writes
      * @param clock for the ages of znodes
@@ -45,9 +48,10 @@ public final class UnusedZnodes {
         this.settings = settings;
     }
 
-    /** This server has become the leader: removals that it proposed as an earlier leader may be lost. Any thread. */
-    public void startLeading() {
+    /** This server has become the leader of {@code newTerm}: removals of its earlier terms may be lost. Any thread. */
+    public void startLeading(long newTerm) {
         removing.clear();
+        term = newTerm;
     }
 
     /** How often to call {@link #remove}. */
@@ -62,13 +66,14 @@ public final class UnusedZnodes {
             return;
         }
         sweptNanos = System.nanoTime();
+        long sweptTerm = term;
         int limit = budget.after(sinceMs);
         List<String> unused = published.machine().unused(clock::ageMs, settings.containerNeverUsedMs(), limit);
         isMore = unused.size() == limit;
         for (String path : unused) {
             if (removing.add(path)) {
                 budget.spend();
-                batcher.add(ServerRequester.write(self, new Command.RemoveUnused(path), outcome -> {
+                batcher.add(ServerRequester.writeIn(sweptTerm, self, new Command.RemoveUnused(path), outcome -> {
                     removing.remove(path);
                     if (outcome.error() != ErrorCode.OK) {
                         LOG.debug("{} was kept: {}", path, outcome.error());

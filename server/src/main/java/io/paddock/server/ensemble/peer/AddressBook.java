@@ -60,6 +60,7 @@ final class AddressBook {
             known.putAll(listed);
         }
         addresses = Map.copyOf(known);
+        addresses.values().forEach(address -> settings.hosts().prepare(address.host()));
     }
 
     private PeerAddress current(RaftMember member) {

@@ -12,6 +12,9 @@ interface Conversation {
     /** The other server has sent another message. */
     void received(Channel channel, PeerMessage message);
 
+    /** The other server has shown that it reads this connection. */
+    default void answered() {}
+
     /** The connection failed or has ended. Called once. */
     void ended(Throwable cause);
 }

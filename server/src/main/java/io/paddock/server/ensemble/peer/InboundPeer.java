@@ -165,6 +165,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 }
             }
             case SESSION_REPORT -> host.handler().onSessionReport(server, ((PeerMessage.Sessions) message).report());
+            case LEASE_REQUEST -> renew(context, (PeerMessage.Renewal) message);
             case PING -> Connections.send(context.channel(), new PeerMessage.Pong());
             case STATUS_REQUEST ->
                 Connections.send(
@@ -188,6 +189,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             case HELLO,
                     WELCOME,
                     NOT_LEADER,
+                    LEASE_GRANT,
                     PONG,
                     STATUS_REPLY,
                     CHANGE_REPLY,
@@ -199,6 +201,12 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 Connections.close(context.channel());
             }
         }
+    }
+
+    private void renew(ChannelHandlerContext context, PeerMessage.Renewal renewal) {
+        host.handler()
+                .onLeaseRequest(server, renewal.request())
+                .ifPresent(grant -> Connections.send(context.channel(), new PeerMessage.Lease(grant)));
     }
 
     private PeerStatus status() {

@@ -50,9 +50,7 @@ final class Initiator extends SimpleChannelInboundHandler<PeerMessage> {
                 acceptance.refused(expectedServer, hello.purpose(), refusal);
                 fail(context, refusal);
             }
-            case PONG -> {
-                // only shows that the server answers
-            }
+            case PONG -> conversation.answered();
             default -> {
                 if (welcomed) {
                     conversation.received(context.channel(), message);

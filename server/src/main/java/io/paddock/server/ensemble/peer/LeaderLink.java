@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.OptionalInt;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a single connection to the current leader, and opens it again when it breaks. Owned by the event loop, except
- * for {@link #send}.
+ * for {@link #send} and {@link #silentMs}. It pings the leader, so that silence has a meaning in an idle ensemble too.
  *
  * <p>A replaced connection may still call back. Its attempt number distinguishes it from the current one.
  */
@@ -37,15 +38,20 @@ final class LeaderLink {
 
     private final EventLoop loop;
     private final Dialer dialer;
-    private final PeerHandler handler;
+    private final LeaderListener handler;
+    private final long pulseMs;
     private State state = State.OFF;
     private int leader = NO_SERVER;
     private long attempt;
     private long backoffMs = BACKOFF_MIN_MS;
     private ScheduledFuture<?> retry;
     private volatile Channel up;
+    private volatile Answer lastAnswer = new Answer(NO_SERVER, 0);
 
-    LeaderLink(EventLoop loop, Dialer dialer, PeerHandler handler) {
+    private record Answer(int server, long atNanos) {}
+
+    LeaderLink(EventLoop loop, Dialer dialer, LeaderListener handler, long pulseMs) {
+        this.pulseMs = pulseMs;
         this.loop = loop;
         this.dialer = dialer;
         this.handler = handler;
@@ -104,6 +110,14 @@ final class LeaderLink {
         return true;
     }
 
+    /** Returns the time since this leader has answered, or {@link Long#MAX_VALUE} if another one was the last. Thread-safe. */
+    long silentMs(int server) {
+        Answer last = lastAnswer;
+        return last.server() == server
+                ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.atNanos())
+                : Long.MAX_VALUE;
+    }
+
     private void become(State next, String reason) {
         LOG.debug("link: {} -> {} ({})", state, next, reason);
         state = next;
@@ -127,7 +141,18 @@ final class LeaderLink {
             become(State.UP, "welcome");
             backoffMs = BACKOFF_MIN_MS;
             up = channel;
+            answered();
+            ScheduledFuture<?> pings = loop.scheduleWithFixedDelay(
+                    () -> Connections.send(channel, new PeerMessage.Ping()), pulseMs, pulseMs, TimeUnit.MILLISECONDS);
+            Future<?> unused = channel.closeFuture().addListener(closed -> pings.cancel(false));
             handler.onChannelUp(leader);
+        }
+
+        @Override
+        public void answered() {
+            if (number == attempt) {
+                lastAnswer = new Answer(leader, System.nanoTime());
+            }
         }
 
         @Override
@@ -137,6 +162,8 @@ final class LeaderLink {
             }
             if (message.kind() == PeerMessage.Kind.NOT_LEADER) {
                 handler.onNotLeader(leader);
+            } else if (message instanceof PeerMessage.Lease lease) {
+                handler.onLease(lease.grant());
             } else {
                 LOG.warn("server {} sent an unexpected {} message", leader, message.kind());
                 Connections.close(channel);

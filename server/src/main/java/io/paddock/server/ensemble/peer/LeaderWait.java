@@ -3,7 +3,6 @@ package io.paddock.server.ensemble.peer;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
-import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
@@ -32,7 +32,7 @@ final class LeaderWait {
 
     private final EventLoop loop;
     private final Supplier<Map<Integer, PeerAddress>> others;
-    private final IntFunction<CompletableFuture<PeerMessage.Welcome>> visit;
+    private final IntFunction<CompletableFuture<MembershipStatus>> visit;
     private final Runnable onWaiting;
     private boolean hasLeader = true;
     /** Increases with each change of {@link #hasLeader}, so that earlier replies are ignored. */
@@ -49,7 +49,7 @@ final class LeaderWait {
     LeaderWait(
             EventLoop loop,
             Supplier<Map<Integer, PeerAddress>> others,
-            IntFunction<CompletableFuture<PeerMessage.Welcome>> visit,
+            IntFunction<CompletableFuture<MembershipStatus>> visit,
             Runnable onWaiting) {
         this.loop = loop;
         this.others = others;
@@ -84,8 +84,8 @@ final class LeaderWait {
         List<CompletableFuture<String>> answers = new ArrayList<>();
         known.forEach((server, address) -> answers.add(visit.apply(server)
                 .orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS)
-                .handle((welcome, failure) ->
-                        failure == null ? standing(server, welcome) : silence(server, address, failure))));
+                .handle((found, failure) ->
+                        failure == null ? standing(server, found) : silence(server, address, failure))));
         CompletableFuture<?> unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenRun(() -> loop.execute(() -> report(
                         current, answers.stream().map(CompletableFuture::join).toList())));
@@ -107,8 +107,8 @@ final class LeaderWait {
         askAfter(AGAIN_MS);
     }
 
-    private static String standing(int server, PeerMessage.Welcome welcome) {
-        return welcome.standing() == MembershipStatus.STRANGER
+    private static String standing(int server, MembershipStatus standing) {
+        return standing == MembershipStatus.STRANGER
                 ? "server " + server
                         + " to accept it as a member of the ensemble (reconfig -add, or the server.N lines there)"
                 : "";
@@ -119,6 +119,9 @@ final class LeaderWait {
     }
 
     private static String reason(Throwable failure) {
+        if (failure instanceof CompletionException && failure.getCause() != null) {
+            return reason(failure.getCause());
+        }
         if (failure instanceof UnknownHostException) {
             return "cannot resolve the host name";
         }

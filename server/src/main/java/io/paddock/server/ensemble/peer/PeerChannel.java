@@ -13,6 +13,7 @@ import io.paddock.server.ensemble.admission.PeerNetwork;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.EarlierAnswers;
+import io.paddock.server.ensemble.protocol.LeaseRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,8 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     private final FatalHandler fatal;
     private final PeerTransport transport;
     private final LeaderLink link;
+    private final LeaseBypass bypass;
+    private final LeaderKnock leaderKnock;
     private final StatusLinks statusLinks;
     private final LeaderWait leaderWait;
     private final Acceptance acceptance;
@@ -90,13 +94,11 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         this.acceptance = new Acceptance(
                 () -> Quorum.of(book.voters()), () -> admission.state().hasServed(), fatal);
         this.transport = new PeerTransport(settings, loops.first());
-        this.link = new LeaderLink(transport.loop(), this::dialLeader, handler);
-        this.statusLinks = new StatusLinks(transport.loop(), this::dial);
-        this.leaderWait = new LeaderWait(
-                transport.loop(),
-                book::addresses,
-                server -> visit(server, PeerMessage.Purpose.PROBE),
-                handler::onWaiting);
+        this.bypass = new LeaseBypass(transport.loop(), this::dialLeader, handler, settings.pulseMs());
+        this.link = new LeaderLink(transport.loop(), this::dialLeader, bypass, settings.pulseMs());
+        this.leaderKnock = new LeaderKnock(transport.loop(), this::knock);
+        this.statusLinks = new StatusLinks(transport.loop(), this::dial, transport::computesHandshakes);
+        this.leaderWait = new LeaderWait(transport.loop(), book::addresses, this::standingAt, handler::onWaiting);
     }
 
     /**
@@ -163,6 +165,19 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         return answer;
     }
 
+    /** Only a welcome has this server's standing. It costs a handshake, so a status comes first, which mostly suffices. */
+    private CompletableFuture<MembershipStatus> standingAt(int server) {
+        return requestStatus(server)
+                .thenCompose(bytes -> PeerStatusCodec.decode(bytes.array())
+                        .answer()
+                        .map(answer -> answer.report().membership())
+                        .filter(members -> members.isEmpty() || members.includes(settings.serverId()))
+                        .map(members -> members.isEmpty() ? MembershipStatus.NOT_YET : MembershipStatus.MEMBER)
+                        .map(CompletableFuture::completedFuture)
+                        .orElseGet(() ->
+                                visit(server, PeerMessage.Purpose.PROBE).thenApply(PeerMessage.Welcome::standing)));
+    }
+
     private static IOException unknownAddress(int server) {
         return new IOException("the address of server " + server + " is not known");
     }
@@ -217,6 +232,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         boolean isOther = leader.isPresent() && leader.getAsInt() != settings.serverId();
         transport.onLoop(() -> {
             link.follow(isOther ? leader : OptionalInt.empty());
+            leaderKnock.follow(isOther ? leader : OptionalInt.empty());
             leaderWait.hasLeader(leader.isPresent());
         });
     }
@@ -233,12 +249,47 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
             throw new IllegalArgumentException(
                     "expected a batch of less than " + settings.frameBytesMax() + " bytes but got " + batch.length);
         }
+        bypass.forwarded(batch.length);
         return link.send(new PeerMessage.ForwardedBatch(Bytes.of(batch)));
     }
 
-    /** Reports sessions to the leader. Returns false if there is no connection. */
-    public boolean report(SessionReport report) {
-        return link.send(new PeerMessage.Sessions(report));
+    /** See {@link io.paddock.raft.WritePath#leaderSilentMs}. */
+    public long leaderSilentMs(int leader) {
+        return link.silentMs(leader);
+    }
+
+    /** Checks that the leader still takes new connections. */
+    public void knockAtLeader() {
+        transport.onLoop(leaderKnock::begin);
+    }
+
+    /** See {@link io.paddock.raft.WritePath#leaderRefusingMs}. */
+    public long leaderRefusingMs() {
+        return leaderKnock.refusingMs();
+    }
+
+    private void knock(int server, Consumer<Boolean> outcome) {
+        book.addressOf(server)
+                .ifPresentOrElse(address -> transport.knock(address, outcome), () -> outcome.accept(false));
+    }
+
+    /** See {@link io.paddock.raft.WritePath#partsReceived}. */
+    public long partsReceived() {
+        return transport.partsReceived();
+    }
+
+    /** Reports sessions to the leader in the form before format 7, if there is a connection. */
+    public void report(SessionReport report) {
+        boolean unused = link.send(new PeerMessage.Sessions(report));
+    }
+
+    /** Requests a lease from the leader, if there is a connection. {@link PeerHandler#onLease} gets the reply. */
+    public void request(LeaseRequest request) {
+        transport.onLoop(() -> {
+            if (link.send(new PeerMessage.Renewal(request))) {
+                bypass.requested(request);
+            }
+        });
     }
 
     /** Requests the {@link PeerHandler#status} of another server, and records its mark. Fails for a server of another ensemble. */

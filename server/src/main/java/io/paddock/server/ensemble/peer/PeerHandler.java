@@ -2,13 +2,16 @@ package io.paddock.server.ensemble.peer;
 
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
+import io.paddock.server.ensemble.protocol.LeaseGrant;
+import io.paddock.server.ensemble.protocol.LeaseRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Responder;
 import io.paddock.server.ensemble.protocol.SessionReport;
+import java.util.Optional;
 
 /** Processes messages from other servers. Unless stated otherwise, calls are on the event loop and must not block. */
-public interface PeerHandler extends Responder {
+public interface PeerHandler extends Responder, LeaderListener {
 
     /**
      * Receives a batch. Batches of one connection arrive in the order in which they were sent. The array belongs to
@@ -18,17 +21,11 @@ public interface PeerHandler extends Responder {
      */
     boolean onBatch(int server, byte[] batch);
 
-    /** Receives the sessions that {@code server} has heard from. */
+    /** Receives the sessions that {@code server} has heard from, before format 7. */
     void onSessionReport(int server, SessionReport report);
 
-    /** The connection to the leader is open. All unapplied batches must be sent again, in order. */
-    void onChannelUp(int leader);
-
-    /** The connection to the leader has ended, or there is another leader. It is unknown which batches arrived. */
-    void onChannelDown(int leader);
-
-    /** {@code server} refused a batch because it is not the leader. */
-    void onNotLeader(int server);
+    /** Receives the sessions that {@code server} has heard from, and returns its lease if this server may grant one. */
+    Optional<LeaseGrant> onLeaseRequest(int server, LeaseRequest request);
 
     /** Returns the status of {@code server} in this server's ensemble. */
     MembershipStatus standing(int server);

@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.peer;
 
 import io.paddock.quorum.Voters;
+import io.paddock.raft.HostAddresses;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
@@ -21,9 +22,11 @@ import java.util.Optional;
  * @param roster who belongs to the ensemble by this server's configuration, see {@link RaftMember#roster}; empty where clients change the members
  * @param frameBytesMax the longest message
  * @param silenceMs a connection on which nothing came for so long is given up
+ * @param pulseMs a working leader sends something on the connection for writes at least so often
  * @param tls mutual TLS, if any
  * @param proof how servers authenticate in addition to that
  * @param moved addresses that are not as the log has them
+ * @param hosts resolves the names of servers
  */
 public record PeerSettings(
         int serverId,
@@ -36,10 +39,12 @@ public record PeerSettings(
         String roster,
         int frameBytesMax,
         long silenceMs,
+        long pulseMs,
 
         Optional<PeerTls> tls,
         PeerAuthentication proof,
-        MovedAddresses moved) {
+        MovedAddresses moved,
+        HostAddresses hosts) {
 
     /** The default for the longest message. */
     public static final int FRAME_BYTES_MAX = 64 << 20;

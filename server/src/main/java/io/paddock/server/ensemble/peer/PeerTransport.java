@@ -3,7 +3,9 @@ package io.paddock.server.ensemble.peer;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -15,22 +17,23 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.raft.PeerTls;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.IdleConnections;
-import io.paddock.server.process.OnDemandThreads;
 import io.paddock.server.process.TlsDetector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -41,9 +44,11 @@ import java.util.function.Supplier;
 final class PeerTransport {
 
     private static final int CONNECT_TIMEOUT_MS = 3_000;
+    private static final long MOVE_CHECK_MS = 250;
+    private static final int KNOCK_TIMEOUT_MS = 1_000;
     private static final int UNSENT_BYTES_MAX = 256 << 20;
     private static final long CLOSE_MS = 2_000;
-    private static final int HANDSHAKES_AT_ONCE = 8;
+    private static final long HANDSHAKE_SILENCE_MS_MAX = 10_000;
     /** The limit for connections that have not introduced themselves. Anybody can open those. */
     static final int UNKNOWN_MAX = 64;
 
@@ -53,9 +58,10 @@ final class PeerTransport {
     private final ChannelGroup connections;
 
     private final IdleConnections unknown = new IdleConnections();
+    private final AtomicLong partsReceived = new AtomicLong();
     private final TlsRefusals refusals = new TlsRefusals();
     private final ExecutorService disk;
-    private final ExecutorService handshakes;
+    private final HandshakeThreads handshakes = new HandshakeThreads();
     private volatile boolean closing;
     private Channel listener;
 
@@ -64,9 +70,6 @@ final class PeerTransport {
         this.loop = loop;
         this.connections = new DefaultChannelGroup(loop, true);
         this.disk = Executors.newCachedThreadPool(new DefaultThreadFactory("peer-disk", true));
-        // A handshake may have to check whether a certificate was revoked. Their number is limited, because anybody can
-        // start one.
-        this.handshakes = OnDemandThreads.atMost(HANDSHAKES_AT_ONCE, new DefaultThreadFactory("peer-handshake", true));
     }
 
     /** Returns the event loop. */
@@ -81,7 +84,7 @@ final class PeerTransport {
         }
     }
 
-    /** Runs a task that may block, for example on the disk or DNS, in another thread. Does nothing while closing. */
+    /** Runs a task that may block, for example on the disk, in another thread. Does nothing while closing. */
     void blocking(Runnable task) {
         if (!closing) {
             disk.execute(task);
@@ -95,7 +98,7 @@ final class PeerTransport {
         }
         InetSocketAddress address = settings.bindHost().isEmpty()
                 ? new InetSocketAddress(settings.port())
-                : new InetSocketAddress(InetAddress.getByName(settings.bindHost()), settings.port());
+                : new InetSocketAddress(settings.hosts().own(settings.bindHost()), settings.port());
         var bound = new ServerBootstrap()
                 .group(loop)
                 .channel(EventLoops.serverChannel())
@@ -112,7 +115,7 @@ final class PeerTransport {
                         addIdleDetection(channel, settings.silenceMs());
                         channel.pipeline().addLast(SaslHandler.accepting(settings.proof(), handshakes));
                         channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
-                        channel.pipeline().addLast(new SignsOfLife(new PeerMessage.Pong(), pingMs()));
+                        channel.pipeline().addLast(acceptingSigns());
                         channel.pipeline().addLast(unknown.tracker(sent -> false));
                         channel.pipeline().addLast(handler.get());
                     }
@@ -142,7 +145,19 @@ final class PeerTransport {
                 refusals.report(address, done.cause());
             }
         });
-        return handler;
+        return withDeadline(channel, handler);
+    }
+
+    private SslHandler withDeadline(Channel channel, SslHandler tls) {
+        tls.setHandshakeTimeoutMillis(0);
+        long silenceMs = Math.min(HANDSHAKE_SILENCE_MS_MAX, settings.silenceMs());
+        channel.pipeline().addFirst(new HandshakeDeadline(tls.handshakeFuture(), silenceMs, handshakes::isBusy));
+        return tls;
+    }
+
+    /** See {@link HandshakeThreads#isBusy}. */
+    boolean computesHandshakes() {
+        return handshakes.isBusy();
     }
 
     private static SslContext serverTls(PeerTls tls) {
@@ -175,10 +190,44 @@ final class PeerTransport {
 
     /** Connects to a server. Passes a failure to {@code failed}, on the event loop. */
     void connect(PeerAddress address, ChannelHandler handler, Consumer<Throwable> failed) {
+        Future<?> unused = settings.hosts().find(address.host()).whenComplete((found, unknown) -> {
+            if (unknown == null) {
+                logInAndConnect(new InetSocketAddress(found, address.port()), address, handler, failed);
+            } else {
+                onLoop(() -> failed.accept(unknown instanceof CompletionException ? unknown.getCause() : unknown));
+            }
+        });
+    }
+
+    /**
+     * Opens a connection and closes it at once. Only the other machine's kernel takes part, so a busy server passes.
+     * Reports the outcome on the event loop.
+     */
+    void knock(PeerAddress address, Consumer<Boolean> outcome) {
+        Future<?> unused = settings.hosts()
+                .find(address.host())
+                .whenComplete((found, unknown) -> onLoop(() -> {
+                    if (unknown != null) {
+                        outcome.accept(false);
+                        return;
+                    }
+                    ChannelFuture attempt = new Bootstrap()
+                            .group(loop)
+                            .channel(EventLoops.clientChannel())
+                            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, KNOCK_TIMEOUT_MS)
+                            .handler(new ChannelInboundHandlerAdapter())
+                            .connect(found, address.port());
+                    attempt.addListener(done -> {
+                        Connections.close(attempt.channel());
+                        outcome.accept(done.isSuccess());
+                    });
+                }));
+    }
+
+    private void logInAndConnect(
+            InetSocketAddress resolved, PeerAddress address, ChannelHandler handler, Consumer<Throwable> failed) {
         blocking(() -> {
             try {
-                InetSocketAddress resolved =
-                        new InetSocketAddress(InetAddress.getByName(address.host()), address.port());
                 Optional<SaslHandler> proof = settings.proof().isOffered()
                         ? Optional.of(SaslHandler.connecting(settings.proof(), address.host(), handshakes))
                         : Optional.empty();
@@ -196,7 +245,7 @@ final class PeerTransport {
             Optional<SaslHandler> proof,
             ChannelHandler handler,
             Consumer<Throwable> failed) {
-        new Bootstrap()
+        ChannelFuture attempt = new Bootstrap()
                 .group(loop)
                 .channel(EventLoops.clientChannel())
                 .option(ChannelOption.TCP_NODELAY, true)
@@ -209,23 +258,47 @@ final class PeerTransport {
                     protected void initChannel(Channel channel) throws IOException {
                         connections.add(channel);
                         if (settings.tls().filter(PeerTls::connectsWithTls).isPresent()) {
-                            channel.pipeline()
-                                    .addLast(clientTls(settings.tls().get())
-                                            .newHandler(channel.alloc(), address.host(), address.port(), handshakes));
+                            SslHandler tls = clientTls(settings.tls().get())
+                                    .newHandler(channel.alloc(), address.host(), address.port(), handshakes);
+                            channel.pipeline().addLast(withDeadline(channel, tls));
                         }
                         addIdleDetection(channel, pingMs());
                         proof.ifPresent(channel.pipeline()::addLast);
                         channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
-                        channel.pipeline().addLast(new SignsOfLife(new PeerMessage.Ping(), pingMs()));
+                        channel.pipeline().addLast(new SignsOfLife(new PeerMessage.Ping(), pingMs(), () -> {}));
                         channel.pipeline().addLast(handler);
                     }
                 })
-                .connect(resolved)
-                .addListener(done -> {
-                    if (!done.isSuccess()) {
-                        failed.accept(done.cause());
-                    }
-                });
+                .connect(resolved);
+        Future<?> watch = abandonIfMoved(attempt, address.host(), resolved.getAddress());
+        attempt.addListener(done -> {
+            watch.cancel(false);
+            if (done.isSuccess()) {
+                settings.hosts().connected(address.host(), resolved.getAddress());
+            } else {
+                failed.accept(done.cause());
+            }
+        });
+    }
+
+    /** The old address of a pod is silent, so the attempt would last until its timeout. */
+    private Future<?> abandonIfMoved(ChannelFuture attempt, String host, InetAddress tried) {
+        Runnable check = () -> {
+            if (settings.hosts().hasLeft(host, tried)) {
+                Connections.close(attempt.channel());
+            }
+        };
+        return loop.scheduleWithFixedDelay(check, MOVE_CHECK_MS, MOVE_CHECK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private SignsOfLife acceptingSigns() {
+        return new SignsOfLife(
+                new PeerMessage.Pong(), Math.min(pingMs(), settings.pulseMs()), partsReceived::incrementAndGet);
+    }
+
+    /** Returns a number that grows while a message of another server arrives slowly. */
+    long partsReceived() {
+        return partsReceived.get();
     }
 
     private long pingMs() {
@@ -233,7 +306,7 @@ final class PeerTransport {
     }
 
     private static void addIdleDetection(Channel channel, long idleMs) {
-        channel.pipeline().addLast(new IdleStateHandler(idleMs, 0, 0, TimeUnit.MILLISECONDS));
+        channel.pipeline().addLast(new SilenceDetector(idleMs));
     }
 
     /** Closes all connections and waits for that. The event loop continues. */
@@ -243,7 +316,8 @@ final class PeerTransport {
             listener.close().await();
         }
         connections.close().await(CLOSE_MS);
-        handshakes.shutdownNow();
+        settings.hosts().stopLookUps();
+        handshakes.close();
         disk.shutdown();
         if (!disk.awaitTermination(CLOSE_MS, TimeUnit.MILLISECONDS)) {
             disk.shutdownNow();

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps one connection to each server for its status, which is needed every few seconds. A new connection costs far more
@@ -32,9 +33,12 @@ final class StatusLinks {
 
     private final EventLoop loop;
     private final BiConsumer<Target, Conversation> dialer;
+    private final BooleanSupplier isShortOfCpu;
     private final Map<Target, Link> links = new HashMap<>();
 
-    StatusLinks(EventLoop loop, BiConsumer<Target, Conversation> dialer) {
+    /** @param isShortOfCpu whether a late answer is no reason for a new connection at the moment */
+    StatusLinks(EventLoop loop, BiConsumer<Target, Conversation> dialer, BooleanSupplier isShortOfCpu) {
+        this.isShortOfCpu = isShortOfCpu;
         this.loop = loop;
         this.dialer = dialer;
     }
@@ -42,7 +46,7 @@ final class StatusLinks {
     /** Completes {@code answer} with a status from after this call. The caller may let it time out. */
     void request(Target target, CompletableFuture<Bytes> answer) {
         Link link = links.get(target);
-        if (link != null && !link.isStuck()) {
+        if (link != null && (!link.isStuck() || isShortOfCpu.getAsBoolean())) {
             link.add(answer);
             return;
         }
@@ -71,15 +75,23 @@ final class StatusLinks {
             requests.add(new Request(answer, channel.isPresent()));
             if (channel.isPresent()) {
                 Connections.send(channel.get(), new PeerMessage.StatusRequest());
-                Future<?> timer = loop.schedule(() -> askAgain(answer), ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
-                Future<?> unused = answer.whenComplete((status, failure) -> timer.cancel(false));
+                askAgainLater(answer);
             }
+        }
+
+        private void askAgainLater(CompletableFuture<Bytes> answer) {
+            Future<?> timer = loop.schedule(() -> askAgain(answer), ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+            Future<?> unused = answer.whenComplete((status, failure) -> timer.cancel(false));
         }
 
         /** A probe has no time-out, and the peer's machine may be gone. If it is only slow, its answer here still counts. */
         private void askAgain(CompletableFuture<Bytes> answer) {
-            links.remove(target, this);
-            request(target, answer);
+            if (isShortOfCpu.getAsBoolean()) {
+                askAgainLater(answer);
+            } else {
+                links.remove(target, this);
+                request(target, answer);
+            }
         }
 
         /** After a partition, a new connection answers long before TCP retransmits on the old one. */

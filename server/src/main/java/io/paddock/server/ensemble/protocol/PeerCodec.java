@@ -6,6 +6,7 @@ import io.paddock.tree.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Encodes a {@link PeerMessage}: a byte for the kind, then the fields, big-endian. A hello starts with a magic number
@@ -18,6 +19,7 @@ public final class PeerCodec {
     public static final int VERSION = 1;
 
     private static final int MAGIC = 0x5044_4b50;
+    private static final long NO_TIME = Long.MIN_VALUE;
     private static final int STRING_BYTES_MAX = 4_096;
     private static final int SNAPSHOT_FILES_MAX = 1_000_000;
     private static final int SNAPSHOT_FILE_BYTES_MIN = 2 + Long.BYTES;
@@ -34,6 +36,8 @@ public final class PeerCodec {
             case BATCH ->
                 out.writeBytes(((PeerMessage.ForwardedBatch) message).bytes().array());
             case SESSION_REPORT -> encodeReport(((PeerMessage.Sessions) message).report(), out);
+            case LEASE_REQUEST -> encodeRenewal(((PeerMessage.Renewal) message).request(), out);
+            case LEASE_GRANT -> encodeGrant(((PeerMessage.Lease) message).grant(), out);
             case STATUS_REPLY ->
                 out.writeBytes(((PeerMessage.StatusReply) message).bytes().array());
             case INVITATION ->
@@ -79,6 +83,21 @@ public final class PeerCodec {
             out.writeLong(heard.sessionId());
             out.writeLong(heard.owner());
         }
+    }
+
+    private static void encodeRenewal(LeaseRequest request, ByteBuf out) {
+        out.writeLong(request.firstConnection());
+        out.writeLong(request.sentMs());
+        out.writeLong(request.coveredMs().orElse(NO_TIME));
+        encodeReport(request.report(), out);
+    }
+
+    private static void encodeGrant(LeaseGrant grant, ByteBuf out) {
+        out.writeLong(grant.term());
+        out.writeLong(grant.sentMs());
+        out.writeLong(grant.leaderMs());
+        out.writeLong(grant.ageMs());
+        out.writeLong(grant.index());
     }
 
     private static void encodeListing(PeerMessage.SnapshotListing listing, ByteBuf out) {
@@ -133,6 +152,8 @@ public final class PeerCodec {
             case BATCH -> new PeerMessage.ForwardedBatch(readRest(in));
             case NOT_LEADER -> new PeerMessage.NotLeader();
             case SESSION_REPORT -> new PeerMessage.Sessions(decodeReport(in));
+            case LEASE_REQUEST -> new PeerMessage.Renewal(decodeRenewal(in));
+            case LEASE_GRANT -> new PeerMessage.Lease(decodeGrant(in));
             case PING -> new PeerMessage.Ping();
             case PONG -> new PeerMessage.Pong();
             case STATUS_REQUEST -> new PeerMessage.StatusRequest();
@@ -184,6 +205,23 @@ public final class PeerCodec {
             sessions.add(new SessionReport.Heard(in.readLong(), in.readLong()));
         }
         return new SessionReport(term, sessions);
+    }
+
+    private static LeaseRequest decodeRenewal(ByteBuf in) {
+        need(in, 3 * Long.BYTES);
+        long firstConnection = in.readLong();
+        long sentMs = in.readLong();
+        long coveredMs = in.readLong();
+        return new LeaseRequest(
+                decodeReport(in),
+                firstConnection,
+                sentMs,
+                coveredMs == NO_TIME ? OptionalLong.empty() : OptionalLong.of(coveredMs));
+    }
+
+    private static LeaseGrant decodeGrant(ByteBuf in) {
+        need(in, 5 * Long.BYTES);
+        return new LeaseGrant(in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong());
     }
 
     private static PeerMessage decodeListing(ByteBuf in) {

@@ -30,7 +30,9 @@ public sealed interface PeerMessage {
         CHANGE_REQUEST(17),
         CHANGE_REPLY(18),
         QUESTION(19),
-        INVITATION(20);
+        INVITATION(20),
+        LEASE_REQUEST(21),
+        LEASE_GRANT(22);
 
         private final int code;
 
@@ -112,11 +114,27 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** The sessions that were heard from. */
+    /** The sessions that were heard from, before format 7. */
     record Sessions(SessionReport report) implements PeerMessage {
         @Override
         public Kind kind() {
             return Kind.SESSION_REPORT;
+        }
+    }
+
+    /** Reports sessions, and requests a lease. A server that does not lead sends no reply. */
+    record Renewal(LeaseRequest request) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.LEASE_REQUEST;
+        }
+    }
+
+    /** The reply to {@link Renewal}. */
+    record Lease(LeaseGrant grant) implements PeerMessage {
+        @Override
+        public Kind kind() {
+            return Kind.LEASE_GRANT;
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
  * @param clientAddress the address on which it accepts clients
  * @param refusals the reasons for which it has recently refused clients
  * @param lags how many log entries each other server lacks, by id; only a leader knows that
+ * @param raft what Raft knows about the leader and the progress of the servers
  * @param unknown the statistics of a later release, which the HTTP API passes on
  */
 public record ServerStats(
@@ -24,6 +25,7 @@ public record ServerStats(
         Optional<List<String>> refusals,
         Map<Stat, Long> numbers,
         Map<Integer, Long> lags,
+        RaftReport raft,
         Map<String, String> unknown) {
     /** The role of a server that serves no clients. */
     public static final String NO_ROLE = "none";
@@ -41,7 +43,14 @@ public record ServerStats(
     /** Returns statistics that consist of numbers. */
     public static ServerStats of(Map<Stat, Long> numbers, Map<Integer, Long> lags) {
         return new ServerStats(
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), numbers, lags, Map.of());
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                numbers,
+                lags,
+                RaftReport.NONE,
+                Map.of());
     }
 
     /** Returns a number, if the server reports it. */
@@ -60,11 +69,16 @@ public record ServerStats(
     public ServerStats with(Stat stat, long value) {
         Map<Stat, Long> changed = new HashMap<>(numbers);
         changed.put(stat, value);
-        return new ServerStats(role, version, clientAddress, refusals, changed, lags, unknown);
+        return new ServerStats(role, version, clientAddress, refusals, changed, lags, raft, unknown);
     }
 
     /** Returns a copy with this role. */
     public ServerStats withRole(String current) {
-        return new ServerStats(Optional.of(current), version, clientAddress, refusals, numbers, lags, unknown);
+        return new ServerStats(Optional.of(current), version, clientAddress, refusals, numbers, lags, raft, unknown);
+    }
+
+    /** Returns a copy with this report. */
+    public ServerStats with(RaftReport current) {
+        return new ServerStats(role, version, clientAddress, refusals, numbers, lags, current, unknown);
     }
 }

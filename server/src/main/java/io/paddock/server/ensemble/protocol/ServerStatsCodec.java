@@ -64,6 +64,7 @@ public final class ServerStatsCodec {
 
     static SortedMap<String, Object> encode(ServerStats stats) {
         SortedMap<String, Object> fields = plainFields(stats);
+        fields.putAll(RaftReportCodec.encode(stats.raft()));
         stats.clientAddress().ifPresent(address -> fields.put(CLIENT_ADDRESS, address));
         stats.refusals().ifPresent(reasons -> fields.put(REFUSALS, String.join(",", reasons)));
         stats.lags()
@@ -90,10 +91,11 @@ public final class ServerStatsCodec {
                 numbers.put(BY_WIRE_NAME.get(name), Long.valueOf(value));
             } else if (isNumber && LAG.matcher(name).matches()) {
                 lags.put(Integer.valueOf(name.substring(LAG_OF.length())), Long.valueOf(value));
-            } else if (!name.startsWith(LAG_OF)) {
+            } else if (!name.startsWith(LAG_OF) && !name.startsWith(RaftReportCodec.PREFIX)) {
                 unknown.put(name, value);
             }
         });
-        return new ServerStats(role, version, address, refusals, numbers, lags, unknown);
+        return new ServerStats(
+                role, version, address, refusals, numbers, lags, RaftReportCodec.decode(fields), unknown);
     }
 }

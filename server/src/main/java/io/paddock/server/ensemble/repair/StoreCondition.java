@@ -9,6 +9,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.ratis.StoredLog;
+import io.paddock.server.config.Periods;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.admission.ClusterId;
@@ -75,6 +76,10 @@ public final class StoreCondition implements Membership.OwnData {
                 RaftSettings.logDirectory(data.log(), config.ensemble().clusterName()));
         this.voters = RaftMember.voters(
                 config.ensemble().members().stream().map(RaftMembers::raft).toList());
+    }
+
+    Periods periods() {
+        return config.periods();
     }
 
     /**

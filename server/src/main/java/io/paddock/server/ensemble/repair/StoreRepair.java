@@ -56,7 +56,8 @@ public final class StoreRepair implements AutoCloseable {
         this.requests = requests;
         this.rebuild = condition.rebuild(membership.snapshots());
         this.fetch = condition.fetch(membership.peers(), () -> stop.getCount() == 0);
-        this.scan = new StoreScan(published, membership.snapshots(), rebuild.log(), this::tidyUp, stop);
+        this.scan = new StoreScan(
+                published, membership.snapshots(), rebuild.log(), this::tidyUp, stop, condition.periods());
     }
 
     private void tidyUp() {

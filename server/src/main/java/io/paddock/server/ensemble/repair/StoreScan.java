@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.repair;
 import io.paddock.raft.Checkpoint;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.ratis.StoredLog;
+import io.paddock.server.config.Periods;
 import io.paddock.server.ensemble.replica.VerifiedSnapshots;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.store.StoreCheck;
@@ -22,11 +23,9 @@ final class StoreScan {
     /** A pass rests this many times as long as it works. */
     private static final int REST_IN_A_PASS = 9;
 
-    /** The next pass begins after this many times the work of the last, within the following limits. */
+    /** The next pass begins after this many times the work of the last, within the limits of {@link Periods}. */
     private static final int REST_AFTER_A_PASS = 500;
 
-    private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(30);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.DAYS.toNanos(1);
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -35,6 +34,7 @@ final class StoreScan {
     private final StoredLog log;
     private final Runnable whileIdle;
     private final CountDownLatch stop;
+    private final Periods periods;
     private long transfersSeen;
     private long restedNanos = System.nanoTime();
     private long workNanos;
@@ -44,7 +44,13 @@ final class StoreScan {
      * @param stop ends the scan
      */
     StoreScan(
-            PublishedState published, SnapshotFiles snapshots, StoredLog log, Runnable whileIdle, CountDownLatch stop) {
+            PublishedState published,
+            SnapshotFiles snapshots,
+            StoredLog log,
+            Runnable whileIdle,
+            CountDownLatch stop,
+            Periods periods) {
+        this.periods = periods;
         this.published = published;
         this.snapshots = snapshots;
         this.log = log;
@@ -62,7 +68,9 @@ final class StoreScan {
             if (damage.isPresent()) {
                 return damage;
             }
-            pauseNanos = Math.min(PAUSE_NANOS_MAX, Math.max(PAUSE_NANOS_MIN, workNanos * REST_AFTER_A_PASS));
+            pauseNanos = Math.min(
+                    periods.scanPauseMax().toNanos(),
+                    Math.max(periods.scanPauseMin().toNanos(), workNanos * REST_AFTER_A_PASS));
         }
         return Optional.empty();
     }

@@ -6,6 +6,7 @@ import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.state.DigestHistory.Sample;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -33,8 +33,6 @@ import org.slf4j.LoggerFactory;
 public final class DivergenceDetector {
 
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
-
-    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final int self;
     private final Supplier<List<Sample>> digests;
@@ -86,10 +84,10 @@ public final class DivergenceDetector {
         this.withdraw = withdraw;
     }
 
-    /** Starts a comparison if enough time has passed since the last one. Does not block. */
-    public void compareIfDue() {
+    /** Starts a comparison if the period has passed since the last one. Does not block. */
+    public void compareIfDue(Duration period) {
         synchronized (this) {
-            if (System.nanoTime() - beganNanos < PERIOD_NANOS) {
+            if (System.nanoTime() - beganNanos < period.toNanos()) {
                 return;
             }
             beganNanos = System.nanoTime();

@@ -105,6 +105,11 @@ public final class FatalEntries {
         return String.format(Locale.ROOT, "%d:%08x", index, checksum.getValue());
     }
 
+    /** Limits the search for a fatal entry to the log as it was at the start. Any thread. */
+    public void logEndsAt(long index) {
+        marker.markUpTo(index);
+    }
+
     /**
      * Called before an entry is applied.
      *
@@ -143,6 +148,11 @@ public final class FatalEntries {
     /** Called when the entry is applied, and the store has room for the next one. */
     void end() {
         marker.end();
+    }
+
+    /** Closes the file, after the last entry. */
+    public void close() {
+        marker.close();
     }
 
     /** Returns the entry with all requests refused. Its batches still count as applied, so that later ones follow. */

@@ -21,7 +21,7 @@ public final class Leadership {
 
     /** A server's role, as clients see it. */
     public enum ServingRole {
-        /** This server knows no leader, cannot reach it, or is held back. */
+        /** This server knows no leader, cannot reach it, is held back, or is left behind. */
         ALONE,
         /** Another server leads, and can be reached. */
         FOLLOWING,
@@ -44,7 +44,13 @@ public final class Leadership {
     private boolean isReady;
 
     @GuardedBy("this")
+    private long readyTerm;
+
+    @GuardedBy("this")
     private boolean isHeldBack;
+
+    @GuardedBy("this")
+    private boolean isLeftBehind;
 
     private volatile ServingRole role = ServingRole.ALONE;
     private volatile long sinceNanos = System.nanoTime();
@@ -90,7 +96,9 @@ public final class Leadership {
         update();
     }
 
-    public synchronized void ready() {
+    /** Called when this server leads {@code term} and has applied all entries of earlier terms. */
+    public synchronized void ready(long term) {
+        readyTerm = term;
         isReady = true;
         update();
     }
@@ -101,6 +109,12 @@ public final class Leadership {
             isHeldBack = isHeld;
             update();
         }
+    }
+
+    /** Sets whether the ensemble goes on without this server. */
+    synchronized void leftBehind(boolean isLeft) {
+        isLeftBehind = isLeft;
+        update();
     }
 
     synchronized void lost() {
@@ -130,7 +144,7 @@ public final class Leadership {
             role = now;
         }
         switch (now) {
-            case LEADING -> batcher.lead();
+            case LEADING -> batcher.lead(readyTerm);
             case FOLLOWING -> batcher.follow();
             case ALONE -> batcher.waitForLeader();
         }
@@ -154,7 +168,7 @@ public final class Leadership {
 
     @GuardedBy("this")
     private ServingRole now() {
-        if (leader.isEmpty()) {
+        if (leader.isEmpty() || isLeftBehind) {
             return ServingRole.ALONE;
         }
         if (leader.getAsInt() == self) {

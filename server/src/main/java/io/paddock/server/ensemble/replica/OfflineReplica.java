@@ -133,6 +133,7 @@ public final class OfflineReplica implements ReplicatedState, AutoCloseable {
 
     @Override
     public void close() {
+        fatalEntries.close();
         store.close();
     }
 }

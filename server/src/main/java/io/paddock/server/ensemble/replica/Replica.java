@@ -11,6 +11,7 @@ import io.paddock.raft.Checkpoint;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.ReplicatedState;
+import io.paddock.raft.WritePath;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.DataDirectory;
@@ -59,8 +60,8 @@ public final class Replica implements ReplicatedState {
 
     /** Is notified of events that concern the whole server. */
     public interface Listener {
-        /** This server becomes the leader. The last entry that it applied has the time {@code lastMs}. */
-        void leads(long lastMs);
+        /** This server becomes the leader of {@code term}. The last entry that it applied has the time {@code lastMs}. */
+        void leads(long term, long lastMs);
 
         /** The leader has changed, or is unknown. */
         void leaderIs(OptionalInt leader, long term);
@@ -79,6 +80,9 @@ public final class Replica implements ReplicatedState {
 
         /** The time above which an fsync of the log causes a warning. Any thread. */
         long fsyncWarningMs();
+
+        /** The way of this server's writes to the leader. */
+        WritePath writePath();
 
         /** Every client's connection must end. */
         void dropClients(String reason);
@@ -245,8 +249,8 @@ public final class Replica implements ReplicatedState {
 
     @Override
     public void leaderReady(long term) {
-        listener.leads(published.machine().position().timeMs());
-        leadership.ready();
+        listener.leads(term, published.machine().position().timeMs());
+        leadership.ready(term);
     }
 
     @Override
@@ -256,7 +260,18 @@ public final class Replica implements ReplicatedState {
 
     @Override
     public void othersGoOn(String reason) {
+        leadership.leftBehind(true);
         listener.dropClients(reason);
+    }
+
+    @Override
+    public void keepsUp() {
+        leadership.leftBehind(false);
+    }
+
+    @Override
+    public WritePath writePath() {
+        return listener.writePath();
     }
 
     @Override

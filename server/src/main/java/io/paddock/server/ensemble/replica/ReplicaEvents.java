@@ -1,20 +1,21 @@
 package io.paddock.server.ensemble.replica;
 
+import io.paddock.raft.WritePath;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.store.Position;
 import java.util.OptionalInt;
-import java.util.function.LongConsumer;
 
 /**
  * Passes on what Raft reports about this server.
  *
- * @param onLeading runs before a new leader serves, with the time of the last applied entry
+ * @param onLeading runs before a new leader serves
  */
 public record ReplicaEvents(
-        LongConsumer onLeading,
+        LeadingListener onLeading,
         PeerChannel peers,
+        WritePath writePath,
         ConnectedClients connections,
         ServerStatistics statistics,
         Elections elections,
@@ -23,8 +24,8 @@ public record ReplicaEvents(
         implements Replica.Listener {
 
     @Override
-    public void leads(long lastMs) {
-        onLeading.accept(lastMs);
+    public void leads(long term, long lastMs) {
+        onLeading.leads(term, lastMs);
     }
 
     @Override
@@ -52,5 +53,11 @@ public record ReplicaEvents(
     @Override
     public void dropClients(String reason) {
         connections.sendAllAway(reason);
+    }
+
+    /** Prepares the duties of a new leader. */
+    public interface LeadingListener {
+        /** See {@link Replica.Listener#leads}. */
+        void leads(long term, long lastMs);
     }
 }

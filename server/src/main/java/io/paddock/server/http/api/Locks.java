@@ -6,6 +6,7 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.wire.Call;
 import io.paddock.tree.ZnodeOwner;
 import io.paddock.tree.ZnodeStat;
 import java.util.HashMap;
@@ -46,6 +47,8 @@ final class Locks {
     }
 
     private static List<String> names(Exchange exchange, String path) throws Failure {
+        // This request fails if the server does not serve clients.
+        exchange.call(new Call.Exists(path, false));
         ChildNames.Found children = exchange.children(path, "", CHILDREN_MAX + 1);
         if (children.error() != ErrorCode.OK) {
             throw Failure.of(children.error());

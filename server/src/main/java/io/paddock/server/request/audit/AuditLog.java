@@ -7,12 +7,16 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.outcome.Result;
 import io.paddock.path.ZnodePath;
+import io.paddock.server.metrics.Counter;
+import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OpCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +25,9 @@ import org.slf4j.LoggerFactory;
  * Logs every change and every operator request that a client of this server sent, whether it succeeded or failed, in the format of
  * ZooKeeper's {@code audit.enable}. The lines go to the logger {@value #LOGGER}.
  *
- * <p>Thread-safe. The executor writes the lines in order. A caller waits while too many lines wait for it: better a server as
- * slow as its audit log than a change that is missing there. If the log is off, all methods do nothing.
+ * <p>Thread-safe. The executor writes the lines in order. When too many lines wait for it, a caller waits for a
+ * second at most, which lets a working log absorb any burst. After that, lines are dropped until the executor has caught
+ * up, and a line at the gap states how many. If the log is off, all methods do nothing.
  */
 public final class AuditLog {
     /** The name of the logger. */
@@ -36,20 +41,30 @@ public final class AuditLog {
     /** The heap of a waiting line without its characters. */
     private static final int LINE_BYTES = 100;
 
+    /** A full log must free this much in time. If one line were enough, a log that trickles would throttle the server. */
+    private static final int PROGRESS_BYTES = 1 << 20;
+
+    private static final long PROGRESS_TIMEOUT_MS = 1_000;
+
     private final Semaphore freeBytes = new Semaphore(WAITING_BYTES_MAX, true);
     private final Optional<Executor> executor;
     private final Consumer<String> lines;
     private final String serverUser;
+    private final Runnable countDropped;
 
-    private AuditLog(Optional<Executor> executor, Consumer<String> lines, String serverUser) {
+    /** The lines in the current gap. While this is positive, the task that ends the gap waits in the executor. */
+    private final AtomicLong missing = new AtomicLong();
+
+    private AuditLog(Optional<Executor> executor, Consumer<String> lines, String serverUser, Runnable countDropped) {
         this.executor = executor;
         this.lines = lines;
         this.serverUser = serverUser;
+        this.countDropped = countDropped;
     }
 
     /** Returns an audit log that is off. */
     public static AuditLog off() {
-        return new AuditLog(Optional.empty(), line -> {}, "");
+        return new AuditLog(Optional.empty(), line -> {}, "", () -> {});
     }
 
     /**
@@ -58,9 +73,9 @@ public final class AuditLog {
      * @param executor has one thread
      * @param serverUser the user who runs this server
      */
-    public static AuditLog to(Executor executor, String serverUser) {
+    public static AuditLog to(Executor executor, String serverUser, ServerStatistics statistics) {
         Logger logger = LoggerFactory.getLogger(LOGGER);
-        return to(executor, serverUser, line -> log(logger, line));
+        return to(executor, serverUser, statistics, line -> log(logger, line));
     }
 
     /** ZooKeeper 3.9.5 logs failures with the level ERROR. */
@@ -72,8 +87,9 @@ public final class AuditLog {
         }
     }
 
-    static AuditLog to(Executor executor, String serverUser, Consumer<String> lines) {
-        return new AuditLog(Optional.of(executor), lines, serverUser);
+    static AuditLog to(Executor executor, String serverUser, ServerStatistics statistics, Consumer<String> lines) {
+        return new AuditLog(
+                Optional.of(executor), lines, serverUser, () -> statistics.count(Counter.AUDIT_LINES_DROPPED));
     }
 
     /** Logs that this server has started. */
@@ -86,13 +102,10 @@ public final class AuditLog {
 
     /** Logs that this server is about to stop. */
     public void serverStops() {
-        // Log it at once, because the executor may not run any more tasks.
-        if (executor.isPresent()) {
-            lines.accept(AuditLine.of()
-                    .with("user", serverUser)
-                    .with("operation", "serverStop")
-                    .ended("invoked"));
-        }
+        write(AuditLine.of()
+                .with("user", serverUser)
+                .with("operation", "serverStop")
+                .ended("invoked"));
     }
 
     /** Logs that a session has ended with its ephemerals. */
@@ -249,7 +262,13 @@ public final class AuditLog {
             return;
         }
         int bytes = (int) Math.min(WAITING_BYTES_MAX, LINE_BYTES + (long) line.length() * Character.BYTES);
-        freeBytes.acquireUninterruptibly(bytes);
+        if (missing.get() > 0 || !reserve(bytes)) {
+            countDropped.run();
+            if (missing.getAndIncrement() == 0) {
+                executor.get().execute(this::endGap);
+            }
+            return;
+        }
         executor.get().execute(() -> {
             try {
                 lines.accept(line);
@@ -257,5 +276,31 @@ public final class AuditLog {
                 freeBytes.release(bytes);
             }
         });
+    }
+
+    private boolean reserve(int bytes) {
+        // Otherwise, other threads could take the freed bytes from a caller that waits for them.
+        if (!freeBytes.hasQueuedThreads() && freeBytes.tryAcquire(bytes)) {
+            return true;
+        }
+        int awaited = Math.max(bytes, PROGRESS_BYTES);
+        try {
+            if (!freeBytes.tryAcquire(awaited, PROGRESS_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                return false;
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        freeBytes.release(awaited - bytes);
+        return true;
+    }
+
+    private void endGap() {
+        lines.accept(AuditLine.of()
+                .with("user", serverUser)
+                .with("operation", "auditLinesDropped")
+                .with("count", Long.toString(missing.getAndSet(0)))
+                .ended(FAILURE));
     }
 }

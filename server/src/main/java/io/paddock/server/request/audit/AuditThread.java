@@ -1,6 +1,7 @@
 package io.paddock.server.request.audit;
 
 import io.paddock.raft.FatalHandler;
+import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.NamedThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -30,8 +31,8 @@ public final class AuditThread {
     }
 
     /** The audit log, which names the user of this process; one that drops everything if it is not enabled. */
-    public AuditLog log(boolean isEnabled) {
-        return isEnabled ? AuditLog.to(executor, System.getProperty("user.name")) : AuditLog.off();
+    public AuditLog log(boolean isEnabled, ServerStatistics statistics) {
+        return isEnabled ? AuditLog.to(executor, System.getProperty("user.name"), statistics) : AuditLog.off();
     }
 
     /** Writes the lines that wait, and ends the thread. */

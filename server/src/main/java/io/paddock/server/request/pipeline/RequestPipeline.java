@@ -64,6 +64,7 @@ public final class RequestPipeline implements ConnectedClient {
     private volatile long sessionId;
     private volatile int timeoutMs;
     private volatile long lastHeardNanos = System.nanoTime();
+    private long takenNanos;
     private boolean connectsWithReadOnly;
     /** The last zxid that the client had seen before it connected. */
     private long lastZxidSeen;
@@ -118,9 +119,22 @@ public final class RequestPipeline implements ConnectedClient {
         return identities;
     }
 
-    @Override
+    /** Returns when the client was last heard from, in {@link System#nanoTime}. Thread-safe. */
     public long lastHeardNanos() {
         return isReadingPaused ? System.nanoTime() : lastHeardNanos;
+    }
+
+    @Override
+    public boolean takeHeard() {
+        long before = takenNanos;
+        takenNanos = lastHeardNanos();
+        return takenNanos != before;
+    }
+
+    /** Clients ping after a third of their timeout. */
+    @Override
+    public boolean wasRunningAt(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(nanos - lastHeardNanos()) <= timeoutMs * 2L / 3;
     }
 
     /** Returns whether the connection is closed. Thread-safe. */
@@ -465,7 +479,7 @@ public final class RequestPipeline implements ConnectedClient {
         try {
             isClosed = true;
             queue.close();
-            parts.state().attached().remove(sessionId, this);
+            parts.state().detach(this);
         } finally {
             parts.state().lock().unlockShared();
         }

@@ -13,11 +13,15 @@ import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
 import io.paddock.tree.Znode;
 import io.paddock.watch.WatchTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
 /**
@@ -30,6 +34,7 @@ public final class PublishedState {
     private final PublishLock lock = new PublishLock();
     private final WatchTable<ConnectedClient> watches;
     private final Map<Long, ConnectedClient> attached = new ConcurrentHashMap<>();
+    private final Queue<ConnectedClient> departed = new ConcurrentLinkedQueue<>();
     private final MemoryBudget budget;
     private final DigestHistory digests = new DigestHistory();
     private final TreeGrants grants = new TreeGrants();
@@ -158,6 +163,40 @@ public final class PublishedState {
     /** Returns the connections to this server by session. Thread-safe. */
     public Map<Long, ConnectedClient> attached() {
         return attached;
+    }
+
+    /** Removes a connection from {@link #attached}. Its last ping still counts. Thread-safe. */
+    public void detach(ConnectedClient client) {
+        if (attached.get(client.sessionId()) == client) {
+            departed.add(client);
+            attached.remove(client.sessionId(), client);
+        }
+    }
+
+    /**
+     * Returns the connections whose clients were heard from since the last call, closed ones first. Only for one thread.
+     *
+     * @param stoppedNanos when this server has stopped reading. Clients that were still running then count as heard
+     */
+    public List<ConnectedClient> takeHeard(OptionalLong stoppedNanos) {
+        List<ConnectedClient> open = new ArrayList<>();
+        for (ConnectedClient client : attached.values()) {
+            if (isHeard(client, stoppedNanos)) {
+                open.add(client);
+            }
+        }
+        List<ConnectedClient> heard = new ArrayList<>();
+        for (ConnectedClient client = departed.poll(); client != null; client = departed.poll()) {
+            if (isHeard(client, stoppedNanos)) {
+                heard.add(client);
+            }
+        }
+        heard.addAll(open);
+        return heard;
+    }
+
+    private static boolean isHeard(ConnectedClient client, OptionalLong stoppedNanos) {
+        return client.takeHeard() || (stoppedNanos.isPresent() && client.wasRunningAt(stoppedNanos.getAsLong()));
     }
 
     /** Estimates how much more a request costs than an ordinary write. Thread-safe. */

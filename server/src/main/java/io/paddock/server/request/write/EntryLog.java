@@ -6,9 +6,10 @@ public interface EntryLog {
     /**
      * Appends an entry after all those that were submitted before. Called by one thread at a time, on the leader.
      *
+     * @param term the term that this server leads as far as it knows; the log rejects the entry in any other
      * @param done receives the result; called by any thread, must be quick
      */
-    void submit(byte[] entry, Done done);
+    void submit(long term, byte[] entry, Done done);
 
     /** Returns the network's round trip that a write of this server waits for, in ns, or 0 if it is unknown. */
     default long roundTripNanos() {

@@ -141,11 +141,11 @@ final class EntryProposer {
         coalescing.answering(waitingWrites.get());
     }
 
-    /** Submits one entry. Returns false if no batch is waiting. */
-    boolean propose(Supplier<Optional<Unapplied>> ownBatch) {
+    /** Submits one entry in {@code term}. Returns false if no batch is waiting. */
+    boolean propose(long term, Supplier<Optional<Unapplied>> ownBatch) {
         List<byte[]> batches = new ArrayList<>();
         isOwnFirst = !isOwnFirst;
-        int writes = isOwnFirst ? addOwn(ownBatch.get(), batches) : 0;
+        int writes = isOwnFirst ? addOwn(term, ownBatch.get(), batches) : 0;
         int bytes = batches.isEmpty() ? 0 : batches.get(0).length;
         while (bytes < settings.entryBytesMax()) {
             Optional<Map.Entry<BatchHead, byte[]>> other = pollForwarded();
@@ -157,48 +157,49 @@ final class EntryProposer {
             writes += other.get().getKey().requests();
         }
         if (!isOwnFirst && bytes < settings.entryBytesMax()) {
-            writes += addOwn(ownBatch.get(), batches);
+            writes += addOwn(term, ownBatch.get(), batches);
         }
         if (batches.isEmpty()) {
             return false;
         }
-        submit(batches, writes);
+        submit(term, batches, writes);
         return true;
     }
 
     /** Adds this server's next batch, if any. Returns the number of its writes. */
-    private static int addOwn(Optional<Unapplied> own, List<byte[]> batches) {
-        own.ifPresent(batch -> batches.add(batch.bytes()));
+    private static int addOwn(long term, Optional<Unapplied> own, List<byte[]> batches) {
+        own.ifPresent(batch -> batches.add(batch.bytesIn(term)));
         return own.map(batch -> batch.requests().size()).orElse(0);
     }
 
     /** Submits one or more batches of this server again, whatever is in progress. */
-    void proposeAgain(List<Unapplied> batches) {
+    void proposeAgain(long term, List<Unapplied> batches) {
         List<byte[]> entry = new ArrayList<>();
         int bytes = 0;
         int writes = 0;
         for (Unapplied batch : batches) {
-            if (bytes + batch.bytes().length > settings.entryBytesMax() && !entry.isEmpty()) {
-                submit(entry, writes);
+            byte[] encoded = batch.bytesIn(term);
+            if (bytes + encoded.length > settings.entryBytesMax() && !entry.isEmpty()) {
+                submit(term, entry, writes);
                 entry = new ArrayList<>();
                 bytes = 0;
                 writes = 0;
             }
-            entry.add(batch.bytes());
-            bytes += batch.bytes().length;
+            entry.add(encoded);
+            bytes += encoded.length;
             writes += batch.requests().size();
         }
-        submit(entry, writes);
+        submit(term, entry, writes);
     }
 
-    private void submit(List<byte[]> batches, int writes) {
+    private void submit(long term, List<byte[]> batches, int writes) {
         entriesInFlight.incrementAndGet();
         coalescing.left(writes, System.nanoTime());
         submittedMs = clockMs.getAsLong();
         byte[] entry = EntryCodec.encodeEntry(submittedMs, batches);
         int bytes = entry.length;
         entryBytesInFlight.addAndGet(bytes);
-        log.submit(entry, wasApplied -> {
+        log.submit(term, entry, wasApplied -> {
             entryBytesInFlight.addAndGet(-bytes);
             coalescing.done(waitingWrites.get(), System.nanoTime());
             entriesInFlight.decrementAndGet();

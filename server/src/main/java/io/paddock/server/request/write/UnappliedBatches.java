@@ -1,6 +1,10 @@
 package io.paddock.server.request.write;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.command.Batch;
+import io.paddock.command.Command;
+import io.paddock.command.CommandCodec;
+import io.paddock.command.Request;
 import io.paddock.server.request.PendingRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,10 +46,43 @@ final class UnappliedBatches {
     /**
      * A batch.
      *
+     * @param bytes its encoding with all requests; send {@link #bytesIn} instead
      * @param cost its estimated cost beyond that of ordinary writes
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Unapplied(long sequence, byte[] bytes, List<PendingRequest> requests, long cost) {}
+    record Unapplied(long sequence, byte[] bytes, List<PendingRequest> requests, long cost) {
+
+        /** Returns the encoding for another server, which may append it in any term. */
+        byte[] bytesToForward() {
+            return bytesIn(ServerRequester.ANY_TERM);
+        }
+
+        /**
+         * Returns the encoding for an entry of {@code term}, with a no-op for each write of another term. The sequence
+         * number and the position of each request stay. So if an earlier copy is committed too, the state machine
+         * still applies each position once, from the copy that reaches it first.
+         */
+        byte[] bytesIn(long term) {
+            for (PendingRequest write : requests) {
+                if (ServerRequester.isOutdated(write, term)) {
+                    return withoutOutdated(term);
+                }
+            }
+            return bytes;
+        }
+
+        private byte[] withoutOutdated(long term) {
+            Batch batch = CommandCodec.decodeBatch(bytes);
+            List<Request> current = new ArrayList<>(batch.requests());
+            for (int i = 0; i < current.size(); i++) {
+                if (ServerRequester.isOutdated(requests.get(i), term)) {
+                    current.set(i, new Request(0, current.get(i).owner(), List.of(), new Command.Sync()));
+                }
+            }
+            return CommandCodec.encodeBatch(
+                    new Batch(batch.server(), batch.incarnation(), sequence, batch.enforcesQuotas(), current));
+        }
+    }
 
     synchronized void add(Unapplied batch) {
         if (batches.isEmpty()) {

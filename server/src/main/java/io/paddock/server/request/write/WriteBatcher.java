@@ -31,7 +31,8 @@ import org.jctools.queues.MpscUnboundedArrayQueue;
  * <p>A batch is kept until this server has applied it. It is sent again, in order, whenever it may have been lost:
  * after a change of the leader, a broken connection, a failed submission, a gap that the state machine reports, or a
  * long silence. The state machine skips duplicates. If it postpones a batch because of its {@link Cost}, only that batch
- * is sent again, until it is applied.
+ * is sent again, until it is applied. A write that {@link ServerRequester#writeIn belongs to a term} leaves only for the
+ * log of that term; every other copy of its batch has a no-op in its place.
  *
  * <p>It has no thread of its own, because passing a write to another thread costs as much as the work itself. Every
  * thread that adds a write or completes an entry calls {@link #move} without holding a lock. If another thread is
@@ -64,7 +65,12 @@ public final class WriteBatcher implements Runnable {
     private final AtomicInteger calls = new AtomicInteger();
 
     private volatile Route route = Route.NOWHERE;
+    /** The last term that this server has led. Raft may be in a later one already. */
+    private volatile long term;
+
     private volatile boolean isStopped;
+    /** Grows as long as no thread is stuck in {@link #move}. */
+    private final AtomicInteger moves = new AtomicInteger();
 
     private final UnappliedBatches unapplied = new UnappliedBatches();
 
@@ -130,8 +136,9 @@ public final class WriteBatcher implements Runnable {
         return true;
     }
 
-    /** Called when this server leads and has applied all entries of earlier terms. */
-    public void lead() {
+    /** Called when this server leads {@code newTerm} and has applied all entries of earlier terms. */
+    public void lead(long newTerm) {
+        term = newTerm;
         become(Route.LOG);
     }
 
@@ -166,6 +173,16 @@ public final class WriteBatcher implements Runnable {
     /** Returns whether this server is the leader, as far as it knows. */
     public boolean leads() {
         return route == Route.LOG;
+    }
+
+    /** Returns whether writes go to another server. */
+    public boolean forwards() {
+        return route == Route.LEADER;
+    }
+
+    /** Returns a number that changes after each call of {@link #move}, unless a thread is stuck there. */
+    public int moves() {
+        return moves.get();
     }
 
     /** Returns whether writes are waiting that this server will propose as soon as the current entry is applied. */
@@ -292,6 +309,7 @@ public final class WriteBatcher implements Runnable {
     }
 
     private boolean step() {
+        moves.lazySet(moves.get() + 1);
         if (isRefused.get()) {
             return false;
         }
@@ -314,7 +332,7 @@ public final class WriteBatcher implements Runnable {
         boolean isDue = overlaps()
                 ? proposer.hasRoom() || (proposer.hasRoomToOverlap() && !isPausing())
                 : proposer.hasRoom() && !isCoalescing();
-        if (!isDue || !proposer.propose(this::nextBatch)) {
+        if (!isDue || !proposer.propose(term, this::nextBatch)) {
             return false;
         }
         leftNanos = System.nanoTime();
@@ -379,7 +397,7 @@ public final class WriteBatcher implements Runnable {
         Optional<Unapplied> own = nextBatch();
         own.ifPresent(batch -> {
             leftNanos = System.nanoTime();
-            leader.send(batch.bytes());
+            leader.send(batch.bytesToForward());
         });
         return own.isPresent();
     }
@@ -444,7 +462,7 @@ public final class WriteBatcher implements Runnable {
             leader.send(unapplied
                     .takeProbe()
                     .orElseGet(() -> number(List.of(), List.of(), 0))
-                    .bytes());
+                    .bytesToForward());
         } else {
             resend();
         }
@@ -454,9 +472,9 @@ public final class WriteBatcher implements Runnable {
         List<Unapplied> batches = unapplied.takeAll();
         Route current = route;
         if (current == Route.LEADER) {
-            batches.forEach(batch -> leader.send(batch.bytes()));
+            batches.forEach(batch -> leader.send(batch.bytesToForward()));
         } else if (current == Route.LOG && !batches.isEmpty()) {
-            proposer.proposeAgain(batches);
+            proposer.proposeAgain(term, batches);
             leftNanos = System.nanoTime();
         }
     }

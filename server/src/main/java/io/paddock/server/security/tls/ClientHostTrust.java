@@ -6,6 +6,8 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -18,10 +20,17 @@ final class ClientHostTrust extends X509ExtendedTrustManager {
 
     private final X509ExtendedTrustManager chains;
     private final ClientHost rule;
+    private final Function<InetAddress, List<String>> knownNames;
 
-    ClientHostTrust(X509ExtendedTrustManager chains, ClientHost rule) {
+    /** @param knownNames returns names that resolve to an address, without waiting */
+    ClientHostTrust(X509ExtendedTrustManager chains, ClientHost rule, Function<InetAddress, List<String>> knownNames) {
         this.chains = chains;
         this.rule = rule;
+        this.knownNames = knownNames;
+    }
+
+    ClientHostTrust knowing(Function<InetAddress, List<String>> names) {
+        return new ClientHostTrust(chains, rule, names);
     }
 
     @Override
@@ -51,13 +60,16 @@ final class ClientHostTrust extends X509ExtendedTrustManager {
         }
     }
 
-    private void checkHost(X509Certificate certificate, InetAddress address) throws CertificateException {
+    void checkHost(X509Certificate certificate, InetAddress address) throws CertificateException {
         CertifiedHosts hosts = CertifiedHosts.of(certificate);
         if (hosts.hasAddress(address)) {
             return;
         }
         String expected = address.getHostAddress();
         if (rule == ClientHost.ADDRESS_OR_NAME) {
+            if (knownNames.apply(address).stream().anyMatch(hosts::hasName)) {
+                return;
+            }
             // Java returns the address unless the name resolves to it again, so a reverse record alone proves nothing.
             String name = address.getCanonicalHostName();
             boolean hasName = !name.equals(expected);

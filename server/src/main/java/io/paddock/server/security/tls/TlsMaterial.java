@@ -2,6 +2,7 @@ package io.paddock.server.security.tls;
 
 import io.paddock.server.config.TlsSettings;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -77,6 +79,11 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
                         + ", but found " + name);
             }
         }
+    }
+
+    /** Returns {@link #trust}, which needs no reverse look-up for these names that are known to resolve to an address. */
+    public X509ExtendedTrustManager trustKnowing(Function<InetAddress, List<String>> names) {
+        return trust instanceof ClientHostTrust checking ? checking.knowing(names) : trust;
     }
 
     /** Returns the reason if a server with these settings would refuse this server's certificate for {@code host}. */
@@ -162,7 +169,7 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
             strict = manager(factory);
         }
         if (settings.verifiesClientHost()) {
-            return new ClientHostTrust(strict, settings.clientHost());
+            return new ClientHostTrust(strict, settings.clientHost(), address -> List.of());
         }
         return settings.verifiesHostnames() ? strict : new AnyHostTrust(strict);
     }

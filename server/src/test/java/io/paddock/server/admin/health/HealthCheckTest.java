@@ -72,7 +72,109 @@ class HealthCheckTest {
     }
 
     private static Health check(List<Member> members, int format, Instant now) {
-        return HealthCheck.of(members, new AdmissionCheck(Map.of(), Map.of()), format, now);
+        return HealthCheck.of(members, new AdmissionCheck(Map.of(), Map.of()), observer(0), format, now);
+    }
+
+    /** Returns server 1, which the silent ones among the others have not answered for this time. */
+    private static RaftCheck.Observer observer(long unansweredMs) {
+        return new RaftCheck.Observer(1, 1600, Map.of(2, unansweredMs, 3, unansweredMs));
+    }
+
+    private static Health unansweredFor(long ms, Member... members) {
+        return HealthCheck.of(
+                List.of(members), new AdmissionCheck(Map.of(), Map.of()), observer(ms), EnsembleFormat.CURRENT, NOW);
+    }
+
+    /** Returns server 1 as the leader. Each follower is given as the times for which it is silent and stuck. */
+    private static Member leaderOf(String second, String third) {
+        return server(
+                1,
+                "leader",
+                Map.of(
+                        "condition.raft_leader",
+                        "1",
+                        "condition.raft_follower_2",
+                        second,
+                        "condition.raft_follower_3",
+                        third));
+    }
+
+    private static List<String> kindsAndServers(Health health) {
+        return health.problems().stream()
+                .map(problem -> problem.kind() + problem.server().orElse(0))
+                .toList();
+    }
+
+    @Test
+    void aLeaderThatNoFollowerCanConnectToIsStillTheLeader() {
+        Map<String, String> stalled =
+                Map.of("condition.raft_leader", "1", "condition.raft_stall", "LEADER_LINK,9000,1");
+
+        Health health =
+                unansweredFor(0, leaderOf("90,0", "90,0"), server(2, "none", stalled), server(3, "none", stalled));
+
+        assertThat(health.isServing()).isTrue();
+        assertThat(health.spareServers()).isZero();
+        assertThat(kindsAndServers(health)).containsExactly("link2", "behind2", "link3", "behind3");
+        assertThat(health.problems().get(0).text()).endsWith("does not reach the peer port of the leader, server 1.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, 5000, true, link2 link3", "90, 0, true, down2 down3", "1700, 5000, false, no-majority0 down2 down3"
+    })
+    void aLeaderJudgesUnreachedFollowersByTheirReplies(long silentMs, long unansweredMs, boolean serves, String kinds) {
+        Health health = unansweredFor(
+                unansweredMs, leaderOf(silentMs + ",0", silentMs + ",0"), silent(2, true), silent(3, true));
+
+        assertThat(health.isServing()).isEqualTo(serves);
+        assertThat(String.join(" ", kindsAndServers(health))).isEqualTo(kinds);
+    }
+
+    @Test
+    void aFollowerKnowsAnUnreachedLeaderByItsHeartbeats() {
+        Member follower = server(1, "none", Map.of("condition.raft_leader", "2"));
+
+        Health health = unansweredFor(5000, follower, silent(2, true), silent(3, true));
+
+        assertThat(health.isServing()).isTrue();
+        assertThat(kindsAndServers(health)).containsExactly("behind1", "link2", "down3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            9000,9000 | 60000 |                 | link    | its Raft port does not answer the leader, server 1
+            90,9000   | 60000 |                 | behind  | its log has not advanced for 9 seconds
+            90,9000   | 60000 | DISK,7000,1     | stalled | the disk of its Raft log has stalled
+            90,0      | 60000 | APPLY,7000,1    | stalled | does not apply
+            90,0      | 60000 | OWN_THREADS,7   | stalled | its threads
+            9000,9000 | 60000 | NO_ENTRIES,7000 | link    | its Raft port gets no entries from the leader.
+            9000,9000 | 1000  |                 |         |
+            90,2000   | 60000 | LATER,7000      |         |
+            """)
+    void aHalfAliveFollowerIsNamedWithItsFault(String seen, String uptimeMs, String stall, String kind, String text) {
+        Member third =
+                server(3, "follower", Map.of("uptimeMs", uptimeMs, "condition.raft_stall", String.valueOf(stall)));
+
+        Health health = unansweredFor(0, leaderOf("90,0", seen), server(2, "follower", Map.of()), third);
+
+        assertThat(kindsAndServers(health)).isEqualTo(kind == null ? List.of() : List.of(kind + 3));
+        assertThat(health.problems()).allMatch(problem -> problem.text().contains(text));
+        assertThat(health.spareServers()).isEqualTo(kind == null ? 1 : 0);
+    }
+
+    @Test
+    void aReplacedLeaderIsNamedOnce() {
+        Health health = unansweredFor(
+                0,
+                server(1, "leader", Map.of("condition.raft_replaced", "NO_COMMITS,20000,3")),
+                server(2, "follower", Map.of("condition.raft_replaced", "NO_COMMITS,21000,3")),
+                server(3, "follower", Map.of()));
+
+        assertThat(health.status()).isEqualTo("healthy");
+        assertThat(health.problems())
+                .extracting(Problem::text)
+                .containsExactly(
+                        "The others replaced server 3 as their leader 20 seconds ago, because it committed no writes.");
     }
 
     private static Health with(Member third) {
@@ -253,6 +355,7 @@ class HealthCheckTest {
         return HealthCheck.of(
                 List.of(server(1, "leader", Map.of()), server(2, "follower", Map.of()), third),
                 admission,
+                observer(0),
                 EnsembleFormat.CURRENT,
                 NOW);
     }

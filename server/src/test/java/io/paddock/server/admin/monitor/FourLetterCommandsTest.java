@@ -203,6 +203,7 @@ class FourLetterCommandsTest {
 
         assertThat(own)
                 .containsExactly(
+                        "zk_audit_lines_dropped",
                         "zk_containers_rejected",
                         "zk_ephemerals_rejected",
                         "zk_keeper_check_not_exists",
@@ -217,6 +218,7 @@ class FourLetterCommandsTest {
                         "zk_keeper_reads_rejected",
                         "zk_keeper_remove_recursive",
                         "zk_keeper_try_remove",
+                        "zk_log_messages_dropped",
                         "zk_long_replies_rejected",
                         "zk_long_requests_delayed",
                         "zk_store_cache_bytes",

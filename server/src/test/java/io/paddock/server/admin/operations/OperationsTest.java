@@ -14,6 +14,7 @@ import io.paddock.server.request.wire.ReservedRequest;
 import io.paddock.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 class OperationsTest {
@@ -22,10 +23,14 @@ class OperationsTest {
             List.of(new Identity("ip", "10.0.0.7"), new Identity("digest", "ann:secretHash"));
 
     private static Operations running(Operations.Handler handler) {
+        return running(handler, Runnable::run);
+    }
+
+    private static Operations running(Operations.Handler handler, Executor worker) {
         return new Operations(
                 (identities, then) -> then.accept(Sender.of(identities, Sender.Rights.LISTED)),
                 new OperatorSettings(List.of(), true, true),
-                Runnable::run,
+                new Operations.Threads(worker, Runnable::run),
                 request -> handler,
                 AuditLog.off());
     }
@@ -39,6 +44,16 @@ class OperationsTest {
 
             assertThat(log.texts()).containsExactly("operator 10.0.0.7,ann asked for leader 2 forged: accepted");
         }
+    }
+
+    @Test
+    void theHealthIsAnsweredWhileAnotherRequestWaitsForTheDisk() {
+        Operations operations = running((wanted, sender) -> Answer.of(ErrorCode.OK), neverRun -> {});
+        List<Next> answers = new ArrayList<>();
+
+        operations.run(new Call.Operate(ReservedRequest.HEALTH, ""), 1, ANN, answers::add);
+
+        assertThat(answers).containsExactly(Answer.of(ErrorCode.OK));
     }
 
     /** As when the server takes over the store of the leader. The client would otherwise wait forever. */

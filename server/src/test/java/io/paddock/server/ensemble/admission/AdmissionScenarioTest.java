@@ -108,6 +108,21 @@ final class AdmissionScenarioTest {
     }
 
     @Test
+    void votersWithoutRecordsDoNotWaitForAListedServerThatAnEarlierRollbackHasFenced() {
+        Scenario run = serving("1 2 3", RECONFIG)
+                .reconfig("1 2 3:observer")
+                .then(backUp(), 1, 2)
+                .write()
+                .stop(3);
+        run.then(restore(), 1, 2).start(1, 2).write().start(3);
+        assertThat(run.phase(3)).isEqualTo(Phase.FENCED);
+
+        run.then(loseRecord(), 1, 2).prepare("1 2 3", 1, 2);
+
+        assertThat(run.servingIds()).containsExactly(1, 2);
+    }
+
+    @Test
     void aRemovedServerKeepsItsNewerLogWhenARollbackMakesItAVoterAgain() {
         Scenario run = serving("1 2 3", RECONFIG).then(backUp(), 2, 3).write().reconfig("2 3");
         ModelLog newest = run.server(1).log;

@@ -93,14 +93,4 @@ final class ExpiryPaceTest {
 
         assertThat(ended(0)).containsExactly(5, 1000);
     }
-
-    @Test
-    void aNewLeaderDoesNotWaitForTheBatchOfThePreviousOne() {
-        areOver(1000, 999);
-        ended(0);
-
-        pace.reset();
-
-        assertThat(ended(1)).containsExactly(1000);
-    }
 }

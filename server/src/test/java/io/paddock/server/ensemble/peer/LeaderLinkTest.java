@@ -6,6 +6,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
+import io.paddock.server.ensemble.protocol.LeaseGrant;
+import io.paddock.server.ensemble.protocol.LeaseRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -42,6 +44,14 @@ class LeaderLinkTest {
 
         @Override
         public void onSessionReport(int server, SessionReport report) {}
+
+        @Override
+        public Optional<LeaseGrant> onLeaseRequest(int server, LeaseRequest request) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void onLease(LeaseGrant grant) {}
 
         @Override
         public void onChannelUp(int leader) {
@@ -89,7 +99,8 @@ class LeaderLinkTest {
                     servers.add(server);
                     dialled.add(conversation);
                 },
-                new Heard());
+                new Heard(),
+                500);
     }
 
     private void pass() {

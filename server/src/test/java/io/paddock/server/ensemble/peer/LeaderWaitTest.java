@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.raft.Wait;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
-import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.process.LogRecorder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,11 +54,10 @@ class LeaderWaitTest {
         EmbeddedChannel clock = new EmbeddedChannel();
         clock.freezeTime();
         AtomicInteger waits = new AtomicInteger();
-        PeerMessage.Welcome welcome = new PeerMessage.Welcome(2, 1, 0, MembershipStatus.MEMBER, "");
         LeaderWait wait = new LeaderWait(
                 clock.eventLoop(),
                 () -> Map.of(2, all.get(2)),
-                server -> CompletableFuture.completedFuture(welcome),
+                server -> CompletableFuture.completedFuture(MembershipStatus.MEMBER),
                 waits::incrementAndGet);
 
         wait.hasLeader(false);
@@ -80,15 +78,21 @@ class LeaderWaitTest {
 
     @Test
     void aNonMemberNamesTheServersThatDoNotAcceptIt() throws Exception {
+        Map<Integer, PeerAddress> members = Map.of(2, all.get(2), 3, all.get(3));
         try (LogRecorder log = LogRecorder.of(LeaderWait.class);
-                TestPeer one = TestPeer.start(1, all, directory);
-                TestPeer two = TestPeer.start(2, all, directory);
-                TestPeer three = TestPeer.start(3, all, directory)) {
+                TestPeer two = TestPeer.start(2, members, directory);
+                TestPeer three = TestPeer.start(3, members, directory)) {
             two.channel().follow(OptionalInt.of(2));
             three.channel().follow(OptionalInt.of(2));
             two.standing(MembershipStatus.STRANGER);
+            two.admitted();
+            three.admitted();
+            Wait.until(
+                    "a membership", () -> !two.admission().report().membership().isEmpty());
 
-            Wait.until("the message", () -> one.waits() > 0);
+            try (TestPeer one = TestPeer.start(1, all, directory)) {
+                Wait.until("the message", () -> one.waits() > 0);
+            }
 
             assertThat(log.texts()).singleElement().asString().contains("waits for server 2 to accept it as a member");
             assertThat(two.waits() + three.waits()).isZero();

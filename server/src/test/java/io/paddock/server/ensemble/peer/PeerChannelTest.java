@@ -8,6 +8,8 @@ import io.paddock.raft.Wait;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.ExchangeAcceptorState;
+import io.paddock.server.ensemble.protocol.LeaseGrant;
+import io.paddock.server.ensemble.protocol.LeaseRequest;
 import io.paddock.server.ensemble.protocol.ListBackups;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import java.io.IOException;
@@ -15,11 +17,13 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,14 +121,33 @@ class PeerChannelTest {
     }
 
     @Test
+    void aRequestBehindALargeBatchAlsoTakesASecondConnection() throws IOException {
+        try (TestPeer leader = TestPeer.start(1, all, directory);
+                TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
+            follow(follower, 1);
+            String lease = "lease " + new LeaseGrant(4, 77, 2, 0, 0);
+
+            assertThat(follower.channel().send(new byte[LeaseBypass.AHEAD_BYTES_MAX + 1]))
+                    .isTrue();
+            follower.channel().request(new LeaseRequest(new SessionReport(4, List.of()), 1, 77, OptionalLong.empty()));
+
+            Wait.until("both leases", () -> Collections.frequency(follower.events(), lease) == 2);
+            assertThat(follower.events()).containsOnlyOnce("up 1").doesNotContain("down 1");
+            assertThat(leader.events()).doesNotContain("up 2");
+        }
+    }
+
+    @Test
     void sessionReportsAndStatusRequestsArrive() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
                 TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
             follow(follower, 1);
             SessionReport report = new SessionReport(4, List.of(new SessionReport.Heard(17, 1)));
 
-            assertThat(follower.channel().report(report)).isTrue();
+            follower.channel().report(report);
+            follower.channel().request(new LeaseRequest(report, 1, 77, OptionalLong.empty()));
 
+            Wait.until("the lease", () -> follower.events().contains("lease " + new LeaseGrant(4, 77, 2, 0, 0)));
             Wait.until("the report", () -> leader.events().contains("report 2 " + report));
             assertThat(follower.channel().status(1).toCompletableFuture().join())
                     .isEqualTo(leader.status()

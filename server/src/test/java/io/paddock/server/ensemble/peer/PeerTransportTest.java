@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.quorum.Voters;
+import io.paddock.raft.HostAddresses;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
@@ -139,9 +140,11 @@ class PeerTransportTest {
                 "",
                 PeerSettings.FRAME_BYTES_MAX,
                 10_000,
+                500,
                 Optional.of(tls),
                 PeerAuthentication.NONE,
-                MovedAddresses.NONE);
+                MovedAddresses.NONE,
+                new HostAddresses());
     }
 
     /** The first word of a client of TLS. */

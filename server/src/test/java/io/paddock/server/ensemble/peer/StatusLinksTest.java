@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,9 @@ final class StatusLinksTest {
     private final EmbeddedChannel clock = new EmbeddedChannel();
     private final EmbeddedChannel first = new EmbeddedChannel();
     private final List<Conversation> connections = new ArrayList<>();
-    private final StatusLinks links = new StatusLinks(clock.eventLoop(), (target, link) -> connections.add(link));
+    private final AtomicBoolean isShortOfCpu = new AtomicBoolean();
+    private final StatusLinks links =
+            new StatusLinks(clock.eventLoop(), (target, link) -> connections.add(link), isShortOfCpu::get);
 
     @BeforeEach
     void connect() {
@@ -42,6 +45,20 @@ final class StatusLinksTest {
         assertThat(connections).hasSize(2);
         connections.get(1).ended(new IOException("no route"));
         assertThat(probe).isCompletedExceptionally();
+    }
+
+    @Test
+    void aLateAnswerCausesNoFurtherHandshakeWhileOthersAreComputed() {
+        isShortOfCpu.set(true);
+        links.request(TARGET, new CompletableFuture<>());
+
+        pass(3);
+        int whileBusy = connections.size();
+        isShortOfCpu.set(false);
+        pass(3);
+
+        assertThat(whileBusy).isOne();
+        assertThat(connections).hasSize(2);
     }
 
     @Test

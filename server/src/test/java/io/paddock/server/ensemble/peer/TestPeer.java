@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.quorum.Voters;
+import io.paddock.raft.HostAddresses;
 import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.RaftMember;
@@ -15,6 +16,8 @@ import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.ExchangeAcceptorState;
+import io.paddock.server.ensemble.protocol.LeaseGrant;
+import io.paddock.server.ensemble.protocol.LeaseRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -117,9 +120,11 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
                 "",
                 PeerSettings.FRAME_BYTES_MAX,
                 10_000,
+                500,
                 Optional.empty(),
                 proof,
-                MovedAddresses.NONE);
+                MovedAddresses.NONE,
+                new HostAddresses());
     }
 
     static TestPeer start(int id, Map<Integer, PeerAddress> all, Path directory) throws IOException {
@@ -188,6 +193,16 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     @Override
     public void onSessionReport(int server, SessionReport report) {
         events.add("report " + server + " " + report);
+    }
+
+    @Override
+    public Optional<LeaseGrant> onLeaseRequest(int server, LeaseRequest request) {
+        return Optional.of(new LeaseGrant(request.report().term(), request.sentMs(), server, 0, 0));
+    }
+
+    @Override
+    public void onLease(LeaseGrant grant) {
+        events.add("lease " + grant);
     }
 
     @Override

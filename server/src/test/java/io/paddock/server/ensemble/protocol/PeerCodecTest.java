@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,11 @@ class PeerCodecTest {
             new PeerMessage.ChangeRequest(Bytes.of(new byte[] {7, 8})),
             new PeerMessage.ChangeReply(Bytes.of(new byte[] {9})),
             new PeerMessage.Question(Bytes.of(new byte[] {10})),
-            new PeerMessage.Invitation(Bytes.of(new byte[] {11})));
+            new PeerMessage.Invitation(Bytes.of(new byte[] {11})),
+            new PeerMessage.Renewal(new LeaseRequest(
+                    new SessionReport(7, List.of(new SessionReport.Heard(8, 9))), 1, -2, OptionalLong.of(3))),
+            new PeerMessage.Renewal(new LeaseRequest(new SessionReport(7, List.of()), 1, 2, OptionalLong.empty())),
+            new PeerMessage.Lease(new LeaseGrant(7, 2, 3, 4, 5)));
 
     @Test
     void everyKindIsCovered() {
@@ -129,7 +134,7 @@ class PeerCodecTest {
         byte[] bytes = new byte[random.nextInt(64)];
         random.nextBytes(bytes);
         if (bytes.length > 0) {
-            bytes[0] = (byte) random.nextInt(20);
+            bytes[0] = (byte) random.nextInt(24);
         }
         return Unpooled.wrappedBuffer(bytes);
     }

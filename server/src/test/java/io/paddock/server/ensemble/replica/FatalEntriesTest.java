@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FatalEntriesTest {
@@ -48,6 +50,33 @@ final class FatalEntriesTest {
         survivor.end();
 
         assertThat(ApplyMarker.open(file).begin(7)).isZero();
+    }
+
+    @Test
+    void anEntryThatArrivesAfterTheStartWritesNoFile() throws IOException {
+        FatalEntries entries = open(5);
+        entries.logEndsAt(6);
+        entries.begin(ENTRY, BYTES, 6);
+        entries.end();
+        byte[] replayed = Files.readAllBytes(folder.resolve("applying"));
+
+        entries.begin(ENTRY, BYTES, 7);
+
+        assertThat(folder.resolve("applying")).hasBinaryContent(replayed);
+        entries.close();
+    }
+
+    /** A store to a mapped file on a frozen volume keeps its thread from every safepoint, which stops the JVM. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theMarkerIsNoMappedFile() throws IOException {
+        FatalEntries entries = open(6);
+
+        entries.begin(ENTRY, BYTES, 7);
+
+        assertThat(Files.readString(Path.of("/proc/self/maps")))
+                .doesNotContain(folder.toRealPath().toString());
+        entries.close();
     }
 
     @Test

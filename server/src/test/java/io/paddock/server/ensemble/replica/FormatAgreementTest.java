@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FormatAgreementTest {
 
     private static final List<Integer> MEMBERS = List.of(1, 2, 3);
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = EnsembleFormat.CURRENT;
     private static final String THIS_RELEASE = "release=test format=" + EnsembleFormat.CURRENT;
     private static final String FIRST_RELEASE =
             "RaftStatus[role=FOLLOWER, leader=OptionalInt[1], term=1, lastIndex=1, committedIndex=1]";

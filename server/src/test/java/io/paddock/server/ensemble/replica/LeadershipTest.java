@@ -21,7 +21,7 @@ class LeadershipTest {
 
     private final WriteBatcher batcher = new WriteBatcher(
             new BatchSettings(SELF, 1, false, 1, 1, 1, 1, 1, 1),
-            (entry, done) -> {},
+            (term, entry, done) -> {},
             batch -> {},
             request -> 0,
             () -> 0,
@@ -46,7 +46,7 @@ class LeadershipTest {
     void aServerLeadsOnlyAfterItHasAppliedAllEarlierTerms() {
         leadership.leaderChanged(OptionalInt.of(SELF));
         assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
-        leadership.ready();
+        leadership.ready(1);
         assertThat(leadership.role()).isEqualTo(ServingRole.LEADING);
         assertThat(batcher.addForwarded(BATCH)).isTrue();
         assertThat(seen).containsExactly(ServingRole.ALONE, ServingRole.LEADING);
@@ -54,7 +54,7 @@ class LeadershipTest {
 
     @Test
     void readinessMayBeReportedBeforeTheLeaderIsKnown() {
-        leadership.ready();
+        leadership.ready(1);
         assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         leadership.leaderChanged(OptionalInt.of(SELF));
         assertThat(leadership.role()).isEqualTo(ServingRole.LEADING);
@@ -83,7 +83,7 @@ class LeadershipTest {
     @Test
     void aDeposedLeaderHasNoLeaderUntilItReachesTheNextOne() {
         leadership.leaderChanged(OptionalInt.of(SELF));
-        leadership.ready();
+        leadership.ready(1);
         leadership.lost();
         assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         assertThat(batcher.addForwarded(BATCH)).isFalse();

@@ -11,6 +11,8 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.outcome.Result;
 import io.paddock.raft.Wait;
+import io.paddock.server.metrics.Counter;
+import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.wire.OpCode;
 import io.paddock.tree.Bytes;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class AuditLogTest {
     private static final long SESSION = 0x19344730000L;
@@ -29,12 +32,13 @@ class AuditLogTest {
     private static final String BEGIN = "session=0x19344730000\tuser=192.168.1.2,bob\tip=192.168.1.2\toperation=";
 
     private final List<String> lines = new ArrayList<>();
-    private final AuditLog audit = AuditLog.to(Runnable::run, "root", lines::add);
+    private final ServerStatistics statistics = new ServerStatistics();
+    private final AuditLog audit = AuditLog.to(Runnable::run, "root", statistics, lines::add);
 
     @Test
     void aWriterWaitsWhileLongLinesFillTheQueue() throws InterruptedException {
         BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
-        AuditLog slow = AuditLog.to(waiting::add, "root", lines::add);
+        AuditLog slow = AuditLog.to(waiting::add, "root", statistics, lines::add);
         Command delete = new Command.Delete("/" + "x".repeat(AuditLog.WAITING_BYTES_MAX / 7), -1);
         Outcome done = new Outcome(1, ErrorCode.OK, Result.None.INSTANCE, List.of(), 0);
         Thread writer = new Thread(() -> {
@@ -50,7 +54,32 @@ class AuditLogTest {
         for (int i = 0; i < 4; i++) {
             waiting.take().run();
         }
-        assertThat(lines).hasSize(4);
+        assertThat(lines).hasSize(4).allMatch(line -> line.contains("operation=delete"));
+    }
+
+    @Test
+    @Timeout(value = 15, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aStalledLogDelaysOneWriterAndLaterStatesHowManyLinesAreMissing() {
+        List<Runnable> waiting = new ArrayList<>();
+        AuditLog stalled = AuditLog.to(waiting::add, "root", statistics, lines::add);
+        Command delete = new Command.Delete("/" + "x".repeat(AuditLog.WAITING_BYTES_MAX / 7), -1);
+        Outcome done = new Outcome(1, ErrorCode.OK, Result.None.INSTANCE, List.of(), 0);
+
+        for (int i = 0; i < 4; i++) {
+            stalled.answered(OpCode.DELETE, delete, done, SESSION, CLIENT);
+        }
+        for (int i = 0; i < 99; i++) {
+            stalled.serverStarted();
+        }
+        waiting.forEach(Runnable::run);
+        stalled.serverStops();
+        waiting.get(waiting.size() - 1).run();
+
+        assertThat(statistics.counted(Counter.AUDIT_LINES_DROPPED)).isEqualTo(100);
+        assertThat(lines.subList(3, lines.size()))
+                .containsExactly(
+                        "user=root\toperation=auditLinesDropped\tcount=100\tresult=failure",
+                        "user=root\toperation=serverStop\tresult=invoked");
     }
 
     @Test

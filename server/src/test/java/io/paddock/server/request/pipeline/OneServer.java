@@ -111,7 +111,7 @@ public final class OneServer {
         batcher = new WriteBatcher(
                 new BatchSettings(
                         SERVER, incarnation, false, 1000, 1 << 20, Cost.ofZnodes(EPHEMERALS_MAX, 0), 100, 1 << 20, 100),
-                (entry, done) -> {
+                (term, entry, done) -> {
                     waiting.add(done);
                     log.add(entry);
                 },
@@ -122,7 +122,7 @@ public final class OneServer {
                 fault -> {
                     throw new AssertionError(fault);
                 });
-        batcher.lead();
+        batcher.lead(1);
         ClientWakeups wakeups = new ClientWakeups(published.lock());
         path = new RequestPath(new SharedParts(
                 published,
@@ -158,6 +158,11 @@ public final class OneServer {
     /** Returns the server's counters. */
     public ServerStatistics statistics() {
         return statistics;
+    }
+
+    /** Its state. */
+    public PublishedState published() {
+        return published;
     }
 
     /** Where its writes go. */

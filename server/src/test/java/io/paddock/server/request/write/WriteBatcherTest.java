@@ -285,7 +285,7 @@ class WriteBatcherTest {
     }
 
     private void lead() {
-        batcher.lead();
+        batcher.lead(1);
         awaitTimer();
     }
 

@@ -20,7 +20,7 @@ final class WrittenLog implements EntryLog {
     }
 
     @Override
-    public void submit(byte[] entry, Done done) {
+    public void submit(long term, byte[] entry, Done done) {
         waiting.add(done);
         entries.add(EntryCodec.decodeEntry(ByteBuffer.wrap(entry)));
         if (entries.size() <= refuses) {

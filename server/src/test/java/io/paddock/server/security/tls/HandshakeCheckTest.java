@@ -1,12 +1,16 @@
 package io.paddock.server.security.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.config.KeyStoreSettings;
 import io.paddock.server.config.TlsSettings;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +66,23 @@ class HandshakeCheckTest {
         assertThat(material.mismatchWith("zk1.example.org")).isEmpty();
         assertThat(material.mismatchWith("zk2.example.org").orElseThrow()).contains("zk2.example.org");
         assertThat(material.mismatchWith("127.0.0.1").orElseThrow()).contains("127.0.0.1");
+    }
+
+    /** Java finds no such name for the loopback address, as if the name server had failed. */
+    @Test
+    void theKnownNameOfAnAddressNeedsNoReverseLookUp() throws IOException {
+        TlsMaterial material = TlsMaterial.load(settings(List.of("TLSv1.3"), List.of()));
+        X509Certificate certificate = material.trust().getAcceptedIssuers()[0];
+        InetAddress address = InetAddress.getLoopbackAddress();
+        ClientHostTrust trust = new ClientHostTrust(
+                material.trust(), TlsSettings.ClientHost.ADDRESS_OR_NAME, any -> List.of("zk2.example.org"));
+        ClientHostTrust strict = new ClientHostTrust(
+                material.trust(), TlsSettings.ClientHost.ADDRESS, any -> List.of("zk1.example.org"));
+
+        assertThatCode(() -> trust.knowing(any -> List.of("zk1.example.org")).checkHost(certificate, address))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> trust.checkHost(certificate, address)).isInstanceOf(CertificateException.class);
+        assertThatThrownBy(() -> strict.checkHost(certificate, address)).isInstanceOf(CertificateException.class);
     }
 
     private static TlsSettings settings(List<String> protocols, List<String> ciphers) {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param tickTimeMs the servers' tick, which bounds session time-outs
  * @param config additional settings for zoo.cfg
  * @param jvmArguments additional arguments for each server's JVM, such as system properties
+ * @param isEmbedded whether servers of this build run in the test's JVM
  */
 public record EnsembleSettings(
         ServerKind kind,
@@ -21,7 +22,8 @@ public record EnsembleSettings(
         int observers,
         int tickTimeMs,
         Map<String, String> config,
-        List<String> jvmArguments) {
+        List<String> jvmArguments,
+        boolean isEmbedded) {
     private static final int TICK_TIME_MS = 2000;
     private static final int STEADY_TICK_TIME_MS = 10_000;
     /** Most servers run for seconds only, so a quick start and checked thread rules matter more than optimised code. */
@@ -49,19 +51,37 @@ public record EnsembleSettings(
 
     /** Returns settings for {@code size} servers, with ZooKeeper's usual tick and no additional configuration. */
     public static EnsembleSettings of(ServerKind kind, int size) {
-        return new EnsembleSettings(kind, size, 0, TICK_TIME_MS, Map.of(), QUICK_START);
+        return new EnsembleSettings(kind, size, 0, TICK_TIME_MS, Map.of(), QUICK_START, false);
     }
 
     /** Returns a copy whose servers run with the JVM's own defaults. Measurements need them. */
     public EnsembleSettings withJvmDefaults() {
+        return new EnsembleSettings(kind, size, observers, tickTimeMs, config, addedJvmArguments(), isEmbedded);
+    }
+
+    /** Returns the arguments for the JVM without those that only make it start faster. */
+    List<String> addedJvmArguments() {
         List<String> others = new ArrayList<>(jvmArguments);
         others.removeAll(QUICK_START);
-        return new EnsembleSettings(kind, size, observers, tickTimeMs, config, others);
+        return others;
+    }
+
+    /**
+     * Returns a copy whose Paddock servers run in the test's JVM, which is much cheaper. Such a server can stop and
+     * start, but cannot be killed or paused, and has no heap of its own. ZooKeeper and earlier releases stay processes.
+     */
+    public EnsembleSettings embedded() {
+        return new EnsembleSettings(kind, size, observers, tickTimeMs, config, jvmArguments, true);
+    }
+
+    /** Returns a copy whose servers check their stores, compare digests and write marks every second or two. */
+    public EnsembleSettings withShortPeriods() {
+        return withJvmArgument("-Dio.paddock.shortPeriods=true");
     }
 
     /** Returns a copy with another tick. */
     public EnsembleSettings withTickTimeMs(int newTickTimeMs) {
-        return new EnsembleSettings(kind, size, observers, newTickTimeMs, config, jvmArguments);
+        return new EnsembleSettings(kind, size, observers, newTickTimeMs, config, jvmArguments, isEmbedded);
     }
 
     /**
@@ -74,20 +94,20 @@ public record EnsembleSettings(
 
     /** Returns a copy with {@code more} additional observers. */
     public EnsembleSettings withObservers(int more) {
-        return new EnsembleSettings(kind, size + more, observers + more, tickTimeMs, config, jvmArguments);
+        return new EnsembleSettings(kind, size + more, observers + more, tickTimeMs, config, jvmArguments, isEmbedded);
     }
 
     /** Returns a copy with one more setting for zoo.cfg. */
     public EnsembleSettings withConfig(String key, String value) {
         Map<String, String> more = new TreeMap<>(config);
         more.put(key, value);
-        return new EnsembleSettings(kind, size, observers, tickTimeMs, more, jvmArguments);
+        return new EnsembleSettings(kind, size, observers, tickTimeMs, more, jvmArguments, isEmbedded);
     }
 
     /** Returns a copy with one more argument for each server's JVM. */
     public EnsembleSettings withJvmArgument(String argument) {
         List<String> more = new ArrayList<>(jvmArguments);
         more.add(argument);
-        return new EnsembleSettings(kind, size, observers, tickTimeMs, config, more);
+        return new EnsembleSettings(kind, size, observers, tickTimeMs, config, more, isEmbedded);
     }
 }

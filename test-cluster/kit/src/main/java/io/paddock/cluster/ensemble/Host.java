@@ -13,6 +13,9 @@ import java.util.List;
  * @param disk the folder that contains the server's data folder
  */
 public record Host(InetAddress address, List<String> launcher, Path disk) {
+    /** The name of the file in a server's folder that gets its output. */
+    public static final String LOG_NAME = "server.log";
+
     /** Copies the list. */
     public Host {
         launcher = List.copyOf(launcher);

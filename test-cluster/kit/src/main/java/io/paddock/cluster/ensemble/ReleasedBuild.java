@@ -8,15 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The server of a release, with its own jars.
  *
- * <p>{@link #of} builds an earlier release from the repository's history with Maven, in the checkout's {@code
- * target/releases}. Later calls reuse that build, also in other processes. {@link #unpack} unpacks the release archive
- * of the current build.
+ * <p>{@link #of} builds an earlier release from the repository's history with Maven, and keeps its jars in the user's
+ * cache, under {@code paddock/releases}. Later calls reuse them, also in other processes and checkouts. {@link #unpack}
+ * unpacks the release archive of the current build.
  *
  * @param name the commit, or the name of the installation folder
  * @param classPath the server's jar and all its libraries
@@ -33,6 +34,9 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
     /** Release 0.3.0: formats 4 and 5. */
     public static final String THIRD = "f4f746e2";
 
+    /** Release 0.4.0: format 6. */
+    public static final String FOURTH = "01f79651";
+
     private static final String ERROR_PRONE = "<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>";
 
     /** A build without arguments for its JVMs. */
@@ -42,18 +46,24 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
 
     /** Returns the server of this commit. Builds it and creates its class archive if necessary. */
     public static ReleasedBuild of(String commit) throws IOException, InterruptedException {
-        Path checkout = checkout();
-        Path releases = Files.createDirectories(checkout.resolve("target").resolve("releases"));
+        Path releases = Files.createDirectories(cache().resolve("paddock").resolve("releases"));
         Path home = releases.resolve(commit);
         try (FileChannel channel = FileChannel.open(
                         releases.resolve(commit + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock lock = channel.lock()) {
             if (lock.isValid() && !Files.exists(home)) {
-                build(checkout, commit, home);
+                build(checkout(), commit, home);
             }
         }
-        String path = classPath(home.resolve("server").resolve("target"));
+        String path = classPath(home);
         return new ReleasedBuild(commit, path, ServerArchives.options(new ReleasedBuild(commit, path)));
+    }
+
+    private static Path cache() {
+        return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
+                .map(Path::of)
+                .filter(Path::isAbsolute)
+                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"));
     }
 
     /**
@@ -111,8 +121,7 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
             Files.delete(archive);
             Path pom = work.resolve("pom.xml");
             // The release passed these checks when it was made. Without them, and with the quick JIT compiler alone,
-            // the
-            // build takes a fifth of the time.
+            // the build takes a fifth of the time.
             Files.writeString(pom, Files.readString(pom).replace(ERROR_PRONE, ""));
             Path jvm = work.resolve(".mvn").resolve("jvm.config");
             Files.writeString(jvm, "-XX:TieredStopAtLevel=1 " + Files.readString(jvm));
@@ -129,7 +138,7 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
                     "server",
                     "-am",
                     "package");
-            Files.move(work, home);
+            Files.move(work.resolve("server").resolve("target"), home);
         } finally {
             if (Files.exists(work)) {
                 ServerFiles.deleteTree(work);

@@ -18,7 +18,7 @@ final class ServerFiles {
     private final String logName;
 
     ServerFiles(Path folder, Host host) {
-        this(folder, host, "server.log");
+        this(folder, host, Host.LOG_NAME);
     }
 
     private ServerFiles(Path folder, Host host, String logName) {

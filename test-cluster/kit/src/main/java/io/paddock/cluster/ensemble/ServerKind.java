@@ -51,6 +51,11 @@ public enum ServerKind {
         return entries().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
+    /** Returns the options that make a JVM with {@link #classPath} start faster; empty if there are none. */
+    public List<String> quickStartOptions() {
+        return ServerArchives.options(this);
+    }
+
     /** Returns the entries of {@link #classPath}, in the same order in every module, so that modules can share a class archive. */
     List<Path> entries() {
         return Arrays.stream(System.getProperty("java.class.path").split(Pattern.quote(File.pathSeparator), -1))

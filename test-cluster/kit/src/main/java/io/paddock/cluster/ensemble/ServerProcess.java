@@ -8,14 +8,17 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +30,7 @@ import java.util.stream.Stream;
 public final class ServerProcess {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(30);
+    private static final AtomicLong STARTS = new AtomicLong();
 
     private final int id;
     private final EnsembleSettings settings;
@@ -47,6 +51,11 @@ public final class ServerProcess {
         this.files = files;
     }
 
+    /** Returns how many server processes this JVM has started. */
+    public static long starts() {
+        return STARTS.get();
+    }
+
     /** Returns a server of another product with the same zoo.cfg, data folder and ports, and a log of its own. */
     ServerProcess twin(ServerKind kind) {
         EnsembleSettings other = new EnsembleSettings(
@@ -55,7 +64,8 @@ public final class ServerProcess {
                 settings.observers(),
                 settings.tickTimeMs(),
                 settings.config(),
-                settings.jvmArguments());
+                settings.jvmArguments(),
+                settings.isEmbedded());
         return new ServerProcess(
                 id, other, clientPort, files.withLog(kind.name().toLowerCase(Locale.ROOT) + ".log"));
     }
@@ -132,6 +142,10 @@ public final class ServerProcess {
 
     /** Does the same as {@link #start}, with additional arguments for the JVM of this process only. */
     public void startWith(List<String> jvmArguments) throws IOException {
+        if (isEmbedded()) {
+            startEmbedded(jvmArguments);
+            return;
+        }
         List<String> arguments = new ArrayList<>(quickStartOptions());
         if (settings.kind() == ServerKind.PADDOCK && release.isEmpty()) {
             arguments.addAll(CoverageAgent.options(files.folder()));
@@ -140,22 +154,44 @@ public final class ServerProcess {
         startWithoutArchive(arguments);
     }
 
+    private boolean isEmbedded() {
+        return settings.isEmbedded() && settings.kind() == ServerKind.PADDOCK && release.isEmpty();
+    }
+
+    private void startEmbedded(List<String> jvmArguments) throws IOException {
+        if (!environment.isEmpty()) {
+            throw new IllegalStateException("expected no environment for embedded server " + id);
+        }
+        List<String> arguments = new ArrayList<>(settings.addedJvmArguments());
+        arguments.addAll(jvmArguments);
+        Embedding embedding = ServiceLoader.load(Embedding.class).findFirst().orElseThrow();
+        launch(() -> {
+            Files.write(files.log(), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            return embedding.start(files.config(), files.log(), arguments);
+        });
+    }
+
     /** Does the same as {@link #startWith}, but without the class archive. */
     void startWithoutArchive(List<String> jvmArguments) throws IOException {
-        if (isAlive()) {
-            throw new IllegalStateException("expected server " + id + " to be down but it runs as " + pid());
-        }
         ProcessBuilder builder = new ProcessBuilder(
                         command(jvmArguments, List.of(settings.kind().mainClass())))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()));
         builder.environment().putAll(environment);
+        launch(builder::start);
+        STARTS.incrementAndGet();
+    }
+
+    private void launch(Launch launch) throws IOException {
+        if (isAlive()) {
+            throw new IllegalStateException("expected server " + id + " to be down but it runs");
+        }
         synchronized (startLock) {
             if (isDiscarded) {
                 throw new IllegalStateException("expected server " + id + " to be started before it is cleared away");
             }
             Files.createDirectories(files.data());
-            process = Optional.of(builder.start());
+            process = Optional.of(launch.start());
         }
         running().getOutputStream().close();
     }
@@ -166,7 +202,7 @@ public final class ServerProcess {
     }
 
     private List<String> quickStartOptions() {
-        return release.map(ReleasedBuild::jvmArguments).orElseGet(() -> ServerArchives.options(settings.kind()));
+        return release.map(ReleasedBuild::jvmArguments).orElseGet(settings.kind()::quickStartOptions);
     }
 
     private List<String> command(List<String> jvmArguments, List<String> program) {
@@ -225,6 +261,9 @@ public final class ServerProcess {
 
     /** Kills the process with SIGKILL, like a crash, and waits until it is gone. */
     public void kill9() throws InterruptedException {
+        if (isEmbedded()) {
+            throw new IllegalStateException("expected a process to kill but server " + id + " is embedded");
+        }
         running().destroyForcibly();
         running().waitFor();
     }
@@ -267,6 +306,11 @@ public final class ServerProcess {
     /** Resumes a paused process. */
     public void resume() throws IOException, InterruptedException {
         signal("CONT");
+    }
+
+    /** Asks the JVM to write the stacks of its threads to the log. */
+    public void dumpThreads() throws IOException, InterruptedException {
+        signal("QUIT");
     }
 
     /** Deletes the data of a server that is down, except its id, as if its disk had been replaced. */
@@ -337,5 +381,10 @@ public final class ServerProcess {
     @Override
     public String toString() {
         return settings.kind() + " server " + id + " at " + connectString();
+    }
+
+    @FunctionalInterface
+    private interface Launch {
+        Process start() throws IOException;
     }
 }

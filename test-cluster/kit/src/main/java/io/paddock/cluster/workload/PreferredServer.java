@@ -8,13 +8,13 @@ import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.StaticHostProvider;
 
 /** Lets a client begin with a certain server. After that, it chooses servers as usual. Owned by the client's thread. */
-final class PreferredServer implements HostProvider {
+public final class PreferredServer implements HostProvider {
     private final StaticHostProvider usual;
     private final int port;
     private boolean isFirst = true;
 
-    /** @param position the server's place in the connect string, modulo the number of servers, whose ports must differ */
-    PreferredServer(String connectString, int position) {
+    /** Prefers the server at this position of the connect string, modulo the number of servers, whose ports must differ. */
+    public PreferredServer(String connectString, int position) {
         List<InetSocketAddress> servers = new ConnectStringParser(connectString).getServerAddresses();
         usual = new StaticHostProvider(servers);
         port = servers.get(position % servers.size()).getPort();

@@ -13,6 +13,9 @@ final class FailedTransfer {
 
     static CompletableFuture<RaftClientReply> start(
             TransferLeadership transfer, LeaderStateImpl leader, TransferLeadershipRequest request) {
+        if (transfer.pending.get() == null) {
+            transfer.pause.begin();
+        }
         CompletableFuture<RaftClientReply> reply = transfer.start$ratis(leader, request);
         TransferLeadership.PendingRequest pending = transfer.pending.get();
         if (pending != null && pending.getReplyFuture().isDone()) {

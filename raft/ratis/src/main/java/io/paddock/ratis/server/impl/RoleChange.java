@@ -4,6 +4,7 @@ import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
 import io.paddock.ratis.protocol.RaftPeerId;
+import io.paddock.ratis.protocol.exceptions.ServerNotReadyException;
 import io.paddock.ratis.server.leader.FollowerInfo;
 import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.server.storage.RaftStorageMetadata;
@@ -96,13 +97,24 @@ final class RoleChange {
         }
     }
 
-    /** Writes the term and the vote. A server that fails to must stop: it would forget them, and could vote twice in a term. */
+    /**
+     * Writes the term and the vote. A server that fails to must stop: it would forget them, and could vote twice in a term.
+     *
+     * @throws ServerNotReadyException once the server has begun to close: the file may belong to its next run by now. A
+     *     thread that takes the server's lock after closing it therefore knows that no write follows.
+     */
     static void persistMetadata(ServerState state) throws IOException {
-        try {
-            state.persistMetadata$ratis();
-        } catch (IOException failed) {
-            state.server.getStateMachine().event().notifyLogFailed(failed, null);
-            throw failed;
+        RaftServerImpl server = state.server;
+        synchronized (server) {
+            if (server.lifeCycle.getCurrentState().isClosingOrClosed()) {
+                throw new ServerNotReadyException(server.getMemberId() + " is closed, and stores no term or vote");
+            }
+            try {
+                state.persistMetadata$ratis();
+            } catch (IOException failed) {
+                server.getStateMachine().event().notifyLogFailed(failed, null);
+                throw failed;
+            }
         }
     }
 

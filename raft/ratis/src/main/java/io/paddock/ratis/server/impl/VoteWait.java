@@ -35,6 +35,11 @@ public final class VoteWait {
         EXTRA_MS.set(phase == LeaderElection.Phase.PRE_VOTE ? 0 : extraMs(state.getCurrentTerm(), lastTerm));
     }
 
+    /** Returns whether the current round of this thread's election waits longer than usual. */
+    static boolean isExtended() {
+        return EXTRA_MS.get() > 0;
+    }
+
     static TimeDuration extendedElectionTimeout(LeaderElection.ServerInterface server) {
         return server.getRandomElectionTimeout().add(EXTRA_MS.get(), TimeUnit.MILLISECONDS);
     }

@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the load with a real server. No test depends on the server's speed. */
+@Tag("release")
 final class LoadRunTest {
     private static final Span SHORT = new Span(Duration.ofMillis(50), Duration.ofMillis(500), Duration.ofMinutes(1));
     private static final Keyspace KEYSPACE = new Keyspace(5, 100, false);

@@ -2,8 +2,10 @@ package io.paddock.cluster.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
 final class LoadSpecTest {
     @Test
     void smallValuesKeepTheRequestedDepthAndKeys() {

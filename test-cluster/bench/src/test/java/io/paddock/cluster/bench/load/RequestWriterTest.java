@@ -9,9 +9,11 @@ import io.paddock.cluster.wire.Requests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the encoded bytes with those of the test kit's encoder, which shares no code with this one. */
+@Tag("release")
 final class RequestWriterTest {
     private static final byte[] PREFIX = Keyspace.bytes("/a/k");
     private static final byte[] DATA = Keyspace.bytes("data");

@@ -7,8 +7,10 @@ import io.paddock.cluster.bench.measure.Metric;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
 final class TallyTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
 

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
 final class FiguresTest {
     private static Figures operations(double value) {
         return Figures.of(Map.of(Metric.OPERATIONS, value));

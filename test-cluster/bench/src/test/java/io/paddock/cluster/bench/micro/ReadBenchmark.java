@@ -105,7 +105,7 @@ public class ReadBenchmark {
         pipeline = path.open(new NoConnection(), outbox, new Owner(1, 11), List.of(new Identity("ip", "127.0.0.1")));
     }
 
-    private static void refuse(byte[] entry, EntryLog.Done done) {
+    private static void refuse(long term, byte[] entry, EntryLog.Done done) {
         throw new IllegalStateException("expected no writes");
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -23,6 +24,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
+@Tag("release")
 final class ReportTest {
     private static final Map<Metric, Double> BASE =
             Map.of(Metric.OPERATIONS, 1000.0, Metric.WRITE_P50, 400.0, Metric.WRITE_P99, 900.0, Metric.WRITE_P999, 2e4);

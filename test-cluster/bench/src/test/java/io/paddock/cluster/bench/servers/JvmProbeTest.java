@@ -2,8 +2,10 @@ package io.paddock.cluster.bench.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
 final class JvmProbeTest {
     private static final String G1 = """
          S0C         S1C         S0U         S1U          EC           EU           OC           OU          MC

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release")
 final class ZooKeeperServersTest {
 
     /** Without the optimising compiler ZooKeeper is slower, and the ratios would flatter Paddock. */

@@ -22,9 +22,11 @@ import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.common.ZKConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The test plays the server. */
+@Tag("release")
 final class ScheduledSessionTest {
     private static final int TIMEOUT_MS = 60_000;
     private static final long SESSION = 7;

@@ -6,12 +6,11 @@ import io.paddock.ratis.server.raftlog.RaftLog;
 public final class UnflushedEntries {
     private UnflushedEntries() {}
 
-    /** Whether the log has entries that are not flushed. */
-    public static boolean areIn(RaftLog log) {
+    /** Returns the last entry of the log, flushed or not. */
+    public static long lastIndexOf(RaftLog log) {
         SegmentedRaftLogCache cache = ((SegmentedRaftLog) log).cache;
         // Read once, unlike in the cache's getEndIndex: an append may close the segment meanwhile.
         LogSegment open = cache.getOpenSegment();
-        long last = open == null ? cache.getLastIndexInClosedSegments() : open.getEndIndex();
-        return last > log.getFlushIndex();
+        return open == null ? cache.getLastIndexInClosedSegments() : open.getEndIndex();
     }
 }

@@ -1,0 +1,165 @@
+package io.paddock.raft.adversary;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A client with the timers of ZooKeeper's: it pings after a third of its timeout, and gives up after two thirds of silence.
+ * Its own links never fail. It has no thread, and its clock has its own speed.
+ */
+final class SessionClient {
+    static final long LATENCY_MS = 1;
+
+    private static final int RETRY_MS_MAX = 400;
+
+    private final World world;
+    private final Ledger ledger;
+    private final Sessions sessions;
+    private final int timeoutMs;
+    private final Random random;
+    private final double rate;
+    private final Map<Long, Stay> stays = new HashMap<>();
+    private long session;
+    private boolean hasSession;
+    private boolean isDead;
+    /** Its server, which it leaves only after many attempts, so that sessions expire. */
+    private int server;
+
+    private Connection connection;
+
+    /**
+     * The last time that the client has believed in a session.
+     *
+     * @param endNanos when it was warned
+     * @param hasFrozenWithoutContact whether its server has stopped with a lease that was already old
+     */
+    record Stay(long clusterId, OptionalLong endNanos, boolean hasFrozenWithoutContact) {}
+
+    /** The client's end of a connection. Servers call it. */
+    final class Connection {
+        private final SessionServer peer;
+        private boolean isOpen;
+        private boolean hasEnded;
+        private int replies;
+        private int stopsAtReply;
+        private boolean wasLeaseOld;
+
+        private Connection(SessionServer peer) {
+            this.peer = peer;
+        }
+
+        void opened(long clusterId, boolean isLeaseOld) {
+            travel(() -> {
+                isOpen = true;
+                hasSession = true;
+                stays.put(session, new Stay(clusterId, OptionalLong.empty(), false));
+                after(timeoutMs / 3, this::ping);
+            });
+            replied(isLeaseOld);
+        }
+
+        void replied(boolean isLeaseOld) {
+            int stops = peer.stops();
+            travel(() -> {
+                wasLeaseOld = isLeaseOld;
+                stopsAtReply = stops;
+                giveUpAfter(timeoutMs * 2 / 3);
+            });
+        }
+
+        void closed() {
+            travel(this::end);
+        }
+
+        void expired() {
+            travel(() -> {
+                hasSession = false;
+                end();
+            });
+        }
+
+        private void travel(Runnable arrival) {
+            world.simulation().after(TimeUnit.MILLISECONDS.toNanos(LATENCY_MS), () -> {
+                if (!hasEnded) {
+                    arrival.run();
+                }
+            });
+        }
+
+        private void ping() {
+            if (!hasEnded && !isDead) {
+                peer.ping(this);
+                after(timeoutMs / 3, this::ping);
+            }
+        }
+
+        private void giveUpAfter(long silentMs) {
+            int before = ++replies;
+            after(silentMs, () -> {
+                if (replies == before && !hasEnded) {
+                    end();
+                }
+            });
+        }
+
+        private void end() {
+            hasEnded = true;
+            if (isOpen) {
+                boolean hasFrozen = wasLeaseOld && peer.stops() > stopsAtReply;
+                OptionalLong now = OptionalLong.of(world.simulation().now());
+                stays.put(session, new Stay(stays.get(session).clusterId(), now, hasFrozen));
+                world.timeline().note("client", "of session " + session + " is disconnected");
+            }
+            peer.left(this);
+            hasSession &= !isDead;
+            isDead = false;
+            after(random.nextInt(RETRY_MS_MAX), SessionClient.this::connect);
+        }
+    }
+
+    SessionClient(World world, Ledger ledger, Sessions sessions, int timeoutMs) {
+        this.world = world;
+        this.ledger = ledger;
+        this.sessions = sessions;
+        this.timeoutMs = timeoutMs;
+        random = world.simulation().random();
+        rate = ledger.servers().get(0).plan().clockRate(random);
+    }
+
+    void start() {
+        server = random.nextInt(ledger.servers().size());
+        after(0, this::connect);
+    }
+
+    /** Stops pinging. A new client takes its place once its timer has run out. */
+    void die() {
+        isDead = connection != null && connection.isOpen && !connection.hasEnded;
+    }
+
+    Optional<Stay> lastStayOf(long id) {
+        return Optional.ofNullable(stays.get(id));
+    }
+
+    private void connect() {
+        if (!hasSession || random.nextInt(20) == 0) {
+            server = random.nextInt(ledger.servers().size());
+        }
+        Optional<SessionServer> peer = ledger.servers().get(server).running().flatMap(ServerStart::sessions);
+        if (peer.isEmpty()) {
+            after(RETRY_MS_MAX, this::connect);
+            return;
+        }
+        session = hasSession ? session : sessions.newSession(this);
+        connection = new Connection(peer.get());
+        connection.giveUpAfter(timeoutMs / 3);
+        peer.get().connect(connection, session, timeoutMs, !hasSession);
+    }
+
+    private void after(long ownMs, Runnable action) {
+        world.simulation().after((long) (TimeUnit.MILLISECONDS.toNanos(ownMs) / rate), action);
+    }
+}

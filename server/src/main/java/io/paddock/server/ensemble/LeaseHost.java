@@ -1,0 +1,67 @@
+package io.paddock.server.ensemble;
+
+import io.paddock.command.FormatFeature;
+import io.paddock.raft.RaftNode;
+import io.paddock.server.ensemble.lease.LeaseKeeper;
+import io.paddock.server.ensemble.peer.PeerChannel;
+import io.paddock.server.ensemble.protocol.LeaseRequest;
+import io.paddock.server.ensemble.protocol.SessionReport;
+import io.paddock.server.ensemble.protocol.SessionReport.Heard;
+import io.paddock.server.process.LoopPulse;
+import io.paddock.server.process.ServerTimer;
+import io.paddock.server.request.state.PublishedState;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Connects the leases with the clients, the peer port and the timer.
+ *
+ * @param loops the clients of one that stops may have got events after their last pings
+ * @param expire proposes the expiries that are due, in the timer's thread
+ */
+record LeaseHost(
+        PublishedState published, PeerChannel peers, RaftNode raft, ServerTimer timer, LoopPulse loops, Runnable expire)
+        implements LeaseKeeper.Host {
+    @Override
+    public List<Heard> takeHeard() {
+        return published.takeHeard(loops.stoppedAt(System.nanoTime())).stream()
+                .map(client -> new Heard(client.sessionId(), client.owner().connection()))
+                .toList();
+    }
+
+    @Override
+    public boolean hasLeases() {
+        return FormatFeature.LEASES.isIn(published.machine().format());
+    }
+
+    @Override
+    public void request(LeaseRequest request) {
+        peers.request(request);
+    }
+
+    @Override
+    public void report(SessionReport report) {
+        peers.report(report);
+    }
+
+    @Override
+    public OptionalLong leaderSilentMs() {
+        OptionalInt leader = raft.leader();
+        long ofPeerPort = leader.isPresent() ? peers.leaderSilentMs(leader.getAsInt()) : Long.MAX_VALUE;
+        return ofPeerPort == Long.MAX_VALUE || !raft.isCurrent()
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(ofPeerPort, raft.status().leaderSilentMs()));
+    }
+
+    @Override
+    public void later(long delayMs, Runnable task) {
+        timer.laterOrHalt(TimeUnit.MILLISECONDS.toNanos(delayMs), task);
+    }
+
+    @Override
+    public void expiriesMayBeDue() {
+        later(0, expire);
+    }
+}

@@ -1,0 +1,33 @@
+package io.paddock.server.ensemble.lease;
+
+import io.paddock.server.ensemble.lease.LeaseRule.Standing;
+
+/** The lease of this server, as its client connections need it. Thread-safe, and never waits. */
+public interface ClientLease {
+    /** That of a standalone server. No other server can expire its sessions. */
+    ClientLease ENDLESS = new ClientLease() {
+        @Override
+        public Standing standing(int timeoutMs) {
+            return Standing.SERVED;
+        }
+
+        @Override
+        public long remainingMs(int timeoutMs) {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
+        public void afterRenewal(Runnable task) {
+            task.run();
+        }
+    };
+
+    /** Returns how to treat a client with this session timeout now. */
+    Standing standing(int timeoutMs);
+
+    /** Returns the time until the lease lapses for such a client, unless it is renewed. */
+    long remainingMs(int timeoutMs);
+
+    /** Runs a quick task once, when the lease may have been renewed. */
+    void afterRenewal(Runnable task);
+}

@@ -1,0 +1,196 @@
+package io.paddock.server.ensemble.lease;
+
+import io.paddock.raft.RaftNode;
+import io.paddock.server.ensemble.lease.LeaseRule.Standing;
+import io.paddock.server.ensemble.protocol.LeaseGrant;
+import io.paddock.server.ensemble.protocol.LeaseRequest;
+import io.paddock.server.ensemble.protocol.SessionReport;
+import io.paddock.server.ensemble.protocol.SessionReport.Heard;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Renews the lease of this server with its reports of sessions, and grants leases while it leads. Only the timer's thread
+ * calls {@link #renew}. The other methods are thread-safe and never wait.
+ */
+public final class LeaseKeeper implements ClientLease {
+    /** After a change of the leader, the first requests may find it unready. */
+    private static final int HURRIED_REQUESTS = 20;
+
+    private static final long HURRIED_PAUSE_MS = 50;
+
+    private final int self;
+    private final long firstConnection;
+    private final LeaseRule rule;
+    private final RaftNode raft;
+    private final Host host;
+    private final ServerLease lease = new ServerLease();
+    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+    private volatile SessionClock clock;
+    private long sentMs = Long.MIN_VALUE;
+    private long foundMs;
+    private int hurriesLeft;
+    private boolean isHurrying;
+
+    /** The server around the leases. */
+    public interface Host {
+        /** Returns the sessions whose clients were heard from since the last call, even if they have left. */
+        List<Heard> takeHeard();
+
+        /** Returns whether the format of the ensemble has leases. */
+        boolean hasLeases();
+
+        /** Sends a request to the leader, if there is a connection. */
+        void request(LeaseRequest request);
+
+        /** Sends a report in the form of earlier formats, if there is a connection. */
+        void report(SessionReport report);
+
+        /** Returns how long ago this server has heard both ports of a leader that it follows. */
+        OptionalLong leaderSilentMs();
+
+        /** Runs a task in the timer's thread. */
+        void later(long delayMs, Runnable task);
+
+        /** Called when a report may have let a session expire. Any thread. */
+        void expiriesMayBeDue();
+    }
+
+    /** @param firstConnection no connection of this start has a lower number, and none of an earlier one a higher */
+    public LeaseKeeper(int self, long firstConnection, LeaseRule rule, RaftNode raft, Host host) {
+        this.self = self;
+        this.firstConnection = firstConnection;
+        this.rule = rule;
+        this.raft = raft;
+        this.host = host;
+        clock = new SessionClock(-1, rule);
+    }
+
+    /** Called when this server has become the leader of {@code term}. Returns the clock that gets the reports. */
+    public SessionClock startLeading(long term) {
+        clock = new SessionClock(term, rule);
+        return clock;
+    }
+
+    /** Called when this server has found a leader. Renews the lease at once, and again until that succeeds. */
+    public void leaderFound() {
+        host.later(0, () -> {
+            foundMs = nowMs();
+            hurriesLeft = HURRIED_REQUESTS;
+            renew();
+            if (!isHurrying) {
+                isHurrying = true;
+                host.later(HURRIED_PAUSE_MS, this::hurry);
+            }
+        });
+    }
+
+    private void hurry() {
+        noteApplied();
+        isHurrying = hurriesLeft-- > 0 && lease.currentMs() < foundMs;
+        if (isHurrying) {
+            renew();
+            host.later(HURRIED_PAUSE_MS, this::hurry);
+        }
+    }
+
+    /** Reports this server's sessions to the leader, which answers with a lease. */
+    public void renew() {
+        long beganMs = nowMs();
+        // A grant names its request by this time.
+        if (beganMs <= sentMs || !raft.isRunning()) {
+            return;
+        }
+        noteApplied();
+        boolean isFollowingEarlierFormat = !host.hasLeases() && !raft.isLeaderReady();
+        if (isFollowingEarlierFormat) {
+            host.leaderSilentMs().ifPresent(silentMs -> lease.renewWithoutGrant(beganMs - silentMs));
+            wakeWaiting();
+        }
+        List<Heard> heard = host.takeHeard();
+        sentMs = nowMs();
+        SessionReport report = lease.report(raft.term(), heard, sentMs);
+        // A Raft that restarts may already be in a later term than the one that was closed.
+        if (!raft.isRunning()) {
+            return;
+        }
+        if (isFollowingEarlierFormat) {
+            host.report(report);
+        } else if (raft.isLeaderReady()) {
+            grant(self, new LeaseRequest(report, firstConnection, sentMs, OptionalLong.of(beganMs)))
+                    .ifPresent(this::granted);
+        } else {
+            host.request(new LeaseRequest(report, firstConnection, sentMs, lease.leaderTimeAt(beganMs)));
+        }
+    }
+
+    /** Records the report of a server, and returns its lease if this server leads the same term and hears a quorum. */
+    public Optional<LeaseGrant> grant(int server, LeaseRequest request) {
+        SessionClock current = clock;
+        if (request.report().term() != current.term()) {
+            return Optional.empty();
+        }
+        long nowMs = record(current, server, request.firstConnection(), request.report(), request.coveredMs());
+        return raft.quorumContact(current.term(), server)
+                .map(contact ->
+                        new LeaseGrant(current.term(), request.sentMs(), nowMs, contact.ageMs(), contact.index()));
+    }
+
+    /** Records a report in the form of earlier formats. */
+    public void reported(int server, SessionReport report) {
+        long unused = record(clock, server, Long.MIN_VALUE, report, OptionalLong.of(nowMs()));
+    }
+
+    private long record(SessionClock current, int server, long first, SessionReport report, OptionalLong coveredMs) {
+        long nowMs = nowMs();
+        current.reported(server, first, report.sessions(), coveredMs, nowMs);
+        if (server != self && current.awaitsReports(nowMs)) {
+            host.expiriesMayBeDue();
+        }
+        return nowMs;
+    }
+
+    /** Takes the leader's answer to a request. */
+    public void granted(LeaseGrant grant) {
+        lease.renew(grant, nowMs());
+        noteApplied();
+    }
+
+    private void noteApplied() {
+        lease.applied(raft.appliedIndex());
+        wakeWaiting();
+    }
+
+    private void wakeWaiting() {
+        if (standing(LeaseRule.ANY_TIMEOUT) == Standing.SERVED) {
+            // A task may add itself again.
+            for (int left = waiting.size(); left > 0; left--) {
+                Optional.ofNullable(waiting.poll()).ifPresent(Runnable::run);
+            }
+        }
+    }
+
+    @Override
+    public Standing standing(int timeoutMs) {
+        long nowMs = nowMs();
+        return rule.standing(timeoutMs, nowMs - lease.startMs(), nowMs - lease.currentMs());
+    }
+
+    @Override
+    public long remainingMs(int timeoutMs) {
+        return Math.max(0, lease.startMs() + rule.lapseMs(timeoutMs) - nowMs());
+    }
+
+    @Override
+    public void afterRenewal(Runnable task) {
+        waiting.add(task);
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+}

@@ -1,0 +1,70 @@
+package io.paddock.server.ensemble.lease;
+
+/**
+ * The rule that warns a client before its session can expire. docs/decisions/0027 derives the margins. All times are in ms.
+ *
+ * @param tickMs {@code tickTime}
+ * @param syncLimitMs the setting of that name, converted from ticks
+ * @param isStandalone whether no other server can have clients
+ */
+public record LeaseRule(long tickMs, long syncLimitMs, boolean isStandalone) {
+    /** Stands for a client that has no session yet. Only the limits of the server apply to it. */
+    public static final int ANY_TIMEOUT = Integer.MAX_VALUE;
+
+    /** Heartbeats and elections are no faster with a shorter tick. */
+    private static final long STEP_MS_MIN = 1_000;
+
+    private static final long STALE_MS_MIN = 10_000;
+
+    /** Creates the rule of an ensemble. */
+    public LeaseRule(long tickMs, long syncLimitMs) {
+        this(tickMs, syncLimitMs, false);
+    }
+
+    /** How a server treats a client. */
+    public enum Standing {
+        SERVED,
+        /** It gets no reply, so that its own timer runs if this server freezes. */
+        HELD,
+        /** It must be disconnected. */
+        LAPSED
+    }
+
+    /**
+     * Returns how a server treats a client with this session timeout.
+     *
+     * @param ageMs the time since the start of the server's lease
+     * @param staleMs the time since the start of the newest lease whose entries the server has applied
+     */
+    public Standing standing(int timeoutMs, long ageMs, long staleMs) {
+        if (ageMs > lapseMs(timeoutMs) || staleMs > Math.max(STALE_MS_MIN, lapseMs(ANY_TIMEOUT))) {
+            return Standing.LAPSED;
+        }
+        return ageMs > holdMs(timeoutMs) ? Standing.HELD : Standing.SERVED;
+    }
+
+    /** Returns the age of a lease after which a server sends nothing to such a client. */
+    public long holdMs(int timeoutMs) {
+        return Math.min(stepMs() + covered(timeoutMs) / 6, Math.max(syncLimitMs, stepMs() * 4 / 3));
+    }
+
+    /** Returns the age of a lease after which a server disconnects such a client. */
+    public long lapseMs(int timeoutMs) {
+        return Math.min(covered(timeoutMs) * 2 / 3, Math.max(syncLimitMs, stepMs() * 3));
+    }
+
+    /** Returns how long the leader keeps such a session after the last lease that its server can have. */
+    public long graceMs(int timeoutMs) {
+        return isStandalone ? timeoutMs : covered(timeoutMs) + stepMs();
+    }
+
+    /** Returns the time in which a sound server renews its lease at least once. */
+    public long stepMs() {
+        return Math.max(STEP_MS_MIN, tickMs);
+    }
+
+    /** A shorter lease would lapse between two renewals, so shorter sessions get this one. */
+    private long covered(int timeoutMs) {
+        return Math.max(timeoutMs, 2 * stepMs());
+    }
+}

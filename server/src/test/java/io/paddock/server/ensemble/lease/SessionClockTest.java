@@ -1,0 +1,193 @@
+package io.paddock.server.ensemble.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.ensemble.protocol.SessionReport.Heard;
+import io.paddock.session.Owner;
+import io.paddock.session.Session;
+import io.paddock.tree.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The session has a timeout of 4 s, and so a grace of 6 s. It is created at server 1 when the clock has started. */
+final class SessionClockTest {
+    private static final long ID = 7;
+    private static final int TIMEOUT_MS = 4_000;
+    private static final long PAUSE_MS = 50_000;
+    private static final LeaseRule RULE = new LeaseRule(2_000, 10_000);
+    private static final Owner FIRST = new Owner(1, 101);
+    private static final Owner SECOND = new Owner(2, 101);
+
+    private final SessionClock clock = new SessionClock(1, RULE, PAUSE_MS);
+    private final Map<Long, Session> sessions = new TreeMap<>();
+
+    @BeforeEach
+    void create() {
+        expired(0);
+        attach(ID, TIMEOUT_MS, FIRST, 0);
+    }
+
+    @Test
+    void aSessionExpiresWhenItsServerReportsItSilentForItsTimeout() {
+        report(FIRST, 1_000, true);
+
+        report(FIRST, 5_000, false);
+        assertThat(expired(5_900)).isEmpty();
+        report(FIRST, 5_901, false);
+
+        assertThat(clock.awaitsReports(5_901)).isTrue();
+        assertThat(expired(5_901)).hasSize(1);
+    }
+
+    @Test
+    void aReportThatWasLongOnItsWayProvesOnlyTheSilenceBeforeIt() {
+        clock.reported(1, 100, List.of(), OptionalLong.of(3_000), 5_000);
+        clock.reported(1, 100, List.of(), OptionalLong.empty(), 5_500);
+
+        assertThat(expired(5_500)).isEmpty();
+    }
+
+    @Test
+    void theSessionsOfASilentServerGetTheGraceFromItsLastReport() {
+        report(FIRST, 1_000, false);
+
+        assertThat(expired(7_000)).isEmpty();
+        assertThat(expired(7_001)).hasSize(1);
+    }
+
+    @Test
+    void aRestartedServerNeitherShortensNorExtendsTheGraceOfItsEarlierClients() {
+        report(FIRST, 1_000, false);
+
+        clock.reported(1, 200, List.of(), OptionalLong.of(6_000), 6_000);
+
+        assertThat(expired(7_000)).isEmpty();
+        assertThat(expired(7_001)).hasSize(1);
+    }
+
+    @Test
+    void aSessionThatALateRequestHasMovedWaitsForTheServerOfItsClient() {
+        attach(ID, TIMEOUT_MS, SECOND, 100);
+        report(FIRST, 1_000, false);
+
+        report(SECOND, 5_000, false);
+
+        assertThat(expired(7_000)).isEmpty();
+        assertThat(expired(7_001)).hasSize(1);
+    }
+
+    @Test
+    void aSessionThatWasHeardAtItsNewServerDoesNotWaitForTheOldOne() {
+        attach(ID, TIMEOUT_MS, SECOND, 100);
+        report(SECOND, 200, true);
+        report(FIRST, 1_000, false);
+
+        report(SECOND, 4_201, false);
+
+        assertThat(expired(4_201)).hasSize(1);
+    }
+
+    @Test
+    void aNewLeaderGivesEverySessionTheGrace() {
+        SessionClock next = new SessionClock(2, RULE, PAUSE_MS);
+        assertThat(next.isAnyDue(9_000)).isTrue();
+        assertThat(next.expired(sessions.values(), 9_000)).isEmpty();
+
+        next.reported(1, 100, List.of(), OptionalLong.of(15_000), 15_000);
+
+        assertThat(next.expired(sessions.values(), 15_000)).isEmpty();
+        assertThat(next.expired(sessions.values(), 15_001)).hasSize(1);
+    }
+
+    @Test
+    void aPauseOfTheLeaderGivesEverySessionTheGrace() {
+        assertThat(expired(60_000)).isEmpty();
+        assertThat(expired(66_000)).isEmpty();
+        assertThat(expired(66_001)).hasSize(1);
+    }
+
+    @Test
+    void aBusyLeaderWithAShortTickStillExpiresSessions() {
+        SessionClock busy = new SessionClock(2, new LeaseRule(100, 500));
+        List<Session> all = List.of(new Session(ID, Bytes.EMPTY, 200, FIRST));
+        List<Session> expired = List.of();
+
+        for (long now = 0; now <= 3_500; now += now % 1_000 == 0 ? 150 : 50) {
+            expired = busy.isAnyDue(now) ? busy.expired(all, now) : List.of();
+        }
+
+        assertThat(expired).isEqualTo(all);
+    }
+
+    @Test
+    void aLateReportOfAClosedSessionLeavesNoRecord() {
+        clock.forget(ID);
+
+        report(FIRST, 1_000, true);
+
+        assertThat(clock.remainingMs(new Session(ID, Bytes.EMPTY, TIMEOUT_MS, FIRST), 2_000))
+                .isEqualTo(TIMEOUT_MS);
+    }
+
+    @Test
+    void sessionsAreNotScannedBeforeOneCanExpire() {
+        assertThat(clock.isAnyDue(4_000)).isFalse();
+
+        attach(ID, 1_000, FIRST, 500);
+
+        assertThat(clock.isAnyDue(1_500)).isFalse();
+        assertThat(clock.isAnyDue(1_501)).isTrue();
+    }
+
+    /** A model without any shortcut: each session's last sign of life, all looked at each time. */
+    @Test
+    void eachSessionOfAReportingServerExpiresAtTheFirstCheckAfterItsTimeout() {
+        long seed = Long.getLong("paddock.seed", 1);
+        Random random = new Random(seed);
+        Map<Long, Long> heard = new TreeMap<>(Map.of(ID, 0L));
+        long now = 0;
+        for (int step = 0; step < 20_000; step++) {
+            now += random.nextInt(200);
+            long id = random.nextInt(12);
+            List<Heard> report = new ArrayList<>();
+            if (random.nextInt(10) == 0) {
+                attach(id, 500 + random.nextInt(TIMEOUT_MS), new Owner(1, 102L + step), now);
+                heard.put(id, now);
+            } else if (sessions.containsKey(id) && random.nextInt(3) > 0) {
+                report.add(new Heard(id, sessions.get(id).owner().connection()));
+                heard.put(id, now);
+            }
+            clock.reported(1, 100, report, OptionalLong.of(now), now);
+            long at = now;
+            List<Session> silent = sessions.values().stream()
+                    .filter(session -> at - heard.getOrDefault(session.id(), 0L) > session.timeoutMs())
+                    .toList();
+
+            assertThat(expired(now)).as("seed %d, step %d", seed, step).isEqualTo(silent);
+            if (random.nextBoolean()) {
+                sessions.values().removeAll(silent);
+                silent.forEach(session -> clock.forget(session.id()));
+            }
+        }
+    }
+
+    private void attach(long id, int timeoutMs, Owner owner, long nowMs) {
+        sessions.put(id, new Session(id, Bytes.EMPTY, timeoutMs, owner));
+        clock.attached(sessions.get(id), nowMs);
+    }
+
+    private void report(Owner at, long nowMs, boolean isHeard) {
+        List<Heard> heard = isHeard ? List.of(new Heard(ID, at.connection())) : List.of();
+        clock.reported(at.server(), 100, heard, OptionalLong.of(nowMs), nowMs);
+    }
+
+    private List<Session> expired(long nowMs) {
+        return clock.isAnyDue(nowMs) ? clock.expired(sessions.values(), nowMs) : List.of();
+    }
+}
