@@ -9,12 +9,16 @@ import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
+import io.paddock.cluster.faults.clients.OneRequest;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.Request;
+import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +30,12 @@ final class CarelessOperator {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int STARTS = 2;
+    private static final int UNREAD_ZNODES = 12;
+    private static final int UNREAD_BYTES = 24_000;
+    private static final int SEQUENTIAL = 2;
+
+    /** Passes the same queue as all earlier messages. A reply to a four-letter command can overtake them. */
+    private static final String SERVES = "Paddock serves on ";
 
     private final Servers servers;
     private final Fault fault;
@@ -164,10 +174,23 @@ final class CarelessOperator {
 
     /** Flips a bit in a table and later one in the log, and leaves the rest to the server. */
     void ignoreDamage() throws IOException, InterruptedException {
+        writeUnreadZnodes();
         servers.stop(id);
         startDamaged(TableDamage.in(victim), "this server rebuilds its store");
         servers.stop(id);
         startDamaged(LogDamage.in(victim), "it votes again");
+    }
+
+    /** Fills most of a table. A start reads nearly all other blocks, and so would find the bit without a check. */
+    private void writeUnreadZnodes() throws InterruptedException {
+        byte[] noise = new byte[UNREAD_BYTES];
+        new Random(fault.choice()).nextBytes(noise);
+        Request create = Requests.create(1, "/unread-", Base64.getEncoder().encodeToString(noise), SEQUENTIAL);
+        Deadline deadline = Deadline.in(TIMEOUT);
+        for (int count = 0; count < UNREAD_ZNODES; count++) {
+            deadline.await(
+                    victim + " accepts a large znode", () -> OneRequest.succeeds(victim.address(), create, deadline));
+        }
     }
 
     private void startDamaged(Optional<Path> file, String repaired) throws IOException, InterruptedException {
@@ -185,13 +208,12 @@ final class CarelessOperator {
         awaitWrite(victim);
     }
 
+    /** Returns false if the victim serves or stops without logging the text, or does none of these in time. */
     private boolean logsBeforeServing(int logged, String text) throws InterruptedException {
-        Deadline.in(TIMEOUT)
-                .await(
-                        victim + " logs '" + text + "', serves or stops",
-                        () -> hasLogged(logged, text)
-                                || !victim.isAlive()
-                                || victim.words().role().isPresent());
+        Deadline deadline = Deadline.in(TIMEOUT);
+        while (!hasLogged(logged, text) && victim.isAlive() && !hasLogged(logged, SERVES) && !deadline.hasPassed()) {
+            Deadline.pause();
+        }
         return hasLogged(logged, text);
     }
 

@@ -100,6 +100,10 @@ final class CheckedClients implements AutoCloseable {
         return clients;
     }
 
+    WatchingClient watches() {
+        return watches;
+    }
+
     List<Attempt> attempts() {
         return workload.attempts();
     }

@@ -25,6 +25,7 @@ final class Disturber {
     private static final int CLOCK_MS_MAX = 60 * 60 * 1_000;
     private static final int CLOCK_STEP_MS = 10;
     private static final int LOSS_PERCENT_MAX = 20;
+    private static final int ELECTION_MS = 4_000;
     private static final Duration START = Duration.ofMinutes(2);
     private static final Duration TRANSFER = Duration.ofSeconds(10);
 
@@ -65,6 +66,8 @@ final class Disturber {
                 cut(Network.between(order.subList(1, half), order.subList(half, order.size())), fault.lastingMs());
             }
             case ONE_WAY -> cutOneWay(fault);
+            case LAGGARD -> favourLaggard(fault);
+            case CLOSED_PORT -> closeRaftPorts(fault);
             case FLAPPING -> flap(fault);
             case DELAY -> delay(fault);
             case LOSS -> losePackets(fault);
@@ -189,6 +192,42 @@ final class Disturber {
                         .filter(way -> isMute == (way.from() == server))
                         .toList(),
                 fault.lastingMs());
+    }
+
+    /**
+     * Lets a follower fall behind, and then ask for votes while it cannot be asked. Of three voters, only the one that must
+     * not win can then reach a majority.
+     */
+    private void favourLaggard(Fault fault) throws IOException, InterruptedException {
+        List<Integer> ids = servers.reserve(2, fault.choice() / 2 * 2);
+        if (ids.size() == 2) {
+            int laggard = ids.get(1);
+            network.leave(laggard);
+            try {
+                network.reset(laggard);
+                last(fault.lastingMs());
+                cut(Network.between(ids.subList(0, 1), servers.ids()), ELECTION_MS);
+            } finally {
+                network.join(laggard);
+            }
+        }
+        servers.release(ids);
+    }
+
+    /** A server that is cut off completely asks for no votes. Here it does, because admission still reaches the others. */
+    private void closeRaftPorts(Fault fault) throws IOException, InterruptedException {
+        List<Integer> ids = servers.reserve(servers.all().size(), fault.choice());
+        try {
+            for (int id : ids) {
+                network.closeRaftPort(id);
+            }
+            last(fault.lastingMs());
+        } finally {
+            for (int id : ids) {
+                network.join(id);
+            }
+        }
+        servers.release(ids);
     }
 
     private void flap(Fault fault) throws IOException, InterruptedException {

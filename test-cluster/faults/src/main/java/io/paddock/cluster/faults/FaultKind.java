@@ -25,6 +25,8 @@ enum FaultKind {
     HALVES("two groups of servers lose their connections to each other", 1_000, 9_000),
     BRIDGE("two groups of servers see each other only through one server", 1_000, 9_000),
     ONE_WAY("one server receives but cannot send, or the reverse", 1_000, 9_000),
+    LAGGARD("a follower refuses connections and falls behind; then the leader is isolated", 1_000, 3_000),
+    CLOSED_PORT("a firewall closes the Raft ports, but not the peer ports", 3_000, 6_000),
     FLAPPING("one server loses its connections again and again", 2_000, 9_000),
     DELAY("the network delays all data by up to 150 ms", 2_000, 9_000),
     LOSS("the network loses up to a fifth of all packets, which TCP sends again", 2_000, 9_000),

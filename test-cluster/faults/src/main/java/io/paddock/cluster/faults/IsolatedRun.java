@@ -24,6 +24,9 @@ final class IsolatedRun {
             // Maven cannot download anything in that process.
             ReleasedBuild unused = ReleasedBuild.of(ReleasedBuild.FIRST);
         }
+        if (options.stalls().oldServers() > 0) {
+            ReleasedBuild unused = ReleasedBuild.of(ReleasedBuild.FOURTH);
+        }
         Process process = new ProcessBuilder(command(arguments)).start();
         Thread atExit = new Thread(() -> stop(process), "isolated-run-at-exit");
         Runtime.getRuntime().addShutdownHook(atExit);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,8 +18,11 @@ import org.apache.zookeeper.KeeperException;
 
 /** Tests servers with planted bugs, one after the other, until a check finds each. */
 final class PlantedBugs {
-    private static final int ROUNDS_MAX = 10;
+    private static final int ROUNDS_MAX = 20;
+    private static final int SHOWN_MAX = 5;
     private static final int TEXT_MAX = 160;
+    /** A late recovery ends a round before its checks. A longer limit would lengthen the sessions and hide their bugs. */
+    private static final int RECOVERY_SECONDS = 20;
     /** Servers that accept no write for this much longer are stuck, not slow. */
     private static final int STUCK_SECONDS = 60;
 
@@ -30,7 +34,8 @@ final class PlantedBugs {
         boolean isAllFound = true;
         for (PlantedBug bug : options.bugs()) {
             out.printf(Locale.ROOT, "%-22s %s%n", bug.title(), bug.meaning());
-            isAllFound &= find(bug, options.withFaults(SoakCommandLine.kinds(bug.faults())), out);
+            isAllFound &= find(
+                    bug, options.withFaults(SoakCommandLine.kinds(bug.faults())).withRecovery(RECOVERY_SECONDS), out);
         }
         return isAllFound;
     }
@@ -40,24 +45,49 @@ final class PlantedBugs {
         Path sources = Files.createDirectories(
                 options.home().resolve("test-cluster/faults/target/planted").resolve(bug.title()));
         ReleasedBuild build = ChangedServer.compile(bug, options.home(), sources);
-        Setup setup = bug == PlantedBug.STALE_READ ? new Setup(3, 0, 3, Set.of(Feature.LINEARIZABLE)) : Setup.PLAIN;
+        Setup setup = setupFor(bug);
+        long firstSeed = bug.violates("restore") ? Restoration.nextSeed(options.seed()) : options.seed();
+        long startNanos = System.nanoTime();
         try (Servers servers = Servers.start(options, setup, Optional.of(build))) {
-            for (int round = 0; round < ROUNDS_MAX; round++) {
-                List<Violation> violations = confirmed(
-                        Round.run(servers, options, setup, options.seed() + round)
-                                .violations(),
-                        servers,
-                        options);
+            for (int round = 1; round <= ROUNDS_MAX; round++) {
+                long seed = firstSeed + round - 1;
+                List<Violation> violations =
+                        confirmed(Round.run(servers, options, setup, seed).violations(), servers, options);
                 if (!violations.isEmpty()) {
-                    Violation first = violations.get(0);
-                    String text = first.text()
-                            .substring(0, Math.min(TEXT_MAX, first.text().length()));
-                    out.printf(Locale.ROOT, "  found by %s in round %d: %s%n", first.check(), round + 1, text);
-                    return true;
+                    long seconds =
+                            Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+                    String when = "in round " + round + " after " + seconds + " s (seed " + seed + ")";
+                    return report(bug, violations, when, servers, out);
                 }
             }
         }
-        out.printf(Locale.ROOT, "  NOT FOUND in %d rounds%n", ROUNDS_MAX);
+        out.printf(Locale.ROOT, "  NOT FOUND in %d rounds from seed %d%n", ROUNDS_MAX, firstSeed);
+        return false;
+    }
+
+    private static Setup setupFor(PlantedBug bug) {
+        if (bug == PlantedBug.STALE_READ) {
+            return new Setup(3, 0, 3, Set.of(Feature.LINEARIZABLE));
+        }
+        // Between distant servers, some batch is nearly always replicated but not yet answered.
+        return bug == PlantedBug.REPEATED_BATCH ? new Setup(3, 0, 3, Set.of(Feature.DISTANT)) : Setup.PLAIN;
+    }
+
+    /** Returns whether the bug explains one of the violations. If not, the files of the servers are kept. */
+    private static boolean report(
+            PlantedBug bug, List<Violation> violations, String when, Servers servers, PrintStream out) {
+        for (Violation violation : violations) {
+            if (bug.violates(violation.check())) {
+                String text = violation
+                        .text()
+                        .substring(0, Math.min(TEXT_MAX, violation.text().length()));
+                out.println("  found by " + violation.check() + " " + when + ": " + text);
+                return true;
+            }
+        }
+        servers.keepFiles();
+        out.println("  NOT FOUND: the bug does not explain these violations " + when + ", see " + servers.folder());
+        violations.stream().limit(SHOWN_MAX).forEach(each -> out.println("    " + each.check() + ": " + each.text()));
         return false;
     }
 

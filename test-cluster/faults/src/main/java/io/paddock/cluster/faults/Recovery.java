@@ -18,6 +18,11 @@ final class Recovery {
      * @throws io.paddock.cluster.time.DeadlinePassedException if a server does not recover in time
      */
     static Duration await(Servers servers, SoakOptions options) throws InterruptedException {
+        return await(servers, options, "/abandoned");
+    }
+
+    /** Does the same with writes to another znode. */
+    static Duration await(Servers servers, SoakOptions options, String path) throws InterruptedException {
         for (ServerProcess server : servers.all()) {
             options.nextStep().await("server " + server.id() + " answers ruok", () -> hasStartedOrEnded(server));
             servers.checkRunning(server.id());
@@ -28,8 +33,7 @@ final class Recovery {
             if (server.isAlive()) {
                 deadline.await(
                         "server " + server.id() + " accepts a write after the faults",
-                        () -> OneRequest.succeeds(
-                                server.address(), Requests.setData(1, "/abandoned", "recovered"), deadline));
+                        () -> OneRequest.succeeds(server.address(), Requests.setData(1, path, "recovered"), deadline));
             }
         }
         return Duration.ofNanos(System.nanoTime() - beginNanos);

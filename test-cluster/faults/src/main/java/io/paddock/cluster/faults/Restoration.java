@@ -45,6 +45,11 @@ final class Restoration {
         return seed % EVERY == 1;
     }
 
+    /** Returns the first seed from this one on whose round ends with a restore. */
+    static long nextSeed(long seed) {
+        return seed + Math.floorMod(1 - seed, EVERY);
+    }
+
     /**
      * Returns a description of each violation.
      *

@@ -1,6 +1,7 @@
 package io.paddock.cluster.faults;
 
 import io.paddock.cluster.faults.Setup.Feature;
+import io.paddock.cluster.faults.check.ElectionChecker;
 import io.paddock.cluster.faults.check.EventChecker;
 import io.paddock.cluster.faults.check.RegisterOperation;
 import io.paddock.cluster.faults.check.Timeline;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.apache.zookeeper.KeeperException;
@@ -69,15 +71,18 @@ final class Round {
 
     private void run(CheckedClients clients, FeedClient feed)
             throws IOException, InterruptedException, KeeperException {
+        clients.watches().checkReconnects();
         clients.shared().startRestricted(servers.connectString());
         shells.start(seed % 2 == 0 ? "lock" : "elect", servers.network().clientConnectString());
         shells.start(seed % 2 == 0 ? "elect" : "lock", servers.connectString());
         try {
-            for (List<Fault> faults : Fault.draw(seed, options.faults(), options.waves())) {
+            List<List<Fault>> drawn = Fault.draw(seed, options.faults(), options.waves());
+            for (List<Fault> faults : drawn.subList(options.skippedWaves(), drawn.size())) {
                 clients.abandonSessions("wave-" + waves.size());
                 disturb(faults.stream()
                         .filter(fault -> upgrade.isEmpty() || fault.kind().suitsFirstRelease())
                         .toList());
+                report("watches", clients.watches().problems());
                 if (!violations.isEmpty()) {
                     break;
                 }
@@ -89,8 +94,17 @@ final class Round {
             }
         } catch (DeadlinePassedException late) {
             violations.add(new Violation("recovery", late.getMessage()));
+            reportCausesOfOutage();
         } catch (IllegalStateException failure) {
             violations.add(new Violation("sessions", failure.getMessage() + ": " + failure.getCause()));
+        }
+    }
+
+    /** Servers that have found their own state wrong may never recover, so the round does not reach its checks. */
+    private void reportCausesOfOutage() throws IOException {
+        report("replicas", servers.messagesWith("out of service: this server's state differs"));
+        if (options.faults().stream().noneMatch(FaultKind::isExclusive)) {
+            report("durability", servers.messagesWith("has lost its data"));
         }
     }
 
@@ -110,11 +124,24 @@ final class Round {
             shells.allowOverlapsSince(began);
         }
         waves.add(new Wave(faults, fromNanos, System.nanoTime()));
-        // A fault that could not end has left servers down or outside the ensemble.
-        if (violations.isEmpty()) {
-            recoveries.add(Recovery.await(servers, options));
+        try {
+            // A fault that could not end has left servers down or outside the ensemble.
+            if (violations.isEmpty()) {
+                recoveries.add(Recovery.await(servers, options));
+            }
+        } finally {
+            // The decisive election often comes after the faults, and a wrong leader may prevent the recovery.
+            checkElections(faults);
         }
         violations.addAll(servers.problems());
+    }
+
+    private void checkElections(List<Fault> faults) throws IOException {
+        Map<Integer, String> messages = servers.newMessages();
+        // Servers that have lost their data, or have that of another ensemble, may use a term again.
+        if (faults.stream().noneMatch(fault -> fault.kind().isExclusive())) {
+            report("elections", ElectionChecker.check(messages));
+        }
     }
 
     private void check(CheckedClients clients, FeedClient feed)
@@ -122,6 +149,10 @@ final class Round {
         Timeline timeline = clients.check();
         report("locks", shells.problems());
         report("restrictions", clients.shared().restrictionProblems());
+        if (!clients.violations().isEmpty()) {
+            // The remaining checks would wait for events and deletions that the same fault prevents.
+            return;
+        }
         clients.awaitOr("feed", () -> feed.missing(timeline.all()));
         report("feed", feed.problems());
         report("feed", EventChecker.check(feed.events(), timeline));

@@ -3,19 +3,19 @@ package io.paddock.cluster.faults;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
-import io.paddock.cluster.ensemble.Host;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.Setup.Feature;
 import io.paddock.cluster.faults.check.VoteChecker;
-import io.paddock.cluster.faults.kernel.Namespaces;
+import io.paddock.cluster.faults.kernel.LoopDisk;
 import io.paddock.cluster.faults.machine.FaultyMachine;
 import io.paddock.cluster.faults.network.Endpoint;
 import io.paddock.cluster.faults.network.Network;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -51,9 +51,10 @@ public final class Servers implements AutoCloseable {
     private final LocalEnsemble ensemble;
     private final Network network;
     private final Setup setup;
-    private final Optional<Namespaces> hosts;
+    private final ServerHosts hosts;
     private final List<InetSocketAddress> httpAddresses = new ArrayList<>();
     private final Map<Integer, VoteChecker> votes = new TreeMap<>();
+    private final Map<Integer, Long> readBytes = new TreeMap<>();
     private final Map<Integer, FaultyMachine> machines = new TreeMap<>();
 
     @GuardedBy("this")
@@ -62,7 +63,7 @@ public final class Servers implements AutoCloseable {
     @GuardedBy("this")
     private final List<Violation> problems = new ArrayList<>();
 
-    private Servers(LocalEnsemble ensemble, Network network, Setup setup, Optional<Namespaces> hosts) {
+    private Servers(LocalEnsemble ensemble, Network network, Setup setup, ServerHosts hosts) {
         this.hosts = hosts;
         this.ensemble = ensemble;
         this.network = network;
@@ -72,7 +73,7 @@ public final class Servers implements AutoCloseable {
     /** Starts an ensemble and waits until all servers serve clients. An empty build is the current one. */
     static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build)
             throws IOException, InterruptedException, KeeperException {
-        return start(options, setup, build, settings(setup));
+        return start(options, setup, build, settings(options, setup));
     }
 
     /** Does the same for any product and settings. Adds the settings that the clients and the faults need. */
@@ -85,10 +86,8 @@ public final class Servers implements AutoCloseable {
                 .withConfig("reconfigEnabled", "true")
                 .withConfig("standaloneEnabled", "false")
                 .withConfig("DigestAuthenticationProvider.superDigest", MemberChanges.SUPER_DIGEST);
-        Optional<Namespaces> hosts = options.hosts() == SoakOptions.Hosts.OWN
-                ? Optional.of(new Namespaces(options.home().resolve("test-cluster/faults/target/mounts")))
-                : Optional.empty();
-        LocalEnsemble ensemble = LocalEnsemble.prepare(settings, hosts.isPresent() ? hosts.get() : Host::local);
+        ServerHosts hosts = new ServerHosts(options);
+        LocalEnsemble ensemble = LocalEnsemble.prepare(settings, hosts);
         List<Endpoint> endpoints = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {
             endpoints.add(new Endpoint(
@@ -106,6 +105,9 @@ public final class Servers implements AutoCloseable {
             // A new leader opens its port late. If a follower gave up, the leader would wait for initLimit ticks.
             servers.network.retryRefusedFor(Duration.ofSeconds(1));
         }
+        if (options.task() == SoakOptions.Task.STALL) {
+            servers.network.useSmallBuffers();
+        }
         if (setup.has(Feature.DISTANT)) {
             servers.network.addDelay(Network.between(servers.ids(), servers.ids()), DISTANCE_MS);
         }
@@ -118,7 +120,10 @@ public final class Servers implements AutoCloseable {
                     servers.serveHttp(server);
                 }
                 servers.votes.put(server.id(), new VoteChecker(server.id(), server.log(), server.dataFolder()));
-                server.install(build);
+                server.install(
+                        server.id() <= options.stalls().oldServers()
+                                ? Optional.of(ReleasedBuild.of(ReleasedBuild.FOURTH))
+                                : build);
             }
             servers.bootstrapAndGrow();
             return servers;
@@ -153,19 +158,28 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    private static EnsembleSettings settings(Setup setup) {
-        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, setup.voters())
-                .withObservers(setup.observers())
+    /** Returns the settings of the servers of {@code bin/soak}. */
+    static EnsembleSettings settings(SoakOptions options, Setup setup) throws IOException {
+        EnsembleSettings quick = EnsembleSettings.of(ServerKind.PADDOCK, setup.voters());
+        EnsembleSettings chosen = switch (options.jvm()) {
+            case SHIPPED -> ShippedJvmOptions.applyTo(quick, options.home());
+            case QUICK_START -> quick;
+        };
+        EnsembleSettings settings = chosen.withObservers(setup.observers())
+                .withTickTimeMs(Math.toIntExact(options.stalls().limits().tick().toMillis()))
                 .withConfig("enforceQuota", "true")
                 // The faults include requests of operators, and some clients protect their znodes.
                 .withConfig("paddock.operators", "ip:0.0.0.0/0")
                 .withConfig("paddock.linearizableReads", Boolean.toString(setup.has(Feature.LINEARIZABLE)))
                 .withConfig("paddock.httpApi", "true")
                 // A full disk must hit the server. The clients expect no rejection for lack of space.
-                .withConfig("paddock.diskReserveBytes", "0")
-                // So small that snapshots and purges of the log happen all the time.
-                .withConfig("paddock.snapshotLogBytes", "1m")
-                .withConfig("paddock.logEntriesKept", "200");
+                .withConfig("paddock.diskReserveBytes", "0");
+        // Under saturation, a follower that is a few large writes behind would then need one snapshot after the other.
+        if (options.task() != SoakOptions.Task.SATURATE) {
+            // So small that snapshots and purges of the log happen all the time.
+            settings =
+                    settings.withConfig("paddock.snapshotLogBytes", "1m").withConfig("paddock.logEntriesKept", "200");
+        }
         return setup.has(Feature.SMALL_MEMORY)
                 ? settings.withJvmArgument("-Xmx64m").withConfig("paddock.cacheBytesMax", "1m")
                 : settings;
@@ -185,10 +199,7 @@ public final class Servers implements AutoCloseable {
         Path library = FaultyMachine.compile(folder());
         for (ServerProcess server : all()) {
             FaultyMachine machine = new FaultyMachine(
-                    library,
-                    server.dataFolder(),
-                    folder().resolve("machine-" + server.id()),
-                    hosts.map(own -> own.disk(server.id())));
+                    library, server.dataFolder(), folder().resolve("machine-" + server.id()), hosts.disk(server.id()));
             machine.flush();
             server.useEnvironment(
                     faults.stream().anyMatch(FaultKind::isPowerCut)
@@ -326,6 +337,7 @@ public final class Servers implements AutoCloseable {
     public void start(int id, List<String> jvmArguments) throws IOException {
         List<String> arguments = new ArrayList<>(jvmArguments);
         arguments.add(network.jvmArgument(id));
+        arguments.addAll(hosts.jvmArguments(id));
         synchronized (this) {
             ensemble.server(id).startWith(arguments);
             network.join(id);
@@ -356,6 +368,15 @@ public final class Servers implements AutoCloseable {
     /** Returns the machine of a server. Only if the options contain a fault that needs it. */
     public FaultyMachine machine(int id) {
         return machines.get(id);
+    }
+
+    ServerHosts hosts() {
+        return hosts;
+    }
+
+    /** Returns the disk of a server, which must have its own. */
+    public LoopDisk disk(int id) {
+        return hosts.disk(id).orElseThrow();
     }
 
     /** Deletes the data of a server that is down. */
@@ -401,7 +422,7 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    /** Counts the messages of new leaders so far. After a restore, zxids do not show the terms. */
+    /** Counts the messages of new leaders so far. After a restore, zxids do not show the terms. A kill may discard the last message, so this is only a statistic. */
     int wonElections() throws IOException {
         long count = 0;
         for (ServerProcess server : all()) {
@@ -411,6 +432,35 @@ public final class Servers implements AutoCloseable {
             }
         }
         return Math.toIntExact(count);
+    }
+
+    /** Returns each server's first message that contains this text. */
+    List<String> messagesWith(String text) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (ServerProcess server : all()) {
+            try (Stream<String> lines = Files.lines(server.log(), StandardCharsets.ISO_8859_1)) {
+                lines.filter(line -> line.contains(text))
+                        .findFirst()
+                        .ifPresent(line -> found.add("server " + server.id() + ": " + line));
+            }
+        }
+        return found;
+    }
+
+    /** Returns what each server has logged since the previous call. Only for the thread of the rounds. */
+    Map<Integer, String> newMessages() throws IOException {
+        Map<Integer, String> messages = new TreeMap<>();
+        for (ServerProcess server : all()) {
+            long offset = readBytes.getOrDefault(server.id(), 0L);
+            try (InputStream in = Files.newInputStream(server.log())) {
+                in.skipNBytes(offset);
+                String text = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+                String lines = text.substring(0, text.lastIndexOf('\n') + 1);
+                readBytes.put(server.id(), offset + lines.length());
+                messages.put(server.id(), lines);
+            }
+        }
+        return messages;
     }
 
     /** Records a problem if the server has ended without a fault. */
@@ -440,10 +490,9 @@ public final class Servers implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        hosts.thaw();
         ensemble.close();
         network.close();
-        if (hosts.isPresent()) {
-            hosts.get().close();
-        }
+        hosts.close();
     }
 }

@@ -2,9 +2,13 @@ package io.paddock.cluster.faults;
 
 import io.paddock.cluster.faults.Setup.Feature;
 import io.paddock.cluster.faults.SoakOptions.Hosts;
+import io.paddock.cluster.faults.SoakOptions.Jvm;
 import io.paddock.cluster.faults.SoakOptions.Task;
 import io.paddock.cluster.faults.clients.Pace;
 import io.paddock.cluster.faults.planted.PlantedBug;
+import io.paddock.cluster.faults.stall.StallKind;
+import io.paddock.cluster.faults.stall.StallLimits;
+import io.paddock.cluster.faults.stall.StallPattern;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -35,10 +39,18 @@ final class SoakCommandLine {
     static final int DEFAULT_WAVES = 5;
     static final int DEFAULT_PACE_MS = 10;
 
+    /** Short rounds reach their checks soon. */
+    private static final int PLANTED_WAVES = 2;
+
+    /** No planted bug needs a high load, and busy clients delay the starts of the servers. */
+    private static final int PLANTED_PACE_MS = 50;
+
     private static final int SEED_MAX = 1_000_000;
     private static final int SERVERS_MAX = 9;
     private static final int RECOVERY_SECONDS_MAX = 86_400;
     private static final int PACE_MS_MAX = 1_000;
+    private static final int TICK_MS_MIN = 100;
+    private static final int TICK_MS_MAX = 10_000;
     private static final String DEFAULT = " (${DEFAULT-VALUE})";
 
     @Option(names = "--seconds", paramLabel = "N", description = "begin new rounds for this time" + DEFAULT)
@@ -49,6 +61,9 @@ final class SoakCommandLine {
 
     @Option(names = "--waves", paramLabel = "N", description = "waves of faults before a round checks all" + DEFAULT)
     private int waves = DEFAULT_WAVES;
+
+    @Option(names = "--skip-waves", paramLabel = "N", description = "leave out the first N waves of a round" + DEFAULT)
+    private int skippedWaves;
 
     @Option(names = "--faults", paramLabel = "LIST", description = "only these faults, separated by commas (all)")
     private String faults = titles(List.of(FaultKind.values()));
@@ -66,12 +81,36 @@ final class SoakCommandLine {
     @Option(names = "--unprivileged", description = "even as root, give no server its own network namespace and disk")
     private boolean isUnprivileged;
 
+    @Option(names = "--quick-start", description = "save CPU time: do not give the servers the JVM options in conf")
+    private boolean startsQuickly;
+
     @Option(names = "--planted", description = "test servers with deliberate bugs, and print which check finds each")
     private boolean isPlanted;
 
     @Option(names = "--bugs", paramLabel = "LIST", description = "only these planted bugs (all)")
     private String bugs =
             Arrays.stream(PlantedBug.values()).map(PlantedBug::title).collect(Collectors.joining(","));
+
+    @Option(
+            names = "--stalls",
+            paramLabel = "LIST",
+            description = "instead of faults, cause these stalls in turn, or any; needs root")
+    private String stalls = "";
+
+    @Option(
+            names = "--pause-limit",
+            paramLabel = "N",
+            description = "milliseconds that a stall may delay a write; 1.5 ticks are promised" + DEFAULT)
+    private int pauseLimitMs = StallOptions.DEFAULT_PAUSE_MS;
+
+    @Option(names = "--saturate", description = "instead of faults, overload the servers; any election is a violation")
+    private boolean saturates;
+
+    @Option(names = "--tick-time", paramLabel = "N", description = "tickTime, with --stalls or --saturate" + DEFAULT)
+    private int tickTimeMs = StallOptions.DEFAULT_TICK_MS;
+
+    @Option(names = "--old-servers", paramLabel = "N", description = "with the same, servers 1 to N run release 0.4.0")
+    private int oldServers;
 
     @Option(names = "--help", usageHelp = true, description = "print this")
     private boolean wantsHelp;
@@ -126,20 +165,65 @@ final class SoakCommandLine {
     }
 
     private SoakOptions options(ParseResult given) {
-        Task task = isPlanted ? Task.FIND_PLANTED_BUGS : Task.TEST;
+        Task task = task(given);
+        Optional<Setup> setup = setup(given);
         Hosts wanted = isUnprivileged ? Hosts.SHARED : Hosts.BEST;
+        int chosenWaves = isPlanted && !given.hasMatchedOption("--waves") ? PLANTED_WAVES : waves;
+        int chosenPaceMs = isPlanted && !given.hasMatchedOption("--pace") ? PLANTED_PACE_MS : paceMs;
         return new SoakOptions(
                 within("--seconds", seconds, 1, Integer.MAX_VALUE),
-                setup(given),
+                setup,
                 within("--seed", seed, 0, Integer.MAX_VALUE),
-                within("--waves", waves, 1, Integer.MAX_VALUE),
-                kinds(faults),
-                new Pace(Duration.ofMillis(within("--pace", paceMs, 1, PACE_MS_MAX))),
+                within("--waves", chosenWaves, 1, Integer.MAX_VALUE),
+                within("--skip-waves", skippedWaves, 0, chosenWaves - 1),
+                task == Task.STALL || task == Task.SATURATE ? List.of() : kinds(faults),
+                new Pace(Duration.ofMillis(within("--pace", chosenPaceMs, 1, PACE_MS_MAX))),
                 within("--recovery", recoverySeconds, 1, RECOVERY_SECONDS_MAX),
                 isIsolated ? Hosts.OWN : wanted,
+                startsQuickly ? Jvm.QUICK_START : Jvm.SHIPPED,
                 home,
                 bugs(),
+                stallOptions(given, setup),
                 wantsHelp ? Task.HELP : task);
+    }
+
+    private Task task(ParseResult given) {
+        if (!saturates && !given.hasMatchedOption("--stalls")) {
+            if (Stream.of("--pause-limit", "--tick-time", "--old-servers").anyMatch(given::hasMatchedOption)) {
+                throw new UsageException("--pause-limit, --tick-time and --old-servers need --stalls or --saturate");
+            }
+            return isPlanted ? Task.FIND_PLANTED_BUGS : Task.TEST;
+        }
+        if (Stream.of("--stalls", "--saturate", "--faults", "--planted", "--upgrade")
+                        .filter(given::hasMatchedOption)
+                        .count()
+                > 1) {
+            throw new UsageException("--stalls and --saturate exclude each other, --faults, --planted and --upgrade");
+        }
+        return saturates ? Task.SATURATE : Task.STALL;
+    }
+
+    private StallOptions stallOptions(ParseResult given, Optional<Setup> setup) {
+        StallLimits limits = new StallLimits(
+                Duration.ofMillis(within("--tick-time", tickTimeMs, TICK_MS_MIN, TICK_MS_MAX)),
+                Duration.ofMillis(within("--pause-limit", pauseLimitMs, 1, Integer.MAX_VALUE)));
+        StallOptions chosen = new StallOptions(
+                given.hasMatchedOption("--stalls") ? patterns() : List.of(),
+                limits,
+                within("--old-servers", oldServers, 0, 2 * SERVERS_MAX));
+        if (chosen.needsObserver()
+                && setup.filter(each -> each.observers() == 0).isPresent()) {
+            throw new UsageException("a stall of an observer needs --observers");
+        }
+        return chosen;
+    }
+
+    private List<StallPattern> patterns() {
+        try {
+            return Arrays.stream(stalls.split(",", -1)).map(StallPattern::new).toList();
+        } catch (IllegalArgumentException invalid) {
+            throw new UsageException(invalid.getMessage());
+        }
     }
 
     private Optional<Setup> setup(ParseResult given) {
@@ -210,6 +294,15 @@ final class SoakCommandLine {
         }
         text.append("""
 
+            stalls, by what they stop:
+            """);
+        for (StallKind kind : StallKind.values()) {
+            text.append(String.format(Locale.ROOT, "  %-22s %s%n", kind.title(), kind.meaning()));
+        }
+        text.append("\nA stall may name one word of each line, after colons. The seed draws the others.\n");
+        StallPattern.properties().forEach(words -> text.append("  " + words + "\n"));
+        text.append("""
+
             planted bugs:
             """);
         for (PlantedBug bug : PlantedBug.values()) {
@@ -225,6 +318,7 @@ final class SoakCommandLine {
               bin/soak                                    one minute, all faults
               bin/soak --seconds 21600 --servers 5 --tls  six hours
               bin/soak --faults kill,isolate --seed 7     two kinds of faults, always the same ones
+              bin/soak --stalls volume:leader:stop        freeze the volume of the leader, five times in each round
 
             exit status: 0 no violation, or all planted bugs found; 1 a violation, a bug that was not found,
             or a failure of the test; 2 an invalid command line

@@ -42,7 +42,8 @@ public final class SoakMain {
         System.exit(run(List.of(arguments), System.out, System.err));
     }
 
-    static int run(List<String> arguments, PrintStream out, PrintStream progress) {
+    /** Runs the command in this process, and returns its exit status. */
+    public static int run(List<String> arguments, PrintStream out, PrintStream progress) {
         try {
             SoakOptions options = SoakCommandLine.parse(arguments);
             if (options.task() != SoakOptions.Task.HELP && canIsolate(options, progress)) {
@@ -54,6 +55,13 @@ public final class SoakMain {
                     yield 0;
                 }
                 case FIND_PLANTED_BUGS -> PlantedBugs.find(options, out) ? 0 : 1;
+                case STALL -> {
+                    if (options.hosts() != SoakOptions.Hosts.OWN) {
+                        throw new UsageException("--stalls needs a separate host for each server");
+                    }
+                    yield new StallRun(options, out, progress).run() ? 0 : 1;
+                }
+                case SATURATE -> SaturatedRun.run(options, out, progress) ? 0 : 1;
                 case TEST -> new SoakMain(withPossibleFaults(options, progress), out, progress).run();
             };
         } catch (UsageException e) {

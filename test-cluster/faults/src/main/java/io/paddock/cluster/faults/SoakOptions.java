@@ -17,12 +17,15 @@ import java.util.Optional;
  * @param setup the ensemble; if it is empty, the seeds draw one after the other
  * @param seed the seed of the first round; each later one has the next seed
  * @param waves how often faults happen in a round before it checks everything
+ * @param skippedWaves how many of the first waves a round leaves out
  * @param faults the kinds of faults to draw from
  * @param pace how often clients send requests
  * @param recoverySeconds in which time each server must accept writes after the faults have ended
  * @param hosts where the servers run
+ * @param jvm the JVM options of the servers
  * @param home the folder with the product's sources
  * @param bugs the planted bugs to look for
+ * @param stalls the options of stalls
  * @param task what to do
  */
 record SoakOptions(
@@ -30,12 +33,15 @@ record SoakOptions(
         Optional<Setup> setup,
         long seed,
         int waves,
+        int skippedWaves,
         List<FaultKind> faults,
         Pace pace,
         int recoverySeconds,
         Hosts hosts,
+        Jvm jvm,
         Path home,
         List<PlantedBug> bugs,
+        StallOptions stalls,
         Task task) {
     private static final Duration SHORTEST_SESSION = Duration.ofSeconds(40);
     private static final Duration SHORTEST_STEP = Duration.ofMinutes(1);
@@ -52,14 +58,28 @@ record SoakOptions(
         BEST,
         /** On the network and the disk of this machine. */
         SHARED,
+        /** On the network of this machine, each on a file system of its own. */
+        VOLUMES,
         /** On hosts of their own. Only for the process that {@link IsolatedRun} starts. */
         OWN
+    }
+
+    /** The JVM options of the servers. */
+    enum Jvm {
+        /** Those of an installation. */
+        SHIPPED,
+        /** Those of the other tests, which cost less CPU time. */
+        QUICK_START
     }
 
     /** The tasks of the command. */
     enum Task {
         /** Test the current build. */
         TEST,
+        /** Make one server after the other half alive. */
+        STALL,
+        /** Overload servers without faults. */
+        SATURATE,
         /** Test changed builds with planted bugs. */
         FIND_PLANTED_BUGS,
         /** Print the usage. */
@@ -74,12 +94,40 @@ record SoakOptions(
 
     /** Returns a copy that draws only from these faults. */
     SoakOptions withFaults(List<FaultKind> kinds) {
-        return new SoakOptions(seconds, setup, seed, waves, kinds, pace, recoverySeconds, hosts, home, bugs, task);
+        return new SoakOptions(
+                seconds,
+                setup,
+                seed,
+                waves,
+                skippedWaves,
+                kinds,
+                pace,
+                recoverySeconds,
+                hosts,
+                jvm,
+                home,
+                bugs,
+                stalls,
+                task);
     }
 
     /** Returns these options with another time for the recovery. */
     SoakOptions withRecovery(int limitSeconds) {
-        return new SoakOptions(seconds, setup, seed, waves, faults, pace, limitSeconds, hosts, home, bugs, task);
+        return new SoakOptions(
+                seconds,
+                setup,
+                seed,
+                waves,
+                skippedWaves,
+                faults,
+                pace,
+                limitSeconds,
+                hosts,
+                jvm,
+                home,
+                bugs,
+                stalls,
+                task);
     }
 
     /**
@@ -101,11 +149,18 @@ record SoakOptions(
         if (waves != SoakCommandLine.DEFAULT_WAVES) {
             command += " --waves " + waves;
         }
+        if (skippedWaves > 0) {
+            command += " --skip-waves " + skippedWaves;
+        }
         if (pace.beat().toMillis() != SoakCommandLine.DEFAULT_PACE_MS) {
             command += " --pace " + pace.beat().toMillis();
         }
-        if (faults.size() < FaultKind.values().length) {
+        command += stalls.options();
+        if (task != Task.STALL && faults.size() < FaultKind.values().length) {
             command += " --faults " + SoakCommandLine.titles(faults);
+        }
+        if (jvm == Jvm.QUICK_START) {
+            command += " --quick-start";
         }
         return hosts == Hosts.SHARED ? command + " --unprivileged" : command;
     }

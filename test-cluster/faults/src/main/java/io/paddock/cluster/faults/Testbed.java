@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
 
 /**
- * An ensemble of Paddock or ZooKeeper, with those clients, checks and faults of {@code bin/soak} that apply to both. Needs no
- * privileges. Owned by one thread at a time.
+ * An ensemble of Paddock or ZooKeeper, with those clients, checks and faults of {@code bin/soak} that apply to both.
+ * Owned by one thread at a time.
  */
 public final class Testbed implements AutoCloseable {
     /** A light load, so that the protocols determine the results and not the CPUs. */
@@ -46,6 +46,18 @@ public final class Testbed implements AutoCloseable {
      */
     public static Testbed start(EnsembleSettings settings, Optional<ReleasedBuild> build, int recoverySeconds)
             throws IOException, InterruptedException, KeeperException {
+        return start(settings, build, recoverySeconds, SoakOptions.Hosts.SHARED);
+    }
+
+    /** Does the same, but gives each server a {@link io.paddock.cluster.faults.kernel.Volume}, which needs root. */
+    public static Testbed startOnVolumes(EnsembleSettings settings, Optional<ReleasedBuild> build, int recoverySeconds)
+            throws IOException, InterruptedException, KeeperException {
+        return start(settings, build, recoverySeconds, SoakOptions.Hosts.VOLUMES);
+    }
+
+    private static Testbed start(
+            EnsembleSettings settings, Optional<ReleasedBuild> build, int recoverySeconds, SoakOptions.Hosts hosts)
+            throws IOException, InterruptedException, KeeperException {
         Setup setup = new Setup(settings.size(), 0, settings.size(), Set.of());
         List<FaultKind> faults = new ArrayList<>(COMMON_FAULTS);
         if (FaultyMachine.isPossible()) {
@@ -56,12 +68,15 @@ public final class Testbed implements AutoCloseable {
                 Optional.of(setup),
                 0,
                 WAVES,
+                0,
                 faults,
                 PACE,
                 recoverySeconds,
-                SoakOptions.Hosts.SHARED,
+                hosts,
+                SoakOptions.Jvm.QUICK_START,
                 Path.of(""),
                 List.of(),
+                StallOptions.NONE,
                 SoakOptions.Task.TEST);
         return new Testbed(Servers.start(options, setup, build, settings), options);
     }

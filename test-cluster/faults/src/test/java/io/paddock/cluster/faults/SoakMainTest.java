@@ -26,8 +26,18 @@ final class SoakMainTest {
                 "--seconds x",
                 "--servers 2",
                 "--faults kill,fire",
+                "--waves 2 --skip-waves 2",
                 "--founders 4",
-                "--founders 1 --upgrade"
+                "--founders 1 --upgrade",
+                "--stalls fire",
+                "--stalls volume:tired",
+                "--stalls volume:leader:follower",
+                "--stalls volume=data",
+                "--stalls volume:death",
+                "--stalls any:observer --servers 3",
+                "--stalls any --unprivileged",
+                "--stalls any --saturate",
+                "--pause-limit 3000"
             })
     void anInvalidCommandLineIsExplained(String line) {
         assertThat(run(line)).isEqualTo(2);
@@ -39,7 +49,16 @@ final class SoakMainTest {
     @Test
     void theCommandThatRepeatsARoundHasAllOptionsThatMatter() {
         String line = "--seconds 1 --seed 9 --servers 5 --observers 1 --tls --linearizable --small-memory --upgrade"
-                + " --waves 2 --faults kill,one-way";
+                + " --waves 2 --skip-waves 1 --faults kill,one-way --quick-start";
+        SoakOptions options = SoakCommandLine.parse(List.of(line.split(" ", -1)));
+
+        assertThat(options.commandFor(9, options.setup().orElseThrow())).isEqualTo("bin/soak " + line);
+    }
+
+    @Test
+    void theCommandThatRepeatsStallsHasAllOptionsThatMatter() {
+        String line = "--seconds 1 --seed 9 --servers 3 --tls --stalls thread=timer:leader,any --tick-time 4000"
+                + " --pause-limit 6000 --old-servers 2";
         SoakOptions options = SoakCommandLine.parse(List.of(line.split(" ", -1)));
 
         assertThat(options.commandFor(9, options.setup().orElseThrow())).isEqualTo("bin/soak " + line);

@@ -6,7 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -18,21 +17,20 @@ final class SoakRoundsTest {
 
     @ParameterizedTest
     @CsvFileSource(resources = "failed-rounds.txt", delimiter = ';')
-    @Tag("nightly")
     void aRoundThatOnceFailedFindsNoViolation(String options) {
-        assertNoViolation(options);
+        assertNoViolation(options + " --quick-start");
     }
 
-    /** A failure prints the command that repeats the round. */
+    /** Runs with the shipped JVM options. A failure prints the command that repeats the round. */
     @Test
     void aRoundWithRandomFaultsFindsNoViolation() {
         assertNoViolation("--servers 3 --waves 2 --pace 50 --seed " + Long.getLong("paddock.seed", 1));
     }
 
     @Test
-    @Tag("nightly")
     void anEnsembleThatHasGrownFromOneServerSurvivesAnIncidentAndADisaster() {
-        assertNoViolation("--seed 58131 --founders 1 --waves 2 --pace 200 --faults incident,disaster --unprivileged");
+        assertNoViolation("--seed 58131 --founders 1 --waves 2 --pace 200 --faults incident,disaster --unprivileged"
+                + " --quick-start");
 
         assertThat(progress.toString(StandardCharsets.UTF_8))
                 .contains(

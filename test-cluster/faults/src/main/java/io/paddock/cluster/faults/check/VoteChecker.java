@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Checks that a server has its last vote on disk after a crash. Clients notice a forgotten vote only if the server
  * restarts within one election, which real processes hardly do. So this compares the server's messages with its files.
- * Owned by one thread at a time.
+ * A kill may discard the last messages, which can hide a forgotten vote but never invents one. Owned by one thread at a time.
  */
 public final class VoteChecker {
     /** Ratis 3.3.0 logs these lines after a vote for another server and after a won election. */

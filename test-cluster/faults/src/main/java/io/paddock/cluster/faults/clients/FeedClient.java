@@ -22,13 +22,15 @@ import java.util.regex.Pattern;
 
 /**
  * Follows all registers through the change feed of the HTTP API, and resumes at the next server when a stream ends or
- * falls silent. Resumed streams count as one connection in its events, because they must have no gap. Another connection
+ * falls silent. It leaves its first streams early, so that it moves in every round. Resumed streams count as one connection in its events, because they must have no gap. Another connection
  * begins only when a server reports that it does not keep the next changes.
  *
  * <p>Works in its own thread. Guarded by its own lock.
  */
 public final class FeedClient implements AutoCloseable {
     private static final int SILENCE_MS = 2_000;
+    private static final int EARLY_MOVES = 6;
+    private static final int EVENTS_BEFORE_MOVE = 20;
     private static final String LOGIN =
             "Basic " + Base64.getEncoder().encodeToString("soak:soak".getBytes(StandardCharsets.US_ASCII));
     /** The answers of a server without a leader, and of one whose release has no HTTP API. */
@@ -40,6 +42,9 @@ public final class FeedClient implements AutoCloseable {
 
     private final List<InetSocketAddress> servers;
     private volatile boolean isClosed;
+
+    /** Owned by the client's thread. */
+    private int earlyMoves;
 
     @GuardedBy("this")
     private final List<Event> events = new ArrayList<>();
@@ -111,11 +116,17 @@ public final class FeedClient implements AutoCloseable {
 
     private void read(BufferedReader stream) throws IOException {
         StringBuilder event = new StringBuilder();
+        int received = 0;
         for (String line = stream.readLine(); line != null && !isClosed; line = stream.readLine()) {
             event.append(line).append('\n');
             if (line.isEmpty()) {
                 receive(event.toString());
                 event.setLength(0);
+                received++;
+                if (received == EVENTS_BEFORE_MOVE && earlyMoves < EARLY_MOVES) {
+                    earlyMoves++;
+                    return;
+                }
             }
         }
     }

@@ -8,6 +8,7 @@ import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +31,13 @@ public final class WatchingClient implements AutoCloseable {
 
     @GuardedBy("this")
     private final Map<String, Integer> versions = new HashMap<>();
+
+    /** The registers with a one-shot watch that has not fired since the read of {@link #versions}. */
+    @GuardedBy("this")
+    private final Set<String> watched = new HashSet<>();
+
+    @GuardedBy("this")
+    private boolean checksReconnects;
 
     @GuardedBy("this")
     private final List<Event> events = new ArrayList<>();
@@ -67,18 +75,41 @@ public final class WatchingClient implements AutoCloseable {
         return client;
     }
 
+    /**
+     * From now on, compares the registers with the events after each reconnect. Otherwise the next change of a register
+     * hides an event that was lost.
+     */
+    public synchronized void checkReconnects() {
+        checksReconnects = true;
+    }
+
     /** Reads a register and sets a one-shot watch on it. */
     private void follow(String path, boolean isAfterEvent) {
         oneShot.zookeeper()
                 .getData(
                         path,
-                        event -> {
-                            if (event.getType() != EventType.None) {
-                                follow(path, true);
-                            }
-                        },
+                        event -> notified(path, event),
                         (rc, asked, unused, data, stat) -> read(path, isAfterEvent, Code.get(rc), stat),
                         null);
+    }
+
+    private synchronized void notified(String path, WatchedEvent event) {
+        if (event.getType() != EventType.None) {
+            watched.remove(path);
+            follow(path, true);
+        } else if (checksReconnects && event.getState() == KeeperState.SyncConnected) {
+            oneShot.zookeeper()
+                    .exists(path, false, (rc, asked, unused, stat) -> compare(path, Code.get(rc), stat), null);
+        }
+    }
+
+    /** An event precedes each reply that shows its change, and the client delivers both in that order. */
+    private synchronized void compare(String path, Code code, Stat stat) {
+        Integer known = versions.get(path);
+        if (!isClosed && code == Code.OK && watched.contains(path) && known != null && known < stat.getVersion()) {
+            problems.add("after a reconnect, a one-shot watch got no event for " + path + ": it was set at version "
+                    + known + ", and the client read version " + stat.getVersion());
+        }
     }
 
     private synchronized void read(String path, boolean isAfterEvent, Code code, Stat stat) {
@@ -88,6 +119,7 @@ public final class WatchingClient implements AutoCloseable {
         if (code == Code.CONNECTIONLOSS) {
             follow(path, isAfterEvent);
         } else if (code == Code.OK) {
+            watched.add(path);
             Integer before = versions.put(path, stat.getVersion());
             if (isAfterEvent && before != null && before >= stat.getVersion()) {
                 problems.add("a watch fired without a change: " + path + " had version " + before + " and then "

@@ -1,11 +1,14 @@
 package io.paddock.cluster.faults.kernel;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
-/** An ext4 file system in a sparse file. Owned by one thread at a time. */
+/** An ext4 file system in a sparse file. Owned by one thread at a time, except that any thread may thaw it. */
 public final class LoopDisk {
     private static final long BYTES = 4L << 30;
     /** The file system needs a few blocks to record a large file. */
@@ -14,6 +17,11 @@ public final class LoopDisk {
     private final Path image;
     private final Path root;
     private final Path powerCut;
+    /** A killed server does not exit while it waits for this disk, and the JVM's shutdown waits for the servers. */
+    private final Thread thawAtExit = new Thread(this::thawAtExit, "thaw-at-exit");
+
+    @GuardedBy("this")
+    private Optional<Undo> frozen = Optional.empty();
 
     private LoopDisk(Path image, Path root, Path powerCut) {
         this.image = image;
@@ -39,7 +47,8 @@ public final class LoopDisk {
         Programs.run("mount", "-o", "loop,noinit_itable,noauto_da_alloc", image, root);
     }
 
-    Path root() {
+    /** Returns the mount point. */
+    public Path root() {
         return root;
     }
 
@@ -48,6 +57,33 @@ public final class LoopDisk {
         Programs.run(powerCut, root);
         unmount();
         mount();
+    }
+
+    /** Makes all writes wait, as for a snapshot of a volume, until {@link #thaw} or the end of this process. */
+    public synchronized void freeze() throws IOException {
+        Runtime.getRuntime().addShutdownHook(thawAtExit);
+        frozen = Optional.of(Undo.after("fsfreeze --freeze \"$1\"", "fsfreeze --unfreeze \"$1\"", root));
+    }
+
+    /** Lets writes continue, if the disk is frozen. */
+    public synchronized void thaw() throws IOException {
+        if (frozen.isPresent()) {
+            frozen.get().close();
+            frozen = Optional.empty();
+        }
+        try {
+            Runtime.getRuntime().removeShutdownHook(thawAtExit);
+        } catch (IllegalStateException exiting) {
+            // The hook has nothing left to do.
+        }
+    }
+
+    private void thawAtExit() {
+        try {
+            thaw();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Flushes everything. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class Namespaces implements Host.Source, AutoCloseable {
 
     private final Path mounts;
     private final Map<Integer, LoopDisk> disks = new TreeMap<>();
+    private final List<LoopDisk> furtherDisks = new ArrayList<>();
 
     /** @param mounts a folder for mount points, which other processes may use too */
     public Namespaces(Path mounts) throws IOException {
@@ -78,9 +80,19 @@ public final class Namespaces implements Host.Source, AutoCloseable {
         return disks.get(id);
     }
 
+    /** Creates one more disk, with its image in a folder of its own. */
+    public LoopDisk furtherDisk(String name, Path folder) throws IOException {
+        LoopDisk disk = LoopDisk.mount(folder, mounts.resolve(name));
+        furtherDisks.add(disk);
+        return disk;
+    }
+
     /** Removes the hosts, on which no process may run any more. */
     @Override
     public void close() throws IOException {
+        for (LoopDisk disk : furtherDisks) {
+            disk.unmount();
+        }
         for (Map.Entry<Integer, LoopDisk> host : disks.entrySet()) {
             host.getValue().unmount();
             Programs.run("ip", "link", "delete", cable(host.getKey()));

@@ -12,9 +12,21 @@ import java.util.List;
  * @param clientPort the port for clients
  */
 public record Endpoint(int id, InetAddress address, List<Integer> ports, int clientPort) {
+    /** The ports in a {@code server.N} line. */
+    public enum Port {
+        /** The Raft port, or ZooKeeper's quorum port. */
+        FIRST,
+        /** The peer port, or ZooKeeper's election port. */
+        SECOND
+    }
+
     /** Copies the list. */
     public Endpoint {
         ports = List.copyOf(ports);
+    }
+
+    int port(Port which) {
+        return ports.get(which == Port.FIRST ? 0 : 1);
     }
 
     /** Returns the name by which all servers know this one. */

@@ -29,10 +29,16 @@ final class Link {
     private final InetAddress target;
     private final Flow there;
     private final Flow back;
+    /** Holds back the connections to this port alone. */
+    private final Flow gate = new Flow();
+
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private Optional<Listener> listener = Optional.empty();
+    private boolean isAccepting;
+    private boolean isCut;
 
     private volatile Duration retryTime = Duration.ZERO;
+    private volatile boolean hasSmallBuffers;
 
     private record Listener(ServerSocket socket, Thread thread) {}
 
@@ -53,9 +59,26 @@ final class Link {
         this.back = back;
     }
 
+    int port() {
+        return address.getPort();
+    }
+
+    InetAddress host() {
+        return address.getAddress();
+    }
+
+    Flow gate() {
+        return gate;
+    }
+
     /** Accepts connections, as the machine of a running server does. */
     synchronized void accept() throws IOException {
-        if (listener.isEmpty()) {
+        isAccepting = true;
+        listen();
+    }
+
+    private void listen() throws IOException {
+        if (isAccepting && !isCut && listener.isEmpty()) {
             ServerSocket opened = new ServerSocket();
             opened.setReuseAddress(true);
             opened.bind(address, BACKLOG);
@@ -65,6 +88,11 @@ final class Link {
 
     /** Refuses new connections, as a machine does on which the server does not run. */
     synchronized void refuse() throws IOException, InterruptedException {
+        isAccepting = false;
+        stopListening();
+    }
+
+    private void stopListening() throws IOException, InterruptedException {
         if (listener.isPresent()) {
             listener.get().socket().close();
             // The system keeps the port until no thread waits for a connection.
@@ -73,9 +101,27 @@ final class Link {
         }
     }
 
+    /** Closes all connections and refuses new ones until {@link #reopen}, even after an {@link #accept}. */
+    synchronized void cut() throws IOException, InterruptedException {
+        isCut = true;
+        stopListening();
+        reset();
+    }
+
+    /** Takes back a {@link #cut}. */
+    synchronized void reopen() throws IOException {
+        isCut = false;
+        listen();
+    }
+
     /** Sets for how long an accepted connection waits for the target to open its port. */
     void retryFor(Duration time) {
         retryTime = time;
+    }
+
+    /** Keeps the kernel from enlarging the buffers of later connections. */
+    void useSmallBuffers() {
+        hasSmallBuffers = true;
     }
 
     /** Closes all current connections. */
@@ -116,6 +162,7 @@ final class Link {
     private void connect(Socket near) {
         try {
             // A connection needs packets in both directions.
+            gate.awaitPassage();
             there.awaitPassage();
             back.awaitPassage();
             Socket far = connectToTarget();
@@ -147,6 +194,10 @@ final class Link {
     private void pump(Socket from, Socket to, Flow flow) {
         try {
             to.setTcpNoDelay(true);
+            if (hasSmallBuffers) {
+                from.setReceiveBufferSize(2 * CHUNK_BYTES);
+                to.setSendBufferSize(2 * CHUNK_BYTES);
+            }
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] chunk = new byte[CHUNK_BYTES];
@@ -155,9 +206,11 @@ final class Link {
                     length = in.read(chunk, 0, flow.pieceBytes(CHUNK_BYTES))) {
                 flow.awaitBandwidth(length);
                 flow.awaitPassage();
+                gate.awaitPassage();
                 out.write(chunk, 0, length);
             }
             flow.awaitPassage();
+            gate.awaitPassage();
         } catch (IOException ended) {
             awaitQuietly(flow);
         } catch (InterruptedException e) {

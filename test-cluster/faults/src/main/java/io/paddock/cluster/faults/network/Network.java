@@ -104,7 +104,8 @@ public final class Network implements AutoCloseable {
         return flows.get(way.from()).get(way.to());
     }
 
-    private Path hostsFile(int id) {
+    /** Returns the file in which a server looks up names. */
+    public Path hostsFile(int id) {
         return folder.resolve("hosts-" + id);
     }
 
@@ -133,6 +134,11 @@ public final class Network implements AutoCloseable {
         linksTo.values().forEach(links -> links.forEach(link -> link.retryFor(time)));
     }
 
+    /** Lets a server that reads nothing block the sender about as soon as without the proxy. */
+    public void useSmallBuffers() {
+        linksTo.values().forEach(links -> links.forEach(Link::useSmallBuffers));
+    }
+
     /** Lets the other servers and the clients connect to this server. Call it before the server starts. */
     public void join(int id) throws IOException {
         clientLinksTo.get(id).accept();
@@ -141,12 +147,77 @@ public final class Network implements AutoCloseable {
         }
     }
 
-    /** Refuses connections to this server, because its process has ended. */
+    /** Refuses connections to this server, as if its process had ended. Current connections stay. */
     public void leave(int id) throws IOException, InterruptedException {
         clientLinksTo.get(id).refuse();
         for (Link link : linksTo.get(id)) {
             link.refuse();
         }
+    }
+
+    /** Breaks and refuses the connections to the first of this server's ports, until {@link #join}. */
+    public void closeRaftPort(int id) throws IOException, InterruptedException {
+        for (Link link : linksTo(id, Endpoint.Port.FIRST)) {
+            link.refuse();
+            link.reset();
+        }
+    }
+
+    private List<Link> linksTo(int id, Endpoint.Port port) {
+        return linksTo.get(id).stream()
+                .filter(link -> link.port() == number(id, port))
+                .toList();
+    }
+
+    private int number(int id, Endpoint.Port port) {
+        return servers.stream()
+                .filter(each -> each.id() == id)
+                .findFirst()
+                .orElseThrow()
+                .port(port);
+    }
+
+    /** Holds back everything that other servers send to one port of this server, until {@link #unblockPort}. */
+    public void blockPort(int id, Endpoint.Port port) throws IOException {
+        if (filter.isPresent()) {
+            drop(waysTo(id), PacketFilter.Packets.toPort(number(id, port)));
+        } else {
+            linksTo(id, port).forEach(link -> link.gate().block());
+        }
+    }
+
+    /** Takes back a {@link #blockPort}. */
+    public void unblockPort(int id, Endpoint.Port port) throws IOException {
+        if (filter.isPresent()) {
+            pass(waysTo(id), PacketFilter.Packets.toPort(number(id, port)));
+        } else {
+            linksTo(id, port).forEach(link -> link.gate().unblock());
+        }
+    }
+
+    private List<Way> waysTo(int id) {
+        return servers.stream()
+                .filter(from -> from.id() != id)
+                .map(from -> new Way(from.id(), id))
+                .toList();
+    }
+
+    /** Drops some packets on these ways, until {@link #pass}. Only for servers on hosts of their own. */
+    public void drop(Collection<Way> ways, PacketFilter.Packets packets) throws IOException {
+        filter.orElseThrow().drop(addresses(ways), packets);
+    }
+
+    /** Takes back a {@link #drop}. */
+    public void pass(Collection<Way> ways, PacketFilter.Packets packets) throws IOException {
+        filter.orElseThrow().pass(addresses(ways), packets);
+    }
+
+    private List<InetAddress> addresses(Collection<Way> ways) throws IOException {
+        List<InetAddress> addresses = new ArrayList<>();
+        for (Way way : ways) {
+            addresses.add(address(way));
+        }
+        return addresses;
     }
 
     /** Returns both directions between each pair of servers from different groups. */
@@ -202,6 +273,49 @@ public final class Network implements AutoCloseable {
         if (!filtered.isEmpty()) {
             filter.get().addLoss(filtered, percent);
         }
+    }
+
+    /** Breaks and refuses the connections that servers open on these ways, until {@link #accept}. */
+    public void refuse(Collection<Way> ways) throws IOException, InterruptedException {
+        for (Way way : ways) {
+            for (Link link : linksOn(way)) {
+                link.cut();
+            }
+        }
+    }
+
+    /** Takes back a {@link #refuse}. */
+    public void accept(Collection<Way> ways) throws IOException {
+        for (Way way : ways) {
+            for (Link link : linksOn(way)) {
+                link.reopen();
+            }
+        }
+    }
+
+    /** Holds back the connections that servers open on these ways to one port, until {@link #unblockPortOn}. */
+    public void blockPortOn(Collection<Way> ways, Endpoint.Port port) throws IOException {
+        changeGates(ways, port, Flow::block);
+    }
+
+    /** Takes back a {@link #blockPortOn}. */
+    public void unblockPortOn(Collection<Way> ways, Endpoint.Port port) throws IOException {
+        changeGates(ways, port, Flow::unblock);
+    }
+
+    private void changeGates(Collection<Way> ways, Endpoint.Port port, Consumer<Flow> change) throws IOException {
+        for (Way way : ways) {
+            linksOn(way).stream()
+                    .filter(link -> link.port() == number(way.to(), port))
+                    .forEach(link -> change.accept(link.gate()));
+        }
+    }
+
+    private List<Link> linksOn(Way way) throws IOException {
+        InetAddress host = address(way);
+        return linksTo.get(way.to()).stream()
+                .filter(link -> link.host().equals(host))
+                .toList();
     }
 
     /** Closes all connections of other servers to this one. */

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The deliberate bugs, each with the faults that usually reveal it. */
+/** The deliberate bugs, each with the faults that usually reveal it and the checks that it violates. */
 public enum PlantedBug {
     EARLY_ACKNOWLEDGEMENT(
             "the leader acknowledges writes that only it has",
-            "isolate,kill",
+            "isolate",
+            "elections,registers,sum,history,replicas,servers",
             new Edit(
                     Paths.RATIS + "server/impl/InlineCommit.java",
                     "        RaftConfiguration members = server.getRaftConf();\n",
@@ -22,6 +23,7 @@ public enum PlantedBug {
     MISSING_FLUSH(
             "a server does not flush its log",
             "power-cut-all",
+            "elections,registers,sum,history,replicas,servers,durability",
             new Edit(Paths.RATIS + "server/raftlog/segmented/BufferedWriteChannel.java", """
                             emptyBuffer();
                             if (!forced) {
@@ -32,7 +34,8 @@ public enum PlantedBug {
                     """)),
     FORGOTTEN_VOTE(
             "a server stores its term without its vote",
-            "kill,power-cut",
+            "kill-majority,power-cut-majority",
+            "votes",
             new Edit(Paths.RATIS + "server/impl/RoleChange.java", "state.persistMetadata$ratis();", """
                     RaftPeerId vote = state.votedFor;
                     state.votedFor = null;
@@ -40,7 +43,8 @@ public enum PlantedBug {
                     state.votedFor = vote;""")),
     BLIND_VOTE(
             "a server votes without comparing the candidate's log with its own",
-            "isolate,kill-all,kill",
+            "laggard",
+            "elections,registers,sum,history,replicas,servers",
             new Edit(
                     Paths.RATIS + "server/impl/JointConsensus.java",
                     "        return server.requestVote$ratis(phase, candidate, group, term, last, callId);",
@@ -49,7 +53,8 @@ public enum PlantedBug {
                             return server.requestVote$ratis(phase, candidate, group, term, own, callId);""")),
     DOUBLE_VOTE(
             "a candidate counts its own vote again for each server that it cannot reach",
-            "kill-all,kill",
+            "closed-port",
+            "elections,registers,sum,history,replicas,servers",
             new Edit(Paths.RAFT + "transport/SocketRpc.java", """
                             return RequestVoteReplyProto.parseFrom(
                                     linkOf(request.getServerRequest()).call(Frame.Kind.VOTE, request, extraMs));
@@ -74,6 +79,7 @@ public enum PlantedBug {
     REPEATED_BATCH(
             "writes that a server sends again after a leader change take effect again",
             "kill,pause,isolate",
+            "registers,sum,history,replicas,servers",
             new Edit(
                     Paths.MACHINE + "machine/OriginTable.java",
                     "            return Decision.Verdict.DUPLICATE;",
@@ -87,7 +93,8 @@ public enum PlantedBug {
                     """)),
     STALE_SYNC(
             "a server answers sync at once, without the leader",
-            "delay,isolate",
+            "delay",
+            "registers",
             new Edit(Paths.SERVER + "request/wire/Call.java", """
                                 return Kind.SYNC;
                             }
@@ -111,40 +118,54 @@ public enum PlantedBug {
                                 case WRITE, RECONFIG, OPERATE, AUTHENTICATE, SASL ->""")),
     STALE_READ(
             "a server answers linearizable reads without the leader",
-            "delay,isolate",
+            "delay",
+            "registers",
             new Edit(Paths.SERVER + "ensemble/Replication.java", "return isLinearizable ?", "return false ?")),
     LOST_CHANGE(
             "the change feed resumes at its end, not where the reader left",
             "kill,restart",
+            "feed",
             new Edit(
                     Paths.SERVER + "storage/changes/ChangeDelivery.java",
                     "if (!reader.cursor().isBefore(group.cursor())) {",
                     "if (true) {")),
     LOST_EVENT(
             "a client that reconnects gets no event for changes that it missed",
-            "kill,restart",
+            "client-drop",
+            "watches",
             new Edit(
                     Paths.SERVER + "request/read/WatchCatchUp.java",
                     "znode.stat().mzxid() > relativeZxid",
                     "znode.stat().mzxid() > Long.MAX_VALUE - 1")),
     EARLY_EXPIRY(
             "a new leader does not give sessions their time-out again",
-            "kill,transfer",
+            "transfer,kill",
+            "sessions",
             new Edit(
-                    Paths.SERVER + "ensemble/leader/SessionClock.java",
-                    "heardMs.computeIfAbsent(session.id(), id -> nowMs)",
-                    "heardMs.computeIfAbsent(session.id(), id -> nowMs - 50_000)")),
+                    Paths.SERVER + "ensemble/lease/SessionClock.java",
+                    "new Activity(nowMs, session.owner(), List.of(UNKNOWN))",
+                    "new Activity(nowMs - 50_000, session.owner(), List.of())"),
+            new Edit(
+                    Paths.SERVER + "ensemble/lease/SessionClock.java",
+                    "startMs = isComplete ? startMs : nowMs;",
+                    "startMs = isComplete ? startMs : nowMs - 50_000;")),
     EXPIRY_BY_DATE(
-            "sessions expire when the leader's clock jumps",
+            "sessions expire early or late when the leader's clock jumps",
             "clock",
+            "sessions,ephemerals",
             new Edit(
                     Paths.SERVER + "ensemble/leader/SessionDuties.java",
                     "return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());",
                     "return System.currentTimeMillis();"),
-            new Edit(Paths.SERVER + "ensemble/leader/SessionClock.java", "nowMs - askedMs > pauseMs", "false")),
+            new Edit(
+                    Paths.SERVER + "ensemble/lease/LeaseKeeper.java",
+                    "return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());",
+                    "return System.currentTimeMillis();"),
+            new Edit(Paths.SERVER + "ensemble/lease/SessionClock.java", "nowMs - askedMs > pauseMs", "false")),
     REUSED_NUMBER(
             "a restarted server continues sequential znodes with an earlier number",
-            "restart,kill",
+            "restart",
+            "history,replicas,servers",
             new Edit(
                     Paths.MACHINE + "store/ZnodeCodec.java",
                     "        int childCreates = in.readInt();\n",
@@ -152,21 +173,25 @@ public enum PlantedBug {
     HALF_TRANSACTION(
             "a refused transaction leaves its first changes",
             "pause",
+            "registers,sum,history,replicas",
             new Edit(Paths.MACHINE + "machine/MultiCommand.java", "                overlay.rollBack();\n", "")),
     LEFT_EPHEMERAL(
             "the end of a session leaves its ephemerals",
             "pause",
+            "ephemerals",
             new Edit(
                     Paths.MACHINE + "machine/SessionCommands.java",
                     "nodes.removeEphemerals(tx, first.paths(), sessionId);",
                     "true;")),
     RESTORED_EPHEMERAL(
             "a restore brings back the ephemerals of the snapshot",
-            "kill",
+            "pause",
+            "restore",
             new Edit(Paths.SERVER + "storage/backup/RestoredTree.java", "if (znode.isEphemeral()) {", "if (false) {")),
     ERASED_EVIDENCE(
             "a server with an old copy of its data is accepted at its second start",
             "old-copy",
+            "operators",
             new Edit(
                     Paths.SERVER + "ensemble/admission/RecordFile.java",
                     "Condition.valueOf(fields.string(\"condition\"))",
@@ -182,6 +207,7 @@ public enum PlantedBug {
     MIXED_HISTORIES(
             "servers of different histories join",
             "foreign-data",
+            "operators",
             new Edit(
                     Paths.SERVER + "ensemble/admission/ClusterId.java",
                     "long lower = Math.min(one, other);",
@@ -193,13 +219,15 @@ public enum PlantedBug {
     HIDDEN_DAMAGE(
             "a server does not check its store",
             "unread-damage",
+            "operators",
             new Edit(
                     Paths.MACHINE + "store/WriteBehindStore.java",
                     "return disk.check(check);",
                     "return Optional.empty();")),
     WRONG_POSITION(
             "the store records a position one entry too high",
-            "kill,kill-all",
+            "restart",
+            "registers,sum,history,replicas,servers,durability",
             new Edit(
                     Paths.MACHINE + "store/WriteBehindStore.java",
                     "        boolean isTaken = generation.end(position);\n",
@@ -216,13 +244,15 @@ public enum PlantedBug {
 
     private final String meaning;
     private final String faults;
+    private final String checks;
 
     @SuppressWarnings("ImmutableEnumChecker") // From List.of.
     private final List<Edit> edits;
 
-    PlantedBug(String meaning, String faults, Edit... edits) {
+    PlantedBug(String meaning, String faults, String checks, Edit... edits) {
         this.meaning = meaning;
         this.faults = faults;
+        this.checks = checks;
         this.edits = List.of(edits);
     }
 
@@ -244,6 +274,11 @@ public enum PlantedBug {
     /** Returns the faults that usually reveal the bug, as in {@code --faults}. */
     public String faults() {
         return faults;
+    }
+
+    /** Returns whether the bug explains a violation of this check. */
+    public boolean violates(String check) {
+        return List.of(checks.split(",", -1)).contains(check);
     }
 
     /** Returns the changes of the product's source files. */

@@ -22,7 +22,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -90,7 +89,6 @@ final class SlowDiskTest {
     }
 
     @Test
-    @Tag("nightly")
     void allSlowDisksAreNamedAndTheLeaderStays() throws Exception {
         start();
 
@@ -109,7 +107,6 @@ final class SlowDiskTest {
     }
 
     @Test
-    @Tag("nightly")
     void votersWithSlowDisksElectALeader() throws Exception {
         start();
         ServerProcess leader = ensemble.awaitLeader(TIMEOUT);

@@ -50,6 +50,32 @@ final class NetworkTest {
     }
 
     @Test
+    void aBlockedPortHoldsDataBackAndTheOtherPortStaysOpen() throws Exception {
+        List<Integer> ports = List.of(FreePorts.next(), FreePorts.next());
+        try (Network network = network(ports.get(0), ports.get(1));
+                ServerSocket first = new ServerSocket(ports.get(0), 1, InetAddress.getLoopbackAddress());
+                ServerSocket second = new ServerSocket(ports.get(1), 1, InetAddress.getLoopbackAddress())) {
+            network.join(2);
+            try (Socket toFirst = new Socket(addressOf2From1(), ports.get(0));
+                    Socket toSecond = new Socket(addressOf2From1(), ports.get(1));
+                    Socket open = first.accept();
+                    Socket blocked = second.accept()) {
+                open.setSoTimeout(WAIT_TIMEOUT_MS);
+
+                network.blockPort(2, Endpoint.Port.SECOND);
+                toSecond.getOutputStream().write(7);
+                toFirst.getOutputStream().write(8);
+
+                assertThat(open.getInputStream().read()).isEqualTo(8);
+                assertOpenAndIdle(blocked);
+                network.unblockPort(2, Endpoint.Port.SECOND);
+                blocked.setSoTimeout(WAIT_TIMEOUT_MS);
+                assertThat(blocked.getInputStream().read()).isEqualTo(7);
+            }
+        }
+    }
+
+    @Test
     void aServerThatLeftRefusesConnectionsAndResetEndsTheCurrentOnes() throws Exception {
         int port = FreePorts.next();
         try (Network network = network(port);
@@ -66,6 +92,42 @@ final class NetworkTest {
                 assertThat(near.isConnected()).isTrue();
                 assertThatThrownBy(() -> new Socket(addressOf2From1(), port).close())
                         .isInstanceOf(ConnectException.class);
+            }
+        }
+    }
+
+    @Test
+    void refusalsAndBlockedPortsAffectOnlyTheirWay() throws Exception {
+        List<Integer> ports = List.of(FreePorts.next(), FreePorts.next());
+        List<Way> way = List.of(new Way(1, 2));
+        List<Way> other = List.of(new Way(3, 2));
+        try (Network network = new Network(
+                        List.of(
+                                new Endpoint(1, InetAddress.getLoopbackAddress(), List.of(), FreePorts.next()),
+                                new Endpoint(2, InetAddress.getLoopbackAddress(), ports, FreePorts.next()),
+                                new Endpoint(3, InetAddress.getLoopbackAddress(), List.of(), FreePorts.next())),
+                        folder);
+                ServerSocket server = new ServerSocket(ports.get(1), 1, InetAddress.getLoopbackAddress())) {
+            network.join(2);
+            try (Socket near = new Socket(addressOf2From1(), ports.get(1));
+                    Socket far = server.accept()) {
+                network.blockPortOn(way, Endpoint.Port.SECOND);
+                near.getOutputStream().write(7);
+                assertOpenAndIdle(far);
+                far.setSoTimeout(WAIT_TIMEOUT_MS);
+
+                network.refuse(other);
+                network.blockPortOn(other, Endpoint.Port.SECOND);
+                network.blockPortOn(way, Endpoint.Port.FIRST);
+                network.unblockPortOn(way, Endpoint.Port.SECOND);
+                assertThat(far.getInputStream().read()).isEqualTo(7);
+
+                network.refuse(way);
+                assertThat(far.getInputStream().read()).isEqualTo(-1);
+                assertThatThrownBy(() -> new Socket(addressOf2From1(), ports.get(1)).close())
+                        .isInstanceOf(ConnectException.class);
+                network.accept(way);
+                new Socket(addressOf2From1(), ports.get(1)).close();
             }
         }
     }
@@ -130,11 +192,11 @@ final class NetworkTest {
         assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
     }
 
-    private Network network(int port) throws IOException {
+    private Network network(Integer... ports) throws IOException {
         return new Network(
                 List.of(
                         new Endpoint(1, InetAddress.getLoopbackAddress(), List.of(), FreePorts.next()),
-                        new Endpoint(2, InetAddress.getLoopbackAddress(), List.of(port), FreePorts.next())),
+                        new Endpoint(2, InetAddress.getLoopbackAddress(), List.of(ports), FreePorts.next())),
                 folder);
     }
 

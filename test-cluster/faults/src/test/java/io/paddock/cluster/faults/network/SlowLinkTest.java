@@ -19,7 +19,6 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -75,7 +74,6 @@ final class SlowLinkTest {
     }
 
     @Test
-    @Tag("nightly")
     void aFollowerCatchesUpFromASnapshot() throws Exception {
         ServerProcess leader = start(
                 SETTINGS.withConfig("paddock.snapshotLogBytes", "1M").withConfig("paddock.logEntriesKept", "0"), IDS);
@@ -91,7 +89,6 @@ final class SlowLinkTest {
     }
 
     @Test
-    @Tag("nightly")
     void aLargeWriteThroughAFollowerCrossesTheLinkOnceAndCausesNoElection() throws Exception {
         ServerProcess leader = start(SETTINGS.withTickTimeMs(4_000), IDS);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
@@ -121,7 +118,6 @@ final class SlowLinkTest {
     }
 
     @Test
-    @Tag("nightly")
     void aNewVoterIsAddedOverTheLink() throws Exception {
         ServerProcess leader = start(SETTINGS, List.of(1, 2));
         ServerProcess added = ensemble.server(3);

@@ -1,0 +1,73 @@
+package io.paddock.cluster.faults.locks;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The notices of a library to its contenders, and the pauses of their process. Thread-safe. */
+public final class Journal {
+    @GuardedBy("this")
+    private final List<Entry> entries = new ArrayList<>();
+
+    @GuardedBy("this")
+    private final List<Span> pauses = new ArrayList<>();
+
+    @GuardedBy("this")
+    private final List<String> failures = new ArrayList<>();
+
+    /** The notices that a library gives a contender. */
+    public enum Notice {
+        CONNECTED,
+        ACQUIRED,
+        SUSPENDED,
+        LOST
+    }
+
+    record Entry(String contender, Notice notice, long nanos) {}
+
+    synchronized void add(String contender, Notice notice, long nanos) {
+        entries.add(new Entry(contender, notice, nanos));
+    }
+
+    synchronized void addPause(Span pause) {
+        pauses.add(pause);
+    }
+
+    synchronized void addFailure(String text) {
+        failures.add(text);
+    }
+
+    /** Returns the entries of a contender in the order of their times. */
+    synchronized List<Entry> of(Contender contender) {
+        return entries.stream()
+                .filter(entry -> entry.contender().equals(contender.name()))
+                .sorted(Comparator.comparingLong(Entry::nanos))
+                .toList();
+    }
+
+    /** Returns how often a contender got this notice. */
+    public long count(Contender contender, Notice notice) {
+        return of(contender).stream().filter(entry -> entry.notice() == notice).count();
+    }
+
+    /** Returns whether the last notice of a contender shows that it has its session and a connection. */
+    public boolean isConnected(Contender contender) {
+        List<Entry> own = of(contender);
+        return !own.isEmpty()
+                && own.get(own.size() - 1).notice() != Notice.SUSPENDED
+                && own.stream().noneMatch(entry -> entry.notice() == Notice.LOST);
+    }
+
+    /** Returns for how many nanoseconds of this span the process did not run. */
+    synchronized long pausedNanos(Span span) {
+        return pauses.stream().mapToLong(span::commonNanos).sum();
+    }
+
+    /** Throws an {@link IllegalStateException} if a contender or its process has failed, so that entries may be missing. */
+    public synchronized void checkComplete() {
+        if (!failures.isEmpty()) {
+            throw new IllegalStateException("expected the clients of the locks to run, but " + failures);
+        }
+    }
+}
