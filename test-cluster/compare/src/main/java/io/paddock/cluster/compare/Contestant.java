@@ -38,8 +38,11 @@ public sealed interface Contestant extends AutoCloseable {
     /** The longest session time-out in an ensemble, where sessions must survive failovers. */
     int TIMEOUT_ENSEMBLE_MAX_MS = 600_000;
 
-    /** The shortest session time-out. Scripts that expire a session wait this long. */
+    /** The shortest session time-out of a standalone server. Scripts that expire a session wait this long. */
     int TIMEOUT_MIN_MS = 300;
+
+    /** The same in an ensemble, where the last requests of such a session pass through several busy processes. */
+    int TIMEOUT_ENSEMBLE_MIN_MS = 2_000;
 
     /** The servers to run scripts against. They change with {@link #renew}. */
     Target target() throws InterruptedException;
@@ -96,7 +99,7 @@ public sealed interface Contestant extends AutoCloseable {
     static EnsembleSettings settings(ServerKind kind, int size) {
         return EnsembleSettings.of(kind, size)
                 .withTickTimeMs(size == 1 ? TICK_ALONE_MS : TICK_MS)
-                .withConfig("minSessionTimeout", Integer.toString(TIMEOUT_MIN_MS))
+                .withConfig("minSessionTimeout", Integer.toString(size == 1 ? TIMEOUT_MIN_MS : TIMEOUT_ENSEMBLE_MIN_MS))
                 .withConfig(
                         "maxSessionTimeout",
                         Integer.toString(size == 1 ? TIMEOUT_ALONE_MAX_MS : TIMEOUT_ENSEMBLE_MAX_MS))

@@ -16,7 +16,11 @@ final class ScenarioOptions {
     private static final String DEFAULT = " (${DEFAULT-VALUE})";
     private static final int DEFAULT_SCHEDULES = 2;
 
-    @Option(names = "--scenarios", paramLabel = "NAME", split = ",", description = "run these scenarios, or all")
+    @Option(
+            names = "--scenarios",
+            paramLabel = "NAME",
+            split = ",",
+            description = "run these scenarios, margins or all")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--schedules", paramLabel = "N", description = "run N schedules of random faults")
@@ -58,20 +62,28 @@ final class ScenarioOptions {
     /** @throws IllegalArgumentException if a name is unknown, or the options select nothing */
     List<Scenario> scenarios(long firstSeed) {
         for (String name : names) {
-            if (!name.equals("all")
-                    && Scenario.known().noneMatch(each -> each.name().equals(name))) {
+            if (selection(name).isEmpty()) {
                 throw new IllegalArgumentException("unknown scenario " + name + "; --list shows the names");
             }
         }
         boolean isDefault = names.isEmpty() && schedules.isEmpty();
         int count = within(
                 "--schedules", schedules.orElse(isDefault ? DEFAULT_SCHEDULES : 0), names.isEmpty() ? 1 : 0, 1_000);
+        List<Scenario> selected = isDefault
+                ? Scenario.NAMED
+                : names.stream().flatMap(name -> selection(name).stream()).toList();
         return Stream.concat(
-                        Scenario.known()
-                                .filter(each -> ((isDefault || names.contains("all")) && Scenario.NAMED.contains(each))
-                                        || names.contains(each.name())),
+                        Scenario.known().filter(selected::contains),
                         LongStream.range(0, count).mapToObj(i -> Scenario.ofSchedule(firstSeed + i)))
                 .toList();
+    }
+
+    private static List<Scenario> selection(String name) {
+        return switch (name) {
+            case "all" -> Scenario.NAMED;
+            case "margins" -> Scenario.MARGINS;
+            default -> Scenario.known().filter(each -> each.name().equals(name)).toList();
+        };
     }
 
     /** @throws IllegalArgumentException if the name is unknown */

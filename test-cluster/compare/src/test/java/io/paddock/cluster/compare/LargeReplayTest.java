@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replays that take minutes. */
-@Tag("nightly")
+@Tag("release")
 final class LargeReplayTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 

@@ -2,6 +2,7 @@ package io.paddock.cluster.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.compare.scenario.Scenario;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,17 +12,20 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Runs the command with real ensembles. Long ticks and limits keep a busy machine from changing the leader. */
+@Tag("surface")
 final class ScenarioCommandTest {
     private static final String STEADY = " --tick-time 8000 --recovery 300";
 
@@ -45,15 +49,27 @@ final class ScenarioCommandTest {
         }
     }
 
-    /** A busy machine may keep a scenario from its situation, but must never cause a violation. */
-    @ParameterizedTest
-    @ValueSource(strings = {"paddock", "zookeeper"})
-    @Tag("nightly")
-    void noScenarioOrScheduleShowsAViolation(String right) throws Exception {
-        int status = run("--scenarios all --schedules 1 --recovery 300 --right " + right);
+    /**
+     * A busy machine may keep a scenario from its situation, but must never cause a violation. {@link MarginCommandTest} runs the
+     * other scenarios.
+     */
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void noScenarioOrScheduleShowsAViolationOfEitherSystem() throws Exception {
+        String names = Scenario.GENERAL.stream().map(Scenario::name).collect(Collectors.joining(","));
+
+        int status = run("--scenarios " + names + " --schedules 1 --recovery 300");
 
         assertThat(status).as(output()).isIn(0, 3);
         assertThat(output()).contains("violation: 0", "\nsame: ");
+    }
+
+    @Test
+    void zooKeeperCanBeComparedWithItself() throws Exception {
+        int status = run("--scenarios leader-killed --recovery 300 --right zookeeper");
+
+        assertThat(status).as(output()).isIn(0, 3);
+        assertThat(output()).contains("ZooKeeper A", "ZooKeeper B", "violation: 0");
     }
 
     @Test
@@ -62,6 +78,17 @@ final class ScenarioCommandTest {
 
         assertThat(run("--scenarios all")).isEqualTo(3);
         assertThat(output()).contains("cannot write the report to " + directory).doesNotContain("Starting");
+    }
+
+    @Test
+    void theMarginsAreAmongAllScenariosAndThoseOfTheDefault() {
+        assertThat(selected("--scenarios", "margins")).isEqualTo(Scenario.MARGINS);
+        assertThat(selected("--scenarios", "all,lock")).isEqualTo(Scenario.NAMED);
+        assertThat(selected()).containsAll(Scenario.GENERAL).containsAll(Scenario.MARGINS);
+    }
+
+    private static List<Scenario> selected(String... arguments) {
+        return CommandLine.populateCommand(new ScenarioOptions(), arguments).scenarios(1);
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Detail 10 in the numbering of the golden scripts. It is a test of its own because no script can express its waiting
  * times.
  */
-@Tag("nightly")
 final class SessionTimersTest {
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -8,12 +8,14 @@ import io.paddock.cluster.traffic.ScriptFile;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands reject these files and arguments before they start a server. */
+@Tag("surface")
 final class UnusableTrafficTest {
     private static final String RECORDING = """
             # Paddock recording, format 1

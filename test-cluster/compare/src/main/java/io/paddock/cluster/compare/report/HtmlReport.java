@@ -25,6 +25,10 @@ final class HtmlReport {
         page.add("<body><main><h1>{}</h1>", report.title());
         addTotals();
         addTable();
+        MarginTable margins = new MarginTable(report);
+        if (!margins.sections().isEmpty()) {
+            addMargins(margins);
+        }
         report.sections().forEach(this::addSection);
         page.add("<section><h2>About this run</h2><dl>");
         report.facts().forEach((name, value) -> page.add("<dt>{}</dt><dd>{}</dd>", name, value));
@@ -60,6 +64,24 @@ final class HtmlReport {
                 Side side = section.sides().get(i);
                 page.add(i == 0 ? "<td>{}" : "<tr><td>{}", side.system());
                 columns.forEach(column -> page.add("<td class=\"number\">{}", side.cell(column)));
+            }
+        }
+        page.add("</table></section>");
+    }
+
+    private void addMargins(MarginTable margins) {
+        page.add(
+                "<section class=\"wide\"><h2>{}</h2><p>{}</p>",
+                MarginTable.TITLE,
+                MarginTable.LEGEND.strip().replace('\n', ' '));
+        page.add("<table><thead><tr><th>comparison<th>system");
+        margins.columns().forEach(column -> page.add("<th class=\"number\">{}", column));
+        for (Section section : margins.sections()) {
+            page.add("<tbody><tr><th rowspan=\"0\"><a href=\"#{}\">{}</a>", section.name(), section.name());
+            for (int i = 0; i < section.sides().size(); i++) {
+                Side side = section.sides().get(i);
+                page.add(i == 0 ? "<td>{}" : "<tr><td>{}", side.system());
+                margins.cells(side).forEach(cell -> page.add("<td class=\"number\">{}", cell));
             }
         }
         page.add("</table></section>");

@@ -39,6 +39,15 @@ final class JsonReport {
         fields.put("system", side.system());
         fields.put("measurements", measurements);
         fields.put("timeline", side.timeline().stream().map(JsonReport::mark));
+        fields.put("margins", side.margins().stream().map(JsonReport::margin));
+        return fields;
+    }
+
+    private static Map<String, Object> margin(Margin margin) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("session_timeout_ms", margin.timeoutMs());
+        fields.put("kept", margin.ms().isEmpty());
+        margin.ms().ifPresent(ms -> fields.put("margin_ms", ms));
         return fields;
     }
 

@@ -22,7 +22,10 @@ public record Mark(String lane, Kind kind, long fromMs, long toMs, String text) 
         UNCERTAIN,
         STALE_READ,
         LOST_CONNECTION,
-        EXPIRED_SESSION;
+        EXPIRED_SESSION,
+        FIRST_HOLDER,
+        NEXT_HOLDER,
+        TWO_HOLDERS;
 
         /** Returns the name for people. */
         public String title() {

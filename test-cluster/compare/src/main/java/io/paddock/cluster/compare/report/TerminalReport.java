@@ -7,12 +7,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Formats a report as a table, followed by the reasons for each verdict other than "same". */
+/** Formats a report as tables, followed by the reasons for each verdict other than "same". */
 final class TerminalReport {
     private TerminalReport() {}
 
     static String of(Report report) {
         StringBuilder text = new StringBuilder("\n" + report.title() + "\n\n" + table(report));
+        MarginTable margins = new MarginTable(report);
+        if (!margins.sections().isEmpty()) {
+            text.append("\n" + MarginTable.TITLE + "\n\n" + table(margins) + "\n" + MarginTable.LEGEND);
+        }
         for (Section section : report.sections()) {
             if (section.verdict() != Verdict.SAME) {
                 text.append("\n" + section.name() + ": " + section.verdict().title() + "\n");
@@ -50,6 +54,23 @@ final class TerminalReport {
                 columns.forEach(column -> cells.add(Cell.of(side.cell(column))));
                 table.line(cells);
                 start = List.of(Cell.of(""), Cell.of(""));
+            }
+        }
+        return table.text();
+    }
+
+    private static String table(MarginTable margins) {
+        TextTable table = new TextTable(2, false);
+        List<String> heading = new ArrayList<>(List.of("", "system"));
+        heading.addAll(margins.columns());
+        table.heading(heading);
+        for (Section section : margins.sections()) {
+            String name = section.name();
+            for (Side side : section.sides()) {
+                List<String> cells = new ArrayList<>(List.of(name, side.system()));
+                cells.addAll(margins.cells(side));
+                table.line(cells.stream().map(Cell::of).toList());
+                name = "";
             }
         }
         return table.text();

@@ -20,7 +20,8 @@ public record Conditions(int servers, int tickTimeMs, int syncLimit, int recover
         return EnsembleSettings.of(kind, servers)
                 .withTickTimeMs(tickTimeMs)
                 .withConfig("syncLimit", Integer.toString(syncLimit))
-                .withConfig("minSessionTimeout", Integer.toString(AbandonedSessions.TIMEOUT_MS))
+                .withConfig(
+                        "minSessionTimeout", Integer.toString(Math.min(2 * tickTimeMs, AbandonedSessions.TIMEOUT_MS)))
                 // A scenario searches the logs, which ZooKeeper would pad to 64 MB.
                 .withConfig("preAllocSize", "4096");
     }

@@ -1,5 +1,6 @@
 package io.paddock.cluster.compare.scenario;
 
+import io.paddock.cluster.compare.report.Margin;
 import io.paddock.cluster.compare.report.Mark;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -10,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** The events and findings of one scenario on one system. Guarded by its own lock. */
 final class Journal {
     private final List<Mark> marks = new ArrayList<>();
+    private final List<Margin> margins = new ArrayList<>();
     private final Map<Question, Boolean> answers = new EnumMap<>(Question.class);
     private final List<String> violations = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
@@ -39,6 +41,10 @@ final class Journal {
         marks.addAll(more);
     }
 
+    synchronized void add(Margin margin) {
+        margins.add(margin);
+    }
+
     synchronized void answer(Question question, boolean isYes) {
         answers.put(question, isYes);
     }
@@ -59,6 +65,10 @@ final class Journal {
 
     synchronized List<Mark> marks() {
         return List.copyOf(marks);
+    }
+
+    synchronized List<Margin> margins() {
+        return List.copyOf(margins);
     }
 
     synchronized Map<Question, Boolean> answers() {

@@ -62,7 +62,8 @@ final class Measurements {
                         .filter(mark -> mark.fromMs() <= endMs)
                         .map(mark -> new Mark(
                                 mark.lane(), mark.kind(), mark.fromMs(), Math.min(mark.toMs(), endMs), mark.text()))
-                        .toList());
+                        .toList(),
+                journal.margins());
     }
 
     private List<Long> times(KeeperState state) {

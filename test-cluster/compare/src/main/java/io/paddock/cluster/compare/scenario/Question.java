@@ -21,11 +21,17 @@ enum Question {
             "Did the server that is behind close the connection at once?",
             "ZooKeeper rejects such a client, which then tries another server. Paddock lets it wait."),
     HOLDER_WARNED(
-            "Was the old holder disconnected before the next client got the lock?",
-            "Both systems disconnect the clients of a server that is cut off, but a slow server or client can be too late. Use a fencing token."),
+            "Was each holder disconnected before the next client got its lock?",
+            "ZooKeeper does not promise that: a server that is cut off can keep its clients for syncLimit ticks, whatever their timeouts. Paddock promises it to a running client. A paused one needs a fencing token."),
+    LOCK_KEPT(
+            "Did a holder keep its lock?",
+            "These holders know only one server, so they keep their locks only while it reports to the leader. Paddock needs the peer port for that. ZooKeeper uses that port only for elections."),
     STALLED_LEADER_REPLACED(
             "Was the leader with the stalled disk replaced?",
-            "ZooKeeper's leader stays, and commits with the disks of its followers. Paddock pauses writes and transfers the leadership.");
+            "ZooKeeper's leader stays, and commits with the disks of its followers. Paddock pauses writes and transfers the leadership."),
+    FOLLOWER_WRITES(
+            "Could a client of a follower write during the fault?",
+            "ZooKeeper promises no time for that. Paddock promises a pause of at most 1.5 ticks, but not on an overloaded machine.");
 
     private final String text;
     private final String explanation;

@@ -1,5 +1,6 @@
 package io.paddock.cluster.compare.scenario;
 
+import io.paddock.cluster.faults.kernel.Volume;
 import io.paddock.cluster.faults.machine.FaultyMachine;
 import java.io.IOException;
 import java.util.List;
@@ -19,9 +20,33 @@ import org.apache.zookeeper.KeeperException;
  */
 public record Scenario(String name, String description, OptionalLong schedule, Steps steps, Optional<Groups> groups) {
     private static final String STALLED_DISK = "stalled-disk";
+    private static final String FROZEN_VOLUME = "frozen-volume";
 
-    /** The named scenarios, in the order in which they run. */
-    public static final List<Scenario> NAMED = List.of(
+    /** The scenarios that measure the margins of locks. */
+    public static final List<Scenario> MARGINS = List.of(
+            of(
+                    "lock-leader-cut",
+                    "Holders of locks are at the leader, and all packets between it and the other servers are dropped.",
+                    MarginScenarios.atLeader(MarginScenarios::dropPackets)),
+            of(
+                    "lock-leader-reset",
+                    "Holders of locks are at the leader, whose connections to the other servers are reset and refused.",
+                    MarginScenarios.atLeader(MarginScenarios::refuseConnections)),
+            of(
+                    "lock-follower-cut",
+                    "Holders of locks are at a follower, and all packets between it and the other servers are dropped.",
+                    MarginScenarios.atFollower(MarginScenarios::dropPackets)),
+            of(
+                    "lock-flapping-link",
+                    "Holders of locks are at a follower, whose connections to the other servers are refused for 1.5 ticks in every 2.",
+                    MarginScenarios.atFollower(MarginScenarios::flap)),
+            of(
+                    "lock-blocked-port",
+                    "Holders of locks are at a follower, and the second port is blocked between it and the other servers.",
+                    MarginScenarios.atFollower(MarginScenarios::blockPort)));
+
+    /** The other scenarios that run by default. */
+    public static final List<Scenario> GENERAL = List.of(
             of(
                     "leader-killed",
                     "The leader's process is killed, and starts again after the election.",
@@ -78,7 +103,19 @@ public record Scenario(String name, String description, OptionalLong schedule, S
             of(
                     "membership-change",
                     "An operator removes the leader just as it is cut off, and adds it again later.",
-                    ServerScenarios::changeMembership));
+                    ServerScenarios::changeMembership),
+            of(
+                    "blocked-port",
+                    "Nothing reaches the leader's second port: ZooKeeper's election port, Paddock's peer port.",
+                    ServerScenarios::blockPort),
+            of(
+                    FROZEN_VOLUME,
+                    "The file system with the leader's data and log file is frozen, as for a snapshot of its volume.",
+                    ServerScenarios::freezeVolume));
+
+    /** The named scenarios, in the order in which they run. */
+    public static final List<Scenario> NAMED =
+            Stream.concat(GENERAL.stream(), MARGINS.stream()).toList();
 
     /** The scenarios that run only if the user names them, because they start ensembles of their own. */
     public static final List<Scenario> ON_REQUEST = List.of(
@@ -114,8 +151,16 @@ public record Scenario(String name, String description, OptionalLong schedule, S
                 Optional.empty());
     }
 
+    /** Returns whether each server must have a file system of its own. */
+    boolean needsVolumes() {
+        return name.equals(FROZEN_VOLUME);
+    }
+
     /** Returns why this machine cannot run the scenario. */
     Optional<String> obstacle() {
+        if (needsVolumes() && !Volume.isPossible()) {
+            return Optional.of("Freezing a file system needs root, loop devices, e2fsprogs and a C compiler (cc).");
+        }
         return name.equals(STALLED_DISK) && !FaultyMachine.isPossible()
                 ? Optional.of("Stalling a disk needs a C compiler (cc) and the C library's headers.")
                 : Optional.empty();

@@ -1,6 +1,7 @@
 package io.paddock.cluster.compare.scenario;
 
 import io.paddock.cluster.compare.report.Side;
+import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.faults.Evidence;
 import io.paddock.cluster.faults.Servers;
 import io.paddock.cluster.faults.Testbed;
@@ -22,6 +23,8 @@ final class ScenarioRunner implements AutoCloseable {
     private final Conditions conditions;
     private Optional<Testbed> current = Optional.empty();
     private Optional<Groups> groups = Optional.empty();
+    /** Once a scenario needs volumes, the later ones keep them, which saves a start. */
+    private boolean hasVolumes;
 
     ScenarioRunner(Product product, Conditions conditions) {
         this.product = product;
@@ -35,19 +38,21 @@ final class ScenarioRunner implements AutoCloseable {
 
     private Testbed testbed() throws IOException, InterruptedException, KeeperException {
         if (current.isEmpty()) {
-            current = Optional.of(Testbed.start(
-                    groups.map(own -> own.settings(conditions, product.kind()))
-                            .orElseGet(() -> conditions.settings(product.kind())),
-                    product.build(),
-                    conditions.recoverySeconds()));
+            EnsembleSettings settings = groups.map(own -> own.settings(conditions, product.kind()))
+                    .orElseGet(() -> conditions.settings(product.kind()));
+            current = Optional.of(
+                    hasVolumes
+                            ? Testbed.startOnVolumes(settings, product.build(), conditions.recoverySeconds())
+                            : Testbed.start(settings, product.build(), conditions.recoverySeconds()));
         }
         return current.get();
     }
 
     Outcome run(Scenario scenario) throws IOException, InterruptedException {
-        if (!scenario.groups().equals(groups)) {
+        if (!scenario.groups().equals(groups) || (scenario.needsVolumes() && !hasVolumes)) {
             close();
             groups = scenario.groups();
+            hasVolumes |= scenario.needsVolumes();
         }
         Journal journal = new Journal();
         Side side = new Side(product.name(), Map.of());

@@ -54,6 +54,10 @@ final class Scene implements AutoCloseable {
         return journal;
     }
 
+    Conditions conditions() {
+        return conditions;
+    }
+
     Duration stepLimit() {
         return conditions.stepLimit();
     }

@@ -2,9 +2,13 @@ package io.paddock.cluster.compare.scenario;
 
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.MemberChanges;
+import io.paddock.cluster.faults.clients.OneRequest;
+import io.paddock.cluster.faults.kernel.LoopDisk;
 import io.paddock.cluster.faults.machine.FaultyMachine;
+import io.paddock.cluster.faults.network.Endpoint;
 import io.paddock.cluster.faults.network.Network;
 import io.paddock.cluster.faults.network.Way;
+import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.DataReply;
 import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
@@ -120,6 +124,44 @@ final class ServerScenarios {
                 .answer(
                         Question.STALLED_LEADER_REPLACED,
                         scene.followers().stream().anyMatch(scene::leads));
+    }
+
+    static void freezeVolume(Scene scene) throws IOException, InterruptedException {
+        Probe client = scene.probe(scene.follower());
+        LoopDisk disk = scene.servers().disk(scene.leader());
+        scene.fault("the volume of server " + scene.leader() + " is frozen", () -> {
+            scene.journal().step("the volume thaws");
+            disk.thaw();
+        });
+        disk.freeze();
+        writeAtFollower(scene, client);
+        scene.journal()
+                .answer(
+                        Question.STALLED_LEADER_REPLACED,
+                        scene.followers().stream().anyMatch(scene::leads));
+    }
+
+    static void blockPort(Scene scene) throws IOException, InterruptedException {
+        Probe client = scene.probe(scene.follower());
+        Network network = scene.servers().network();
+        scene.fault("the second port of server " + scene.leader() + " is blocked", () -> {
+            scene.journal().step("the port is open again");
+            network.unblockPort(scene.leader(), Endpoint.Port.SECOND);
+        });
+        network.blockPort(scene.leader(), Endpoint.Port.SECOND);
+        writeAtFollower(scene, client);
+    }
+
+    /** Holds the fault. A client that an election has disconnected may try again at the end. */
+    private static void writeAtFollower(Scene scene, Probe client) throws IOException, InterruptedException {
+        int write = client.sendCreate("/during-the-fault");
+        scene.holdFault();
+        boolean hasWritten = client.isAcknowledged(write)
+                || OneRequest.succeeds(
+                        scene.servers().server(scene.follower()).address(),
+                        Requests.setData(1, "/", ""),
+                        Deadline.in(scene.atOnce()));
+        scene.journal().answer(Question.FOLLOWER_WRITES, hasWritten);
     }
 
     static void changeMembership(Scene scene) throws IOException, InterruptedException, KeeperException {

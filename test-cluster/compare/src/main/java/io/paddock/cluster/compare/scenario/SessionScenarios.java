@@ -55,7 +55,11 @@ final class SessionScenarios {
         Probe next = scene.probe(scene.awaitElection());
         scene.require(awaitRemoval(scene, next, "/lock"), "the holder's session expires");
         next.createEphemeral("/lock");
-        scene.journal().answer(Question.HOLDER_WARNED, holder.disconnections() > 0);
+        boolean isWarned = holder.disconnections() > 0;
+        scene.journal().answer(Question.HOLDER_WARNED, isWarned);
+        scene.check(
+                isWarned || !scene.servers().isPaddock(),
+                "another client got the lock before its holder was disconnected");
         scene.journal()
                 .step("another client has the lock; the old holder "
                         + (holder.isConnected() ? "is still connected" : "is disconnected") + " and sends a write");

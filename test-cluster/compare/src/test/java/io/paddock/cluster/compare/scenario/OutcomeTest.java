@@ -2,15 +2,18 @@ package io.paddock.cluster.compare.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.compare.report.Margin;
 import io.paddock.cluster.compare.report.Section;
 import io.paddock.cluster.compare.report.Side;
 import io.paddock.cluster.compare.report.Verdict;
+import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.faults.Evidence;
 import io.paddock.cluster.faults.check.RegisterOperation;
 import io.paddock.cluster.history.Fate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +32,36 @@ final class OutcomeTest {
         right.answer(Question.STALE_SYNC, answer);
 
         assertThat(judge().verdict()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PADDOCK, 0, 0, SAME",
+        "PADDOCK, -1, 0, VIOLATION",
+        "PADDOCK, -500, 1499, VIOLATION",
+        "PADDOCK, -500, 1500, NOT_REACHED",
+        "ZOOKEEPER, -500, 0, DOCUMENTED_DIFFERENCE"
+    })
+    void aNegativeMarginIsAViolationOnlyForRunningClientsOfPaddock(
+            ServerKind kind, long marginMs, long pauseMs, Verdict verdict) {
+        left.add(new Margin(3000, OptionalLong.of(2000)));
+        right.add(new Margin(3000, OptionalLong.of(marginMs)));
+
+        MarginScenarios.judge(left, ServerKind.PADDOCK, pauseMs);
+        MarginScenarios.judge(right, kind, pauseMs);
+
+        assertThat(judge().verdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void aLockThatOnlyOneSystemKeepsIsADifference() {
+        left.add(new Margin(3000, OptionalLong.empty()));
+        right.add(new Margin(3000, OptionalLong.of(2000)));
+
+        MarginScenarios.judge(left, ServerKind.ZOOKEEPER, 0);
+        MarginScenarios.judge(right, ServerKind.PADDOCK, 0);
+
+        assertThat(judge().verdict()).isEqualTo(Verdict.DOCUMENTED_DIFFERENCE);
     }
 
     @Test

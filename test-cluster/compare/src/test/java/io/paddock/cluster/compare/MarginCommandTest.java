@@ -1,0 +1,40 @@
+package io.paddock.cluster.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Measures the margins of locks with real ensembles. A short tick keeps the sessions short. */
+@Tag("surface")
+final class MarginCommandTest {
+    @TempDir
+    private Path directory;
+
+    /** A busy machine may keep a scenario from its situation, but must never cause a violation. */
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void paddockWarnsEachHolderBeforeTheNextClientHasTheLock() throws Exception {
+        CommandRun run = CommandRun.of(
+                "--scenarios",
+                "margins",
+                "--tick-time",
+                500,
+                "--sync-limit",
+                5,
+                "--recovery",
+                300,
+                "--report",
+                directory);
+
+        assertThat(run.status()).as(run.output()).isIn(0, 3);
+        assertThat(run.output())
+                .contains("[ 5/5] ", "violation: 0")
+                .containsPattern("system +1 s +2.5 s +7.5 s\n")
+                .containsPattern("Paddock( +(\\(?[0-9,]+\\)?|kept)){3}\n");
+    }
+}
