@@ -42,7 +42,9 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - uses: actions/cache@v4
         with:
-          path: /root/.m2/repository
+          path: |
+            /root/.m2/repository
+            ~/.cache/paddock
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
       - name: Run the check

@@ -13,7 +13,7 @@ jobs:
     uses: ./.github/workflows/check.yml
     with:
       command: .ci/run --new-seeds
-  nightly:
+  release:
     uses: ./.github/workflows/check.yml
     with:
-      command: bin/check --nightly --new-seeds
+      command: bin/check --release --new-seeds

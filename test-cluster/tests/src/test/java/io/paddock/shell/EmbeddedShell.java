@@ -9,15 +9,27 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
 
-/** Runs commands of the shell in this process, for tests with too many of them to start a JVM for each. */
+/**
+ * Runs commands of the shell in this process, which is much cheaper than a JVM for each.
+ *
+ * @param digestLogin empty for none
+ */
 public record EmbeddedShell(String servers, String digestLogin) {
     static {
         // Otherwise the shell raises this limit for the whole process, and so for the clients of later tests.
         System.getProperties()
                 .putIfAbsent(ZKConfig.JUTE_MAXBUFFER, String.valueOf(ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT));
+    }
+
+    /** Runs a command without a login, and returns everything that it prints, whatever its status. */
+    public static String outputOf(String servers, String... words) {
+        String[] all = Stream.concat(Stream.of("--connect-timeout=60000"), Stream.of(words))
+                .toArray(String[]::new);
+        return new EmbeddedShell(servers, "").run(status -> true, all);
     }
 
     /** Runs a command, which must succeed, and returns everything that it prints. */
@@ -29,7 +41,8 @@ public record EmbeddedShell(String servers, String digestLogin) {
     public String run(Predicate<Integer> isExpected, String... words) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        Map<String, String> environment = Map.of("PADDOCK_SERVERS", servers, "PADDOCK_AUTH", "digest:" + digestLogin);
+        Map<String, String> environment = Map.of(
+                "PADDOCK_SERVERS", servers, "PADDOCK_AUTH", digestLogin.isEmpty() ? "" : "digest:" + digestLogin);
         int status = new Shell(environment, InputStream.nullInputStream(), out, out)
                 .run(words)
                 .code();

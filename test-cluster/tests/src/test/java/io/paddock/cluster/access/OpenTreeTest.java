@@ -55,6 +55,7 @@ final class OpenTreeTest {
 
     private static final String SUPER = "super:password";
     private static final EnsembleSettings SETTINGS = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+            .embedded()
             .withConfig("DigestAuthenticationProvider.superDigest", DigestIds.idOf(SUPER, DigestIds.DEFAULT_ALGORITHM))
             .withConfig("audit.enable", "true")
             .withConfig("paddock.finalizeUpgrades", "true");

@@ -33,12 +33,14 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the answers of the HTTP admin server with those of a real ZooKeeper 3.9.7. */
+@Tag("surface")
 final class AdminServerTest {
     private static final Path EXAMPLES = Path.of("..", "..", "examples");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -10,15 +10,17 @@ import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,9 +53,9 @@ final class EnsembleCommandsTest {
                 json(200, reply.join());
             }
             assertThat(children(ensemble)).containsOnly("zookeeper", "saved");
-            assertThat(Files.readAllLines(ensemble.server(1).log()))
-                    .filteredOn(line -> line.contains("restored the backup in"))
-                    .hasSize(2);
+            Path log = ensemble.server(1).log();
+            Deadline.in(TIMEOUT).await("the second restore in the log", () -> restoresIn(log) >= 2);
+            assertThat(restoresIn(log)).isEqualTo(2);
 
             // A restart forgets the file.
             ensemble.server(3).stop();
@@ -87,7 +89,6 @@ final class EnsembleCommandsTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("nightly")
     void theLeaderListsItsObservers(ServerKind kind) throws Exception {
         try (AdminEnsemble ensemble = new AdminEnsemble(settings(kind))) {
             ensemble.start();
@@ -143,6 +144,16 @@ final class EnsembleCommandsTest {
 
             json(403, send(ensemble.request(1, "snapshot", "ip")).join());
             assertThat(ensemble.snapshot(1)).isNotEmpty();
+        }
+    }
+
+    private static long restoresIn(Path log) {
+        try {
+            return Files.readAllLines(log).stream()
+                    .filter(line -> line.contains("restored the backup in"))
+                    .count();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 }

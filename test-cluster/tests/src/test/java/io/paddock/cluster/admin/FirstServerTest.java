@@ -41,7 +41,8 @@ final class FirstServerTest {
     @ParameterizedTest
     @EnumSource
     void aServerThatWaitsForItsEnsembleAnswersRuokAndDoesNotServe(ServerKind kind) throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(kind, 3))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(kind, 3).embedded())) {
             ServerProcess first = ensemble.server(1);
             first.start();
             Deadline.in(TIMEOUT)

@@ -8,9 +8,11 @@ import io.paddock.cluster.ensemble.ServerKind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("surface")
 final class FourLetterPortTest {
     @RegisterExtension
     static final EnsembleExtension ZOOKEEPER = new EnsembleExtension(EnsembleSettings.of(ServerKind.ZOOKEEPER, 1));

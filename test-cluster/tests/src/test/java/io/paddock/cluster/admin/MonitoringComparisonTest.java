@@ -29,11 +29,13 @@ import org.apache.zookeeper.data.Stat;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares what an operator sees of an ensemble and of a standalone server with a real ZooKeeper 3.9.7. */
+@Tag("surface")
 final class MonitoringComparisonTest {
     private static final Path METRICS = Path.of("..", "..", "docs/reference/metrics.md");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

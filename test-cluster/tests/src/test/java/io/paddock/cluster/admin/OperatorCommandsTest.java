@@ -292,7 +292,6 @@ final class OperatorCommandsTest {
     }
 
     @Test
-    @Tag("nightly")
     void sheddingAnswersAsInZooKeeper310() throws Exception {
         try (AdminEnsemble newer = new AdminEnsemble(settings(ServerKind.ZOOKEEPER))) {
             newer.server(1).install(Optional.of(ZooKeeperReleases.of("3.10.0")));
@@ -346,7 +345,7 @@ final class OperatorCommandsTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("release")
     void aSnapshotMayBeLargerThanTheHeap(@TempDir Path directory) throws Exception {
         try (AdminEnsemble small =
                 new AdminEnsemble(settings(ServerKind.PADDOCK).withJvmArgument("-Xmx96m"))) {

@@ -17,6 +17,7 @@ final class OperatorTrialsTest {
     void aTakenMetricsPortIsAWarningWithTheRemedyAndSigtermExitsWithStatusZero() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                    .embedded()
                     .withConfig(
                             "metricsProvider.className",
                             "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider")

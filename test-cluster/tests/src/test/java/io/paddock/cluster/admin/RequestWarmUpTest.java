@@ -18,7 +18,8 @@ final class RequestWarmUpTest {
      */
     @Test
     void theRehearsalServesItsClientsAndLeavesNoFiles() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded())) {
             RequestWarmUp.run(ensemble.server(1).address().getPort());
 
             try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {

@@ -15,10 +15,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Checks the version that a server reports when it runs from the built jar, as users run it. */
+@Tag("surface")
 final class VersionTest {
     private static final String JAR = "paddock-server-";
 

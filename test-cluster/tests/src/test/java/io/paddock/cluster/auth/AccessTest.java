@@ -46,7 +46,7 @@ final class AccessTest {
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void skipAclAllowsEveryClientButStillValidatesAndReturnsAcls(ServerKind kind) throws Exception {
-        on(EnsembleSettings.of(kind, 1).withJvmArgument("-Dzookeeper.skipACL=yes"), ensemble -> {
+        on(EnsembleSettings.of(kind, 1).embedded().withJvmArgument("-Dzookeeper.skipACL=yes"), ensemble -> {
             try (OfficialClient client = client(ensemble)) {
                 ZooKeeper zk = client.zookeeper();
                 List<ACL> nobody = acl(0, "digest", "a:b");
@@ -114,8 +114,9 @@ final class AccessTest {
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void aDisabledDigestSchemeWorksNeitherForLoginsNorInAcls(ServerKind kind) throws Exception {
-        EnsembleSettings settings =
-                EnsembleSettings.of(kind, 1).withJvmArgument("-Dzookeeper.DigestAuthenticationProvider.enabled=false");
+        EnsembleSettings settings = EnsembleSettings.of(kind, 1)
+                .embedded()
+                .withJvmArgument("-Dzookeeper.DigestAuthenticationProvider.enabled=false");
         on(settings, ensemble -> {
             try (OfficialClient client = client(ensemble);
                     RawClient raw = RawClient.openSession(ensemble.server(1).address(), TIMEOUT_MS)) {
@@ -178,6 +179,7 @@ final class AccessTest {
     /** Returns the settings of all tests that need no special ones, together with what single tests need. */
     private static EnsembleSettings usual(ServerKind kind) throws Exception {
         return EnsembleSettings.of(kind, 1)
+                .embedded()
                 .withJvmArgument("-Dzookeeper.DigestAuthenticationProvider.digestAlg=SHA-256")
                 .withJvmArgument("-Dzookeeper.DigestAuthenticationProvider.superDigest=" + digest("super:secret"))
                 .withJvmArgument(

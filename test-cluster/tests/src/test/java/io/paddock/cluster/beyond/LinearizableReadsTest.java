@@ -24,7 +24,6 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three servers with linearizable reads, and how a client detects that setting. */
@@ -38,7 +37,7 @@ final class LinearizableReadsTest {
     @BeforeAll
     static void start() throws Exception {
         ensemble = LocalEnsemble.start(
-                EnsembleSettings.of(ServerKind.PADDOCK, 3).withConfig("paddock.linearizableReads", "true"));
+                EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded().withConfig("paddock.linearizableReads", "true"));
     }
 
     @AfterAll
@@ -101,7 +100,6 @@ final class LinearizableReadsTest {
     }
 
     @Test
-    @Tag("nightly")
     void aServerWithoutAQuorumOffersNoReadOnlyModeBecauseItCannotAnswerReads() throws Exception {
         try (LocalEnsemble pair = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 2)
                         .withConfig("paddock.linearizableReads", "true")
@@ -127,12 +125,12 @@ final class LinearizableReadsTest {
     void aClientCanReadTheFeaturesOfTheServerButNoListingShowsThem() throws Exception {
         try (OfficialClient client = OfficialClient.connect(ensemble.server(1).connectString(), TIMEOUT_MS)) {
             soon().await(
-                            "the new ensemble writes format 6",
-                            () -> features(client).contains("\nformat=6\n"));
+                            "the new ensemble writes format 7",
+                            () -> features(client).contains("\nformat=7\n"));
             String text = features(client);
 
             assertThat(text)
-                    .contains("\nformat=6\nformat.supported=6\nlinearizable.reads=true\nlinearizable.sync=true\n")
+                    .contains("\nformat=7\nformat.supported=7\nlinearizable.reads=true\nlinearizable.sync=true\n")
                     .endsWith("\nserver.id=1\nttl=false\nznode.kinds=500\n")
                     .contains("\nproduct=paddock\nquotas.enforced=false\nrelease=");
             assertThat(client.zookeeper().exists(FEATURES, false).getDataLength())

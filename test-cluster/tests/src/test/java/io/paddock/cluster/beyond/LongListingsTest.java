@@ -10,6 +10,7 @@ import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +51,8 @@ final class LongListingsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1));
+        ensemble =
+                LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded());
         creator = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS);
         create("/big", NAME, CHILDREN);
     }
@@ -91,8 +93,8 @@ final class LongListingsTest {
         assertThat(client.exists("/mine", false)).isNotNull();
         assertThat(creator.disconnections()).isEqualTo(2);
         assertThat(ensemble.server(1).words().monitor()).containsEntry("zk_long_replies_rejected", "2");
-        assertThat(Files.readAllLines(ensemble.server(1).log()).stream()
-                        .filter(line -> line.contains("raise jute.maxbuffer in the client")))
+        Deadline.in(TIMEOUT).await("the advice in the log", () -> !adviceInLog().isEmpty());
+        assertThat(adviceInLog())
                 .singleElement()
                 .asString()
                 .contains("a reply of 12", " bytes with the data or children of /big");
@@ -110,6 +112,16 @@ final class LongListingsTest {
             }
         } finally {
             client.close();
+        }
+    }
+
+    private static List<String> adviceInLog() {
+        try {
+            return Files.readAllLines(ensemble.server(1).log()).stream()
+                    .filter(line -> line.contains("raise jute.maxbuffer in the client"))
+                    .toList();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 

@@ -7,6 +7,7 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ParameterizedClass
 @MethodSource("io.paddock.cluster.client.Clients#ensembles")
+@Tag("surface")
 final class CClientTest {
     private static final Path SOURCE = Path.of("src", "test", "resources", "c", "client.c");
     private static final String SHELL = "/usr/lib/zookeeper/bin/cli_mt";

@@ -17,12 +17,14 @@ import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.cli.SetQuotaCommand;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real releases of ClickHouse, which test-cluster/programs/clickhouse.sh provides. */
+@Tag("surface")
 final class ClickHouseTest {
 
     private static final Path PROGRAMS = Path.of("target", "clickhouse").toAbsolutePath();

@@ -7,6 +7,7 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** kazoo's recipes, in Debian's version, on all three servers. Each scenario is a function in recipes.py. */
 @ParameterizedClass
 @MethodSource("io.paddock.cluster.client.Clients#ensembles")
+@Tag("surface")
 final class KazooTest {
     private static final String PYTHON = "/usr/bin/python3";
     private static final Path SCRIPT = Path.of("src", "test", "resources", "kazoo", "recipes.py");

@@ -14,10 +14,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console's locks, users and limits in Chromium. */
+@Tag("surface")
 final class ConsoleClientsTest {
     private static final String USER = "digest:<i>shop";
 
@@ -26,6 +28,7 @@ final class ConsoleClientsTest {
         Browser.require();
         int port = FreePorts.next();
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
                 .withConfig("paddock.httpApi", "true")
                 .withConfig("admin.serverAddress", "127.0.0.1")
                 .withConfig("admin.serverPort", String.valueOf(port))

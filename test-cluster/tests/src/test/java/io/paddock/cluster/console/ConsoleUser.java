@@ -35,6 +35,7 @@ public final class ConsoleUser implements AutoCloseable {
     /** Returns settings with which a standalone server has the console and the HTTP API at this port. */
     public static EnsembleSettings settings(int port) {
         return EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
                 .withConfig("paddock.httpApi", "true")
                 .withConfig("admin.serverAddress", "127.0.0.1")
                 .withConfig("admin.serverPort", String.valueOf(port));

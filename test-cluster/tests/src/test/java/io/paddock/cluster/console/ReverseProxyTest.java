@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The HTTP API behind a real nginx. {@link WebConsoleTest} has the console behind it. */
+@Tag("surface")
 final class ReverseProxyTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -33,6 +35,7 @@ final class ReverseProxyTest {
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         int port = FreePorts.next();
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
                 .withConfig("paddock.httpApi", "true")
                 .withConfig("admin.serverAddress", "127.0.0.1")
                 .withConfig("admin.serverPort", String.valueOf(port));

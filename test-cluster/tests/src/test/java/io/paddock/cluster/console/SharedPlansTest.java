@@ -22,6 +22,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>{@code console warns}: its warnings
  * </ul>
  */
+@Tag("surface")
 final class SharedPlansTest {
     private static final Path CASES = Path.of("src/test/resources/plans");
     private static final Pattern SECTION = Pattern.compile("(?ms)^== ([^\\n]+)\\n(.*?)(?=^== |\\z)");

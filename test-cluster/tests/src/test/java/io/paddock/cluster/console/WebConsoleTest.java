@@ -29,11 +29,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The web console in Chromium, served by the first of three servers. */
+@Tag("surface")
 final class WebConsoleTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 30_000;

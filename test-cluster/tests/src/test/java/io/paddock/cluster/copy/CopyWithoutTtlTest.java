@@ -18,7 +18,8 @@ final class CopyWithoutTtlTest {
     @EnumSource(names = {"PADDOCK", "ZOOKEEPER"})
     void anApplyNamesTheTtlThatTheServerCannotKeep(ServerKind kind, @TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("c.yaml"), "lease: {$ttl: 60000}\nlocks: {$container: true}");
-        try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(kind, 1))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.start(EnsembleSettings.of(kind, 1).embedded())) {
             EmbeddedShell shell = new EmbeddedShell(ensemble.connectString(), AwkwardTrees.LOGIN);
 
             String printed = shell.run("-c", "apply " + file + " --root /app --yes --no-backup; ls /app");

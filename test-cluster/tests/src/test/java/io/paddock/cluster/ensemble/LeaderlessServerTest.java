@@ -6,7 +6,17 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Received;
 import io.paddock.cluster.wire.Requests;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class LeaderlessServerTest {
@@ -28,5 +38,53 @@ final class LeaderlessServerTest {
             assertThat(hurried.take(deadline).kind()).isEqualTo(Received.Kind.END);
             assertThat(patient.call(Requests.exists(1, "/"), deadline).error()).isZero();
         }
+    }
+
+    @Test
+    void anObserverWhoseLeaderHasNoQuorumNeitherRenewsLeasesNorNamesHolders() throws Exception {
+        int port = FreePorts.next();
+        EnsembleSettings settings =
+                EnsembleSettings.of(ServerKind.PADDOCK, 2).withObservers(1).withSteadyLeader();
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings.withConfig("syncLimit", "1"))) {
+            ServerProcess observer = ensemble.server(3);
+            Files.write(
+                    observer.config(),
+                    List.of("paddock.httpApi=true", "admin.serverAddress=127.0.0.1", "admin.serverPort=" + port),
+                    StandardOpenOption.APPEND);
+            for (ServerProcess server : ensemble.servers()) {
+                server.start();
+            }
+            ensemble.awaitServing();
+            ServerProcess follower = ensemble.awaitRole("follower", Duration.ofMinutes(1));
+            try (RawClient client = RawClient.openSession(observer.address(), LONG_MS)) {
+                HttpResponse<String> opened = send(port, "POST", "leases?timeout=" + LONG_MS, "");
+                assertThat(opened.statusCode()).as(opened.body()).isEqualTo(201);
+                String lease = opened.body().replaceFirst("(?s).*\"lease\" *: *\"([^\"]+)\".*", "$1");
+                assertThat(send(port, "GET", "locks/zookeeper", lease).statusCode())
+                        .isEqualTo(200);
+
+                follower.kill9();
+
+                assertThat(client.take(Deadline.in(Duration.ofMinutes(2))).kind())
+                        .isEqualTo(Received.Kind.END);
+                assertThat(send(port, "PUT", "leases", lease).statusCode()).isEqualTo(503);
+                assertThat(send(port, "GET", "znodes/zookeeper", lease).statusCode())
+                        .isEqualTo(503);
+                assertThat(send(port, "GET", "locks/zookeeper", lease).statusCode())
+                        .isEqualTo(503);
+            }
+        }
+    }
+
+    private static HttpResponse<String> send(int port, String method, String route, String lease)
+            throws IOException, InterruptedException {
+        String login = Base64.getEncoder().encodeToString("me:x".getBytes(StandardCharsets.UTF_8));
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v1/" + route))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .header("Authorization", "Basic " + login)
+                .header("Paddock-Lease", lease)
+                .timeout(Duration.ofMinutes(1))
+                .build();
+        return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
     }
 }

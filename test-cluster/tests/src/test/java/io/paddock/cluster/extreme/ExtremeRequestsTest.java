@@ -94,7 +94,7 @@ final class ExtremeRequestsTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("release")
     void allServersSurviveExtremeRequestsAndRestartWithAnEmptyBudget() throws Exception {
         try {
             if (IS_LONG_RUN) {

@@ -18,12 +18,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A server loses its disk after a start during which its clock was ahead. It returns with the right time. */
-@Tag("nightly")
 final class CorrectedClockTest {
     private static final int TIMEOUT_MS = 10_000;
 

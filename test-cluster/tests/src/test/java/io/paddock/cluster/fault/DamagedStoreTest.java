@@ -13,8 +13,8 @@ import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
-import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.shell.EmbeddedShell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class DamagedStoreTest {
 
     private static final int NOT_STARTED = 1;
     private static final int ZNODES = 12;
+    private static final Duration FIRST_CHECK = Duration.ofSeconds(6);
     private static final String HEALED = "it votes again";
     private static final String REBUILT = "this server rebuilds its store from ";
     private static final String FETCHED = REBUILT + "the snapshot of another server";
@@ -72,9 +72,8 @@ final class DamagedStoreTest {
     }
 
     @Test
-    @Tag("nightly")
     void serversWhoseStoresAreAllCorruptContinueFromABackup() throws Exception {
-        FaultTrial.run(withShortLog(2).withObservers(1), ensemble -> {
+        FaultTrial.run(withShortLog(2).embedded().withObservers(1), ensemble -> {
             fill(ensemble);
             Path backup = saveBackup(ensemble.server(1));
             for (ServerProcess server : ensemble.servers()) {
@@ -133,9 +132,8 @@ final class DamagedStoreTest {
     }
 
     @Test
-    @Tag("nightly")
     void aServerWhoseVoteIsNeededServesWithItsCorruptStoreUntilTheOthersCanSpareIt() throws Exception {
-        FaultTrial.run(withShortLog(3), ensemble -> {
+        FaultTrial.run(withShortLog(3).withShortPeriods(), ensemble -> {
             fill(ensemble);
             ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             ServerProcess damaged = ensemble.server(leader.id() % 3 + 1);
@@ -144,9 +142,7 @@ final class DamagedStoreTest {
 
             assertThat(TableDamage.in(damaged)).isPresent();
 
-            // The scan pauses for 500 times the duration of its last pass, which is minutes on a busy machine.
-            Deadline.in(Duration.ofMinutes(20))
-                    .await("the next scan", () -> logOf(damaged).contains("the store of this server is damaged"));
+            soon().await("the next scan", () -> logOf(damaged).contains("the store of this server is damaged"));
             // A compaction that meets the corrupt block forces the restart at once.
             soon().await(
                             "the replacement",
@@ -161,10 +157,29 @@ final class DamagedStoreTest {
         });
     }
 
+    /** The only test that waits for the released pause between two checks of a store. */
     @Test
-    @Tag("nightly")
+    void aLaterCheckFindsCorruptionThatNobodyReads() throws Exception {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded(), ensemble -> {
+            ServerProcess server = ensemble.server(1);
+            createAt(server, "/unread", data(0));
+            server.stop();
+            server.start();
+            server.awaitServing(soon());
+            soon().await("the first check is over", Deadline.in(FIRST_CHECK)::hasPassed);
+
+            assertThat(TableDamage.in(server)).isPresent();
+
+            // The scan pauses for 500 times the duration of its last pass, which is minutes on a busy machine.
+            Deadline.in(Duration.ofMinutes(10))
+                    .await("the next check", () -> logOf(server).contains(REBUILT));
+            assertThat(read(server, "/unread")).isEqualTo(data(0));
+        });
+    }
+
+    @Test
     void aStoreIsFetchedWithoutALeaderAndServersWithoutAnySoundStoreReportThat() throws Exception {
-        FaultTrial.run(withShortLog(3), ensemble -> {
+        FaultTrial.run(withShortLog(3).embedded(), ensemble -> {
             fill(ensemble);
             ServerProcess sound = ensemble.server(1);
             ServerProcess damaged = ensemble.server(2);
@@ -199,9 +214,8 @@ final class DamagedStoreTest {
     }
 
     @Test
-    @Tag("nightly")
     void aServerRepairsEachOfItsOtherFilesFromTheEnsemble() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded(), ensemble -> {
             ServerProcess server =
                     ensemble.server(ensemble.awaitLeader(FaultTrial.TIMEOUT).id() % 3 + 1);
             Map<String, String> damages = new LinkedHashMap<>();
@@ -269,9 +283,9 @@ final class DamagedStoreTest {
         }
     }
 
-    private static Path saveBackup(ServerProcess server) throws IOException {
+    private static Path saveBackup(ServerProcess server) {
         Path file = server.dataFolder().resolveSibling("app.snapshot");
-        assertThat(new ShellProgram(server.connectString()).run("snapshot", "save", file.toString()))
+        assertThat(EmbeddedShell.outputOf(server.connectString(), "snapshot", "save", file.toString()))
                 .contains("Saved ");
         return file;
     }

@@ -30,7 +30,7 @@ final class DivergenceTest {
     @Test
     void aServerWhoseStateDiffersStopsServingWhileTheOthersContinue() throws Exception {
         assumeTrue(FaultTrial.settings().kind() == ServerKind.PADDOCK, "it changes Paddock's store");
-        FaultTrial.run(FaultTrial.settings(), ensemble -> {
+        FaultTrial.run(FaultTrial.settings().embedded(), ensemble -> {
             try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {
                 client.zookeeper().create(PATH, bytes("right"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 FaultTrial.assertEqualDigests(ensemble);

@@ -16,12 +16,10 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Checks in the servers' logs why a new leader was elected. Each test ends with all servers running. */
-@Tag("nightly")
 final class ElectionCauseTest {
     /**
      * Sets the longest possible election time-out, 10 s or more, so that even on a busy machine it does not fire first.

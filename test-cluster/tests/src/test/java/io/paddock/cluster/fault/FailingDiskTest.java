@@ -18,7 +18,6 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -94,7 +93,6 @@ final class FailingDiskTest {
     }
 
     @Test
-    @Tag("nightly")
     void aLeaderWhoseDiskFailsIsReplacedAndReturnsWhenItHasSpace() throws Exception {
         EnsembleSettings settings = FaultTrial.settings();
         assumeTrue(settings.kind() == ServerKind.PADDOCK, "ZooKeeper does not stop with this status");

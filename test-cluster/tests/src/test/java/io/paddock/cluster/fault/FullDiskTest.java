@@ -32,7 +32,6 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -134,7 +133,6 @@ final class FullDiskTest {
     }
 
     @Test
-    @Tag("nightly")
     void deletingZnodesFreesAFullDisk() throws Exception {
         FaultTrial.run(onSmallDisk("dataDir", 256), ensemble -> {
             ServerProcess server = ensemble.server(1);
@@ -175,7 +173,6 @@ final class FullDiskTest {
     }
 
     @Test
-    @Tag("nightly")
     void aSmallLogDiskIsPurgedEarlyAndCountsWhenAnotherFileFillsIt() throws Exception {
         FaultTrial.run(onSmallDisk("dataLogDir", 128), ensemble -> {
             ServerProcess server = ensemble.server(1);

@@ -62,7 +62,6 @@ final class KilledServersTest {
     }
 
     @Test
-    @Tag("nightly")
     void killingOneServerAfterTheOtherLosesNothing() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         try (Workload workload = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS)) {

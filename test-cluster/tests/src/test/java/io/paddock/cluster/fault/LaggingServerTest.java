@@ -24,7 +24,6 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -37,7 +36,7 @@ final class LaggingServerTest {
     private static final int NODES = 50;
     private static final int DATA_BYTES = 50_000;
     private static final int ROUNDS = 12;
-    private static final int PAUSES = 4;
+    private static final int SNAPSHOTS = 2;
     private static final long SEED = 20_261_122;
 
     @RegisterExtension
@@ -76,7 +75,6 @@ final class LaggingServerTest {
     }
 
     @Test
-    @Tag("nightly")
     void aServerThatNeedsOneSnapshotAfterTheOtherCatchesUp() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
@@ -87,10 +85,12 @@ final class LaggingServerTest {
             makeNodes(client.zookeeper());
 
             Deadline deadline = soon();
-            for (int pause = 0; pause < PAUSES || (!tookSnapshot(follower, logged) && !deadline.hasPassed()); pause++) {
+            // The sockets to a paused follower can hold many megabytes, so the pauses grow until it falls behind.
+            for (int pause = 1; snapshots(follower, logged) < SNAPSHOTS && !deadline.hasPassed(); pause++) {
                 follower.pause();
-                writeAll(client.zookeeper(), random, pause);
-                writeAll(client.zookeeper(), random, pause);
+                for (int round = 0; round < 4 * pause; round++) {
+                    writeAll(client.zookeeper(), random, pause);
+                }
                 follower.resume();
                 // While the follower fetches a snapshot, the leader takes the next one and purges its log.
                 writeAll(client.zookeeper(), random, pause);
@@ -99,14 +99,18 @@ final class LaggingServerTest {
 
             follower.awaitServing(soon());
             FaultTrial.assertEqualDigests(ensemble);
-            assertThat(tookSnapshot(follower, logged))
-                    .as("the follower needed a snapshot of the leader")
-                    .isTrue();
+            assertThat(snapshots(follower, logged))
+                    .as("the snapshots that the follower needed")
+                    .isGreaterThanOrEqualTo(SNAPSHOTS);
         }
     }
 
-    private static boolean tookSnapshot(ServerProcess server, int logged) throws IOException {
-        return logOf(server).substring(logged).contains("replaces the log");
+    private static long snapshots(ServerProcess server, int logged) throws IOException {
+        return logOf(server)
+                .substring(logged)
+                .lines()
+                .filter(line -> line.contains("replaces the log"))
+                .count();
     }
 
     private static String logOf(ServerProcess server) throws IOException {
@@ -114,7 +118,6 @@ final class LaggingServerTest {
     }
 
     @Test
-    @Tag("nightly")
     void aWipedServerFetchesASnapshotAndComesBackWithoutASetting() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {

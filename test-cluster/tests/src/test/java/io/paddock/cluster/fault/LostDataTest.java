@@ -12,7 +12,6 @@ import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -59,7 +58,6 @@ final class LostDataTest {
     }
 
     @Test
-    @Tag("nightly")
     void twoWipedServersWaitForTheDecisionOfAnOperatorAndThenTakeTheDataOfTheThird() throws Exception {
         createAt(one, "/kept", DATA);
         for (ServerProcess server : List.of(two, three)) {

@@ -9,22 +9,19 @@ import static io.paddock.cluster.fault.RecoverTool.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.shell.EmbeddedShell;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator splits an ensemble by mistake, and joins its servers again. */
-@Tag("nightly")
 final class MixedHistoriesTest {
 
     private static final byte[] DATA = {1};
@@ -32,7 +29,7 @@ final class MixedHistoriesTest {
     /** The operator lists more servers, and starts the new ones while the old ones are down. */
     @Test
     void serversThatHaveFoundedAnotherEnsembleJoinTheOldOneOnlyByAnOrder() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 2), ensemble -> {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 2).embedded(), ensemble -> {
             List<ServerProcess> old = List.copyOf(ensemble.servers());
             createAt(old.get(0), "/old", DATA);
             createAt(old.get(0), "/old/child", DATA);
@@ -110,19 +107,8 @@ final class MixedHistoriesTest {
         });
     }
 
-    private static String health(ServerProcess server, int status, String... options) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.paddock.shell.Shell",
-                "-s",
-                server.connectString(),
-                "health"));
-        command.addAll(List.of(options));
-        ChildCommand.Result result = ChildCommand.run(command);
-        assertThat(result.status()).as(result.output()).isEqualTo(status);
-        return result.output();
+    private static String health(ServerProcess server, int status, String... options) {
+        String[] words = Stream.concat(Stream.of("health"), Stream.of(options)).toArray(String[]::new);
+        return new EmbeddedShell(server.connectString(), "").run(found -> found == status, words);
     }
 }

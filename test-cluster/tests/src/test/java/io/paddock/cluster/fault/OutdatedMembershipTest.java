@@ -16,7 +16,6 @@ import io.paddock.cluster.membership.Administrator;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Servers whose files or logs show members that the ensemble does not have. */
@@ -26,8 +25,9 @@ final class OutdatedMembershipTest {
 
     @Test
     void aLineThatNamesAServerOfAnotherEnsembleOnlyCausesAWarning() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 2), ensemble -> {
-            try (LocalEnsemble other = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 2).embedded(), ensemble -> {
+            try (LocalEnsemble other = LocalEnsemble.start(
+                    EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
                 createAt(other.server(3), "/other", DATA);
                 String line = other.line(3, "participant").replaceAll(";.*", "");
 
@@ -73,7 +73,8 @@ final class OutdatedMembershipTest {
 
     @Test
     void aServerWithACorruptLogRecoversAlthoughItsFileListsOnlyItself() throws Exception {
-        EnsembleSettings two = Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 2));
+        EnsembleSettings two = Administrator.admittedTo(
+                EnsembleSettings.of(ServerKind.PADDOCK, 2).embedded());
         FaultTrial.run(two.withConfig("standaloneEnabled", "false"), ensemble -> {
             // Stopping the leader begins a new term, which can close its last segment.
             int leader = ensemble.awaitLeader(FaultTrial.TIMEOUT).id();
@@ -92,7 +93,6 @@ final class OutdatedMembershipTest {
     }
 
     @Test
-    @Tag("nightly")
     void aQuorumServesAlthoughOneOfItsLogsAndThenAWipedServersFileMissAReplacement() throws Exception {
         FaultTrial.run(THREE, ensemble -> {
             ServerProcess one = ensemble.server(1);

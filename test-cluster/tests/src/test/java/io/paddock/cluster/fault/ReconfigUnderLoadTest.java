@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -89,7 +88,6 @@ final class ReconfigUnderLoadTest {
     }
 
     @Test
-    @Tag("nightly")
     void aRestartWithTheOldFilesKeepsTheNewMembers() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess four = prepareFour(ensemble);
@@ -129,7 +127,6 @@ final class ReconfigUnderLoadTest {
     }
 
     @Test
-    @Tag("nightly")
     void aNewServerTakesTheIdOfADeadOneAtAnotherAddress() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess dead = follower(ensemble);

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator uses {@code paddock recover} after losses that the servers cannot repair by themselves. */
@@ -63,7 +62,7 @@ final class RecoverTest {
 
     @Test
     void serversThatHaveAllLostTheirLogsContinueFromAStore() throws Exception {
-        FaultTrial.run(THREE, ensemble -> {
+        FaultTrial.run(THREE.embedded(), ensemble -> {
             loseAllLogs(ensemble);
             for (ServerProcess server : ensemble.servers()) {
                 server.start();
@@ -81,9 +80,8 @@ final class RecoverTest {
     }
 
     @Test
-    @Tag("nightly")
     void allowWipedServerContinuesFromAStoreToo() throws Exception {
-        FaultTrial.run(THREE, ensemble -> {
+        FaultTrial.run(THREE.embedded(), ensemble -> {
             loseAllLogs(ensemble);
 
             for (ServerProcess server : ensemble.servers()) {
@@ -95,9 +93,8 @@ final class RecoverTest {
     }
 
     @Test
-    @Tag("nightly")
     void aStandaloneServerWithoutItsLogContinuesAtItsNextStart() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), ensemble -> {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded(), ensemble -> {
             ServerProcess server = ensemble.server(1);
             loseAllLogs(ensemble);
             List<String> before = files(server);
@@ -139,7 +136,6 @@ final class RecoverTest {
     }
 
     @Test
-    @Tag("nightly")
     void aStandaloneServerWithoutItsFlushMarkKeepsTheEntriesBeforeACorruptOne() throws Exception {
         FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), ensemble -> {
             ServerProcess server = ensemble.server(1);
@@ -163,7 +159,7 @@ final class RecoverTest {
 
     @Test
     void allowWipedServerDoesNotContinueFromACorruptStore() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 2), ensemble -> {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 2).embedded(), ensemble -> {
             loseAllLogs(ensemble);
             for (ServerProcess server : ensemble.servers()) {
                 Files.writeString(server.dataFolder().resolve("store-1/CURRENT"), "");
@@ -177,7 +173,6 @@ final class RecoverTest {
     }
 
     @Test
-    @Tag("nightly")
     void aFencedObserverGivesUpItsCopyWhileItRuns() throws Exception {
         FaultTrial.run(
                 EnsembleSettings.of(ServerKind.PADDOCK, 1).withObservers(1).withConfig("standaloneEnabled", "false"),

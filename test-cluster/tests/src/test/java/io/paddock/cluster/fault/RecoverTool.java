@@ -23,7 +23,9 @@ public final class RecoverTool {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "-Djava.io.tmpdir=" + server.config().getParent(),
+                "-Djava.io.tmpdir=" + server.config().getParent()));
+        command.addAll(ServerKind.PADDOCK.quickStartOptions());
+        command.addAll(List.of(
                 "-cp",
                 ServerKind.PADDOCK.classPath(),
                 "io.paddock.server.RecoverMain",

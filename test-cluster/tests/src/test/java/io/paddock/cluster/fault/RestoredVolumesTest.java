@@ -14,7 +14,6 @@ import io.paddock.cluster.ensemble.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator restores the volumes of all voters, but not that of the observer. */
@@ -25,7 +24,7 @@ final class RestoredVolumesTest {
 
     @Test
     void copiesOfDifferentAgesContinueFromTheNewestAndReportTheRollback() throws Exception {
-        FaultTrial.run(WITH_OBSERVER, ensemble -> {
+        FaultTrial.run(WITH_OBSERVER.embedded(), ensemble -> {
             List<Path> copies = new ArrayList<>();
             for (ServerProcess voter : ensemble.servers().subList(0, 3)) {
                 createAt(voter, "/before-" + voter.id(), DATA);
@@ -35,7 +34,8 @@ final class RestoredVolumesTest {
                 voter.awaitServing(soon());
             }
 
-            restore(ensemble, copies);
+            createAt(ensemble.server(4), "/lost", DATA);
+            stopAndPutBack(ensemble, copies);
 
             assertThat(read(ensemble.server(1), "/before-3")).isEqualTo(DATA);
             assertThat(logOf(ensemble.server(1)) + logOf(ensemble.server(2))).contains("the ensemble was rolled back");
@@ -44,7 +44,6 @@ final class RestoredVolumesTest {
     }
 
     @Test
-    @Tag("nightly")
     void anObserverThatKnowsMoreThanCopiesOfOneMomentStopsNoVoter() throws Exception {
         FaultTrial.run(WITH_OBSERVER, ensemble -> {
             List<ServerProcess> voters = ensemble.servers().subList(0, 3);
@@ -64,11 +63,53 @@ final class RestoredVolumesTest {
         });
     }
 
+    @Test
+    void anObserverThatHasFollowedOneRollbackIsFencedAfterASecondOneToTheSameCopies() throws Exception {
+        FaultTrial.run(WITH_OBSERVER.embedded().withShortPeriods(), ensemble -> {
+            List<Path> first = new ArrayList<>();
+            List<Path> second = new ArrayList<>();
+            for (ServerProcess voter : ensemble.servers().subList(0, 3)) {
+                createAt(voter, "/before-" + voter.id(), DATA);
+                voter.stop();
+                first.add(voter.copyData());
+                second.add(voter.copyData());
+                voter.start();
+                voter.awaitServing(soon());
+            }
+            ServerProcess observer = ensemble.server(4);
+            stopAndPutBack(ensemble, first);
+            observer.wipe();
+            observer.start();
+            createAt(observer, "/between", DATA);
+            int logged = logOf(observer).length();
+
+            stopAndPutBack(ensemble, second);
+            for (int i = 0; i < 10; i++) {
+                createAt(ensemble.server(1), "/after-" + i, DATA);
+            }
+            observer.start();
+
+            awaitLog(observer, logged, "this server is out of service");
+            assertThat(observer.words().role()).isEmpty();
+        });
+    }
+
+    private static void stopAndPutBack(LocalEnsemble ensemble, List<Path> copies) throws Exception {
+        for (ServerProcess server : ensemble.servers()) {
+            server.stop();
+        }
+        putBack(ensemble, copies);
+    }
+
     private static void restore(LocalEnsemble ensemble, List<Path> copies) throws Exception {
         createAt(ensemble.server(4), "/lost", DATA);
         for (ServerProcess server : ensemble.servers()) {
             server.kill9();
         }
+        putBack(ensemble, copies);
+    }
+
+    private static void putBack(LocalEnsemble ensemble, List<Path> copies) throws Exception {
         for (int id = 1; id <= copies.size(); id++) {
             ensemble.server(id).putBack(copies.get(id - 1));
             ensemble.server(id).start();

@@ -4,8 +4,8 @@ import static io.paddock.cluster.fault.FaultTrial.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,10 +58,11 @@ public final class Runbook implements AutoCloseable {
     String awaitNext(ServerProcess server, Predicate<String> condition) throws IOException, InterruptedException {
         String command = commands.remove();
         Deadline deadline = soon();
-        String output;
-        do {
+        String output = run(command, server);
+        while (!condition.test(output) && !deadline.hasPassed()) {
+            Deadline.pause();
             output = run(command, server);
-        } while (!condition.test(output) && !deadline.hasPassed());
+        }
         assertThat(output).as("%s: %s", name, command).matches(condition);
         return output;
     }
@@ -88,7 +89,7 @@ public final class Runbook implements AutoCloseable {
                 .toArray(String[]::new);
         return command.startsWith("recover")
                 ? RecoverTool.recover(server, 0, words)
-                : new ShellProgram(server.connectString()).run(words);
+                : EmbeddedShell.outputOf(server.connectString(), words);
     }
 
     @Override

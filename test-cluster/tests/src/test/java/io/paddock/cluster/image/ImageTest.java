@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The image replaces the official, Bitnami's and Confluent's in existing deployments. */
+@Tag("surface")
 final class ImageTest {
     private static final String SERVING = "Paddock serves on";
     private static final String WAITING = "waits for its peers";
@@ -143,7 +144,6 @@ final class ImageTest {
     }
 
     @Test
-    @Tag("nightly")
     void confluentsVariablesMakeOneEnsembleThatItsToolsReach() throws Exception {
         Path data = volume();
         Path log = volume();

@@ -36,11 +36,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The widest, deepest and longest forms of the extensions, on a server with a heap of 128 MB that has just started. */
-@Tag("nightly")
 final class KeeperLimitsTest {
 
     private static final int NOT_EMPTY = -111;

@@ -82,6 +82,7 @@ final class KeeperProtocolTest {
     @BeforeAll
     static void start() throws Exception {
         ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 2)
+                .embedded()
                 .withSteadyLeader()
                 .withConfig("maxSessionTimeout", Integer.toString(TIMEOUT_MS))
                 .withConfig("extendedTypesEnabled", "true")

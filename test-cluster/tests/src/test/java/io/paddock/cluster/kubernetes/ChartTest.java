@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Renders the Helm chart without a cluster. */
+@Tag("surface")
 final class ChartTest {
     private static final Path ROOT = Path.of("..", "..");
     private static final Path CHART = ROOT.resolve(Path.of("dist", "src", "helm", "paddock"));

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the {@link Scenarios} and the {@link DailyCommands}. The kernel ends all their processes and removes their network when they exit. */
-@Tag("nightly")
+@Tag("release")
 final class KubernetesTest {
     private static final List<String> ISOLATED =
             List.of("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc");

@@ -40,6 +40,7 @@ final class ClientLimitsTest {
     @BeforeAll
     static void start() throws Exception {
         ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3)
+                .embedded()
                 .withSteadyLeader()
                 .withConfig("audit.enable", "true")
                 .withConfig("maxClientCnxns", "0")

@@ -44,7 +44,7 @@ final class LimitsTest {
     }
 
     private static void givesAPlaceAgainWhenOneIsLeft(ServerKind kind, String key, int max) throws Exception {
-        on(EnsembleSettings.of(kind, 1).withConfig(key, String.valueOf(max)), server -> {
+        on(EnsembleSettings.of(kind, 1).embedded().withConfig(key, String.valueOf(max)), server -> {
             List<RawClient> clients = openUntilRefused(server, max);
 
             clients.get(0).close();
@@ -107,6 +107,7 @@ final class LimitsTest {
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void aSessionTimeoutIsClampedToItsBounds(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1)
+                .embedded()
                 .withConfig("minSessionTimeout", "7000")
                 .withConfig("maxSessionTimeout", "11000");
         on(settings, server -> {
@@ -168,7 +169,7 @@ final class LimitsTest {
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void aClientThatSendsNoHandshakeIsDisconnected(ServerKind kind) throws Exception {
         EnsembleSettings settings =
-                EnsembleSettings.of(kind, 1).withJvmArgument("-Dzookeeper.nio.sessionlessCnxnTimeout=500");
+                EnsembleSettings.of(kind, 1).embedded().withJvmArgument("-Dzookeeper.nio.sessionlessCnxnTimeout=500");
         on(settings, server -> {
             try (RawClient silent = RawClient.connect(server);
                     RawClient speaking = RawClient.openSession(server, TIMEOUT_MS)) {
@@ -184,6 +185,7 @@ final class LimitsTest {
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void aClientIsDisconnectedWhenTheConnectionTokensAreUsedUp(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1)
+                .embedded()
                 .withJvmArgument("-Dzookeeper.connection_throttle_tokens=2")
                 .withJvmArgument("-Dzookeeper.connection_throttle_fill_time=100000000");
         on(settings, server -> {
@@ -201,6 +203,7 @@ final class LimitsTest {
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void aLargeRequestBeyondTheLimitClosesItsConnection(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1)
+                .embedded()
                 .withJvmArgument("-Dzookeeper.largeRequestThreshold=1000")
                 .withJvmArgument("-Dzookeeper.largeRequestMaxBytes=4000");
         on(settings, server -> {
@@ -224,6 +227,7 @@ final class LimitsTest {
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void aClientThatMustAuthenticateIsServedOnlyAfterItsLogin(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1)
+                .embedded()
                 .withJvmArgument("-Dzookeeper.enforce.auth.enabled=true")
                 .withJvmArgument("-Dzookeeper.enforce.auth.schemes=digest");
         on(settings, server -> {

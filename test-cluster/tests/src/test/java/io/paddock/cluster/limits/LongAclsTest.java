@@ -15,11 +15,9 @@ import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.wire.WireWriter;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** ACLs that are each within {@code jute.maxbuffer} but together need several times the heap. */
-@Tag("nightly")
 final class LongAclsTest {
     private static final int TIMEOUT_MS = 60_000;
     private static final int ZNODES = 200;

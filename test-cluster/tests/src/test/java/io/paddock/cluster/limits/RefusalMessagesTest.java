@@ -27,6 +27,7 @@ final class RefusalMessagesTest {
     @Test
     void oneLineNamesTheLimitHoweverManyClientsMeetIt() throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
                 .withConfig("maxClientCnxns", "2")
                 .withConfig("jute.maxbuffer", "5000");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {

@@ -32,7 +32,8 @@ final class InternalRequestsTest {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1));
+        ensemble =
+                LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded());
     }
 
     @AfterAll

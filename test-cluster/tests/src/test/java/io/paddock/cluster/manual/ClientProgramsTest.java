@@ -18,10 +18,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the programs of docs/learn/clients.md. They share one scenario, so that the server restarts only once. */
+@Tag("surface")
 final class ClientProgramsTest {
     private static final Path EXAMPLES = Path.of("..", "..", "examples");
     private static final String PYTHON = "/usr/bin/python3";

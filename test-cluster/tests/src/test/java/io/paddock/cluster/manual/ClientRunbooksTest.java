@@ -50,6 +50,7 @@ final class ClientRunbooksTest {
     @BeforeAll
     static void start() throws Exception {
         ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
                 .withConfig("maxSessionTimeout", String.valueOf(TIMEOUT_MS))
                 .withConfig(
                         "DigestAuthenticationProvider.superDigest",

@@ -16,13 +16,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@code server.N} lines as container images, Kubernetes operators and Debian's machines have them. */
-@Tag("nightly")
 final class DeployedLinesTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -8,9 +8,9 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,6 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -69,12 +68,12 @@ final class GroupsTest {
         });
     }
 
-    @Tag("nightly")
     @ParameterizedTest
     @EnumSource(ServerKind.class)
     void nineServersServeWithTwoInEachOfTwoGroups(ServerKind kind) throws Exception {
         run(
                 EnsembleSettings.of(kind, 9)
+                        .embedded()
                         .withConfig("group.1", "1:2:3")
                         .withConfig("group.2", "4:5:6")
                         .withConfig("group.3", "7:8:9"),
@@ -82,17 +81,16 @@ final class GroupsTest {
                     start(ensemble, 1, 2, 4, 5);
                     create(ensemble.server(1), "/four");
                     start(ensemble, 3, 6, 7, 8, 9);
-                    kill(ensemble, 1, 2, 3, 4, 9);
+                    stop(ensemble, 1, 2, 3, 4, 9);
                     for (int id : List.of(5, 6, 7, 8)) {
                         create(ensemble.server(id), "/four/" + id);
                     }
-                    kill(ensemble, 8);
+                    stop(ensemble, 8);
                     awaitOutage(ensemble, 5, 6, 7);
                 });
     }
 
     @Test
-    @Tag("nightly")
     void editedFilesTakeEffectOnceTheUpgradeIsFinalized() throws Exception {
         run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
             Optional<ReleasedBuild> earlier = Optional.of(ReleasedBuild.of(ReleasedBuild.THIRD));
@@ -125,7 +123,6 @@ final class GroupsTest {
     }
 
     @Test
-    @Tag("nightly")
     void aLeaderWithoutWeightYieldsAndOneReconfigReplacesMostVoters() throws Exception {
         run(Administrator.admittedTo(heavyFirst(ServerKind.PADDOCK)), ensemble -> {
             start(ensemble, 1);
@@ -164,7 +161,6 @@ final class GroupsTest {
     }
 
     @Test
-    @Tag("nightly")
     void aRestoredBackupLeavesTheWeightsAndAWipedQuorumOfOneNeedsConsent() throws Exception {
         run(heavyFirst(ServerKind.PADDOCK), ensemble -> {
             ServerProcess heavy = ensemble.server(1);
@@ -195,7 +191,6 @@ final class GroupsTest {
 
     /** With one pod, Altinity's manifest still has a group and a weight. */
     @Test
-    @Tag("nightly")
     void aStandaloneServerWithAGroupGrowsAndLaterLosesItsWeight() throws Exception {
         run(heavyFirst(ServerKind.PADDOCK).withConfig("standaloneEnabled", "true"), ensemble -> {
             ServerProcess first = ensemble.server(1);
@@ -263,6 +258,12 @@ final class GroupsTest {
         }
     }
 
+    private static void stop(LocalEnsemble ensemble, int... ids) throws InterruptedException {
+        for (int id : ids) {
+            ensemble.server(id).stop();
+        }
+    }
+
     private static void awaitOutage(LocalEnsemble ensemble, int... ids) throws InterruptedException {
         soon().await(
                         "no server serves",
@@ -283,11 +284,7 @@ final class GroupsTest {
     }
 
     private static String shell(ServerProcess server, String... words) {
-        try {
-            return new ShellProgram(server.connectString()).run(words);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return EmbeddedShell.outputOf(server.connectString(), words);
     }
 
     private static String read(Path file) {

@@ -20,12 +20,10 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All servers stop, get new addresses in each zoo.cfg, and start again. */
-@Tag("nightly")
 final class MovedServersTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int TIMEOUT_MS = 20_000;
@@ -34,8 +32,9 @@ final class MovedServersTest {
     @ParameterizedTest
     @ValueSource(strings = {"false", "true"})
     void movedServersServeAtTheirNewAddressesAndPublishThem(String reconfigEnabled) throws Exception {
-        EnsembleSettings settings =
-                EnsembleSettings.of(ServerKind.PADDOCK, SERVERS).withConfig("reconfigEnabled", reconfigEnabled);
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, SERVERS)
+                .embedded()
+                .withConfig("reconfigEnabled", reconfigEnabled);
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
             renumber(ensemble.servers());
             for (ServerProcess server : ensemble.servers()) {

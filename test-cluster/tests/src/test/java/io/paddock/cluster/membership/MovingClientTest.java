@@ -29,8 +29,8 @@ final class MovingClientTest {
     private static final int MOVES = 60;
 
     @RegisterExtension
-    private static final EnsembleExtension RUNNING =
-            new EnsembleExtension(EnsembleSettings.of(KindsUnderTest.first(), 3).withSteadyLeader());
+    private static final EnsembleExtension RUNNING = new EnsembleExtension(
+            EnsembleSettings.of(KindsUnderTest.first(), 3).embedded().withSteadyLeader());
 
     @Test
     void theNextServerAcceptsAClientRightAfterItsWrite() throws Exception {

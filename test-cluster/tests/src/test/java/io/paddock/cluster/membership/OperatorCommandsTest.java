@@ -28,8 +28,8 @@ final class OperatorCommandsTest {
 
     @BeforeAll
     static void startServers() throws Exception {
-        ensemble =
-                LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3).withSteadyLeader());
+        ensemble = LocalEnsemble.start(
+                EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded().withSteadyLeader());
         ensemble.awaitConfiguration();
         shell = new ShellProgram(ensemble.connectString());
     }

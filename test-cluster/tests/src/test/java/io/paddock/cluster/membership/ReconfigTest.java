@@ -31,7 +31,6 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +48,8 @@ final class ReconfigTest {
     @BeforeAll
     void start() throws Exception {
         for (ServerKind kind : KindsUnderTest.all()) {
-            LocalEnsemble ensemble = LocalEnsemble.start(Administrator.admittedTo(EnsembleSettings.of(kind, 3)));
+            LocalEnsemble ensemble = LocalEnsemble.start(
+                    Administrator.admittedTo(EnsembleSettings.of(kind, 3).embedded()));
             ensembles.add(ensemble);
             ensemble.awaitConfiguration();
         }
@@ -308,9 +308,9 @@ final class ReconfigTest {
     }
 
     @Test
-    @Tag("nightly")
     void aWholeListReplacesServersByOthersOneByOne() throws Exception {
-        EnsembleSettings settings = Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 3));
+        EnsembleSettings settings = Administrator.admittedTo(
+                EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded());
 
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
             for (int id = 4; id <= 6; id++) {
@@ -341,7 +341,8 @@ final class ReconfigTest {
 
     @Test
     void aStandaloneServerRefusesReconfig() throws Exception {
-        EnsembleSettings settings = Administrator.admittedTo(EnsembleSettings.of(KindsUnderTest.first(), 1));
+        EnsembleSettings settings = Administrator.admittedTo(
+                EnsembleSettings.of(KindsUnderTest.first(), 1).embedded());
 
         try (LocalEnsemble alone = LocalEnsemble.start(settings);
                 Administrator admin = Administrator.connect(alone.connectString())) {

@@ -43,7 +43,8 @@ final class ShellReconfigTest {
     @ParameterizedTest
     @MethodSource("kinds")
     void everyFormOfReconfigChangesTheMembersAndPrintsThem(ServerKind kind) throws Exception {
-        EnsembleSettings settings = Administrator.admittedTo(EnsembleSettings.of(kind, 3));
+        EnsembleSettings settings =
+                Administrator.admittedTo(EnsembleSettings.of(kind, 3).embedded());
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
             ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
             int leaving = leader.id() == 3 ? 2 : 3;

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Changes the size of a running ensemble by editing its files, and stops servers that the quorum needs. */
@@ -28,7 +27,6 @@ final class SizeChangeTest {
     private static final int SESSION_MS = 40_000;
 
     @Test
-    @Tag("nightly")
     void anEnsembleFollowsItsFilesFromThreeServersToFiveAndBackWithoutARestart() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3));
                 Administrator client =

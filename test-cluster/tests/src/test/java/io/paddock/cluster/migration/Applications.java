@@ -74,10 +74,18 @@ final class Applications implements AutoCloseable {
     }
 
     static void awaitDeletion(ZooKeeper client, String path) throws Exception {
+        await(client, path, false);
+    }
+
+    static void awaitCreation(ZooKeeper client, String path) throws Exception {
+        await(client, path, true);
+    }
+
+    private static void await(ZooKeeper client, String path, boolean exists) throws Exception {
         Deadline deadline = Deadline.in(TIMEOUT);
-        while (Application.whenConnected(() -> client.exists(path, false)) != null) {
+        while ((Application.whenConnected(() -> client.exists(path, false)) != null) != exists) {
             assertThat(deadline.hasPassed())
-                    .as("the deadline for the deletion of %s has passed", path)
+                    .as("the deadline for the %s of %s has passed", exists ? "creation" : "deletion", path)
                     .isFalse();
             Deadline.pause();
         }

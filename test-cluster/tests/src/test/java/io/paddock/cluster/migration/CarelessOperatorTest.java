@@ -12,7 +12,6 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +58,6 @@ final class CarelessOperatorTest {
     }
 
     @Test
-    @Tag("nightly")
     void anEnsembleOutvotesABadCopyAndTakesBackASingleMachine() throws Exception {
         assertThat(Operator.migrate(
                         home,

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,7 +30,6 @@ final class EarlierZooKeepersTest {
 
     @ParameterizedTest
     @CsvSource({"3.4.14, 0, ''", "3.8.4, 1, snappy"})
-    @Tag("nightly")
     void clientsOfAnEnsembleKeepTheirSessionsInBothDirections(String version, int observers, String compression)
             throws Exception {
         migrate(version, 3, observers, compression);

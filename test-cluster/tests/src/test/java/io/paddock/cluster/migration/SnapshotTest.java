@@ -36,7 +36,6 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A snapshot of an ensemble under load shows a single point in time. ZooKeeper can start from it, and a running
  * ensemble can switch to it.
  */
-@Tag("nightly")
 final class SnapshotTest {
     private static final int TIMEOUT_MS = 20_000;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -68,8 +68,16 @@ final class SpecialZnodes implements Application {
         assertThat(numbered).as(stage).isEqualTo("/numbered/000000000" + checks);
         client.delete(numbered, 0);
         if (hasHardQuotas) {
+            // ZooKeeper's leader checks a quota against its own tree, and a follower may answer before that has
+            // changed.
             client.delete("/limited/only", 0);
+            for (ZooKeeper server : servers) {
+                Applications.awaitDeletion(server, "/limited/only");
+            }
             client.create("/limited/only", null, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            for (ZooKeeper server : servers) {
+                Applications.awaitCreation(server, "/limited/only");
+            }
             assertThatThrownBy(
                             () -> client.create("/limited/more", null, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT), stage)
                     .isInstanceOf(KeeperException.QuotaExceededException.class);

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Migrations under load with faults at each step. The seed selects the machines and the order of the steps. */
@@ -43,7 +42,6 @@ final class TakeoverFaultsTest {
     }
 
     @Test
-    @Tag("nightly")
     void aMachineThatWasDownDuringTheSwitchJoinsLater() throws Exception {
         migrate(2, () -> {
             Machine down = shuffled(site.machines()).get(0);
@@ -64,7 +62,6 @@ final class TakeoverFaultsTest {
     }
 
     @Test
-    @Tag("nightly")
     void aLaggingFollowerAndOneOtherMachineAgreeOnTheNewerHistory() throws Exception {
         migrate(3, () -> {
             Machine leader = site.leader();
@@ -87,7 +84,6 @@ final class TakeoverFaultsTest {
     }
 
     @Test
-    @Tag("nightly")
     void zooKeeperContinuesAfterAnAbortedSwitchAndCannotComeBackAfterTheNext() throws Exception {
         migrate(4, () -> {
             Machine early = shuffled(site.machines()).get(0);

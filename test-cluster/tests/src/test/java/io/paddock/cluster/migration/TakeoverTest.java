@@ -10,7 +10,6 @@ import io.paddock.cluster.workload.OfficialClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three real ZooKeepers under load become Paddock servers, and then ZooKeepers again. */
@@ -36,7 +35,6 @@ final class TakeoverTest {
     }
 
     @Test
-    @Tag("nightly")
     void aMachineGoesBackWithoutItsDataAndASecondTakeoverFollows() throws Exception {
         Site.run(Site.settings(3), site -> {
             List<Machine> machines = site.machines();
@@ -69,7 +67,6 @@ final class TakeoverTest {
     }
 
     @Test
-    @Tag("nightly")
     void groupsAndWeightsDecideTheCutoverAndSurviveTheRollback() throws Exception {
         Site.run(Site.settings(3).withConfig("group.1", "1:2:3").withConfig("weight.1", "10"), site -> {
             List<Machine> machines = site.machines();

@@ -26,7 +26,6 @@ import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,7 +79,6 @@ final class ZooKeeper310Test {
     }
 
     @Test
-    @Tag("nightly")
     void aSecurePortIsPublishedOnlyWhenNoEarlierReleaseHasToReadIt() throws Exception {
         Certificates certificates = new Certificates(folder);
         EnsembleSettings settings = withTls(EnsembleSettings.of(ServerKind.PADDOCK, 3), certificates)

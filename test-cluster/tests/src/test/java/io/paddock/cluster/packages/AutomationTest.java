@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive under automation that was written for ZooKeeper, and its command {@code paddock}. */
+@Tag("surface")
 final class AutomationTest {
     private static final Path ROLE = Path.of("src", "test", "resources", "automation", "role.sh");
     private static final Path SCRIPTS_OF_ZOOKEEPER = Path.of("target", "zookeeper-scripts", "3.9.5");
@@ -41,7 +42,6 @@ final class AutomationTest {
     }
 
     @Test
-    @Tag("nightly")
     void aRoleSeesTheSameOfZooKeeperAndPaddock() throws Exception {
         Clients.require(
                 "ZooKeeper's scripts (test-cluster/programs/scripts.sh)",

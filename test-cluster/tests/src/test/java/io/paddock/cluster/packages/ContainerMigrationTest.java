@@ -19,7 +19,6 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,7 +53,6 @@ final class ContainerMigrationTest {
     }
 
     @Test
-    @Tag("nightly")
     void containersThatReplaceAnEnsembleKeepItsSessionsAndCanGoBack() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.start(ZOOKEEPERS);
                 OfficialClient client = OfficialClient.connect(ensemble.connectString(), SESSION_TIMEOUT_MS)) {

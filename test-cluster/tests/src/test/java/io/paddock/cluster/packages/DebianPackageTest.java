@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package, unpacked into a folder. The tests run the commands of its unit as systemd would, without its sandbox. */
+@Tag("surface")
 final class DebianPackageTest {
     private static final String UNIT = "lib/systemd/system/paddock.service";
     private static final String USER = "nobody";
@@ -47,7 +48,7 @@ final class DebianPackageTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("release")
     void lintianFindsNoErrors() throws Exception {
         Clients.require("lintian", List.of("lintian", "--version"));
 

@@ -20,10 +20,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packages describe all that they contain, and contain all that they describe. */
+@Tag("surface")
 final class NoticesInPackagesTest {
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]+)");
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive works without Maven and sources, and its container's entry point understands the variables of the ZooKeeper image. */
+@Tag("surface")
 final class PackageTest {
     private static final long TIMEOUT_S = 120;
 
@@ -107,7 +108,6 @@ final class PackageTest {
     }
 
     @Test
-    @Tag("nightly")
     void theEntryPointOfTheContainerUnderstandsTheVariablesOfTheZooKeeperImage() throws Exception {
         Map<String, String> variables = Map.of(
                 "PADDOCK_HOME", installation.home().toString(),

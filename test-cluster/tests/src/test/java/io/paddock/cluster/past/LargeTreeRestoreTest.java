@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The worst case for a tree of a million znodes: no checkpoint has them yet, so the server replays their creation. */
-@Tag("nightly")
+@Tag("release")
 final class LargeTreeRestoreTest {
     private static final int WIDTH = 1000;
 

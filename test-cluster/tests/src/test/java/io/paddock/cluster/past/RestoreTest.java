@@ -52,7 +52,7 @@ final class RestoreTest {
     @BeforeAll
     static void start() throws Exception {
         ensemble = LocalEnsemble.start(
-                EnsembleSettings.of(ServerKind.PADDOCK, 1).withConfig("paddock.diskReserveBytes", "0"));
+                EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded().withConfig("paddock.diskReserveBytes", "0"));
         client = OfficialClient.connect(ensemble.connectString(), 40_000);
         operator = new EmbeddedShell(ensemble.connectString(), "ops:secret");
         deploy = new EmbeddedShell(ensemble.connectString(), "deploy:secret");

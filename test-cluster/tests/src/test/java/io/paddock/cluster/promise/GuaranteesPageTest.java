@@ -2,23 +2,23 @@ package io.paddock.cluster.promise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.promise.DeclaredTests.Declared;
+import io.paddock.cluster.promise.DeclaredTests.Group;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that every promise in docs/reference/guarantees.md and every vulnerability in docs/internals/reliability.md names a test, and that
- * every named test exists.
+ * Checks that CI guards the promises in docs/reference/guarantees.md and the vulnerabilities in
+ * docs/internals/reliability.md.
  */
 @Tag("short")
 final class GuaranteesPageTest {
@@ -28,63 +28,118 @@ final class GuaranteesPageTest {
     /** A test class with or without a method, or only a method of the last named class. */
     private static final Pattern NAME = Pattern.compile("`([A-Z]\\w*Test)?(?:\\.(\\w+))?`");
 
+    /** The promises of every other section concern safety. */
+    private static final Set<String> SURFACE_SECTIONS = Set.of("## Compatibility", "## Test library");
+
+    /** The only tests that may wait for a release, apart from those of the benchmark program. */
+    private static final Set<String> RELEASE_TESTS = Set.of(
+            "KubernetesTest",
+            "DebianPackageTest.lintianFindsNoErrors",
+            // Very large inputs.
+            "ExtremeRequestsTest.allServersSurviveExtremeRequestsAndRestartWithAnEmptyBudget",
+            "LargeReplayTest",
+            "LargeTreeRestoreTest",
+            "OperatorCommandsTest.aSnapshotMayBeLargerThanTheHeap",
+            // It tests the checks of bin/soak, not the product.
+            "PlantedBugTest.theSoakFindsTheBug");
+
+    private static DeclaredTests tests;
+    private static List<Promise> promises;
+
+    @BeforeAll
+    static void read() throws IOException {
+        tests = DeclaredTests.below(ROOT);
+        promises = new ArrayList<>(promisesIn(PAGE, "\\| (?!promise ).*"));
+        promises.addAll(promisesIn(RELIABILITY, "\\| CVE-.*"));
+    }
+
     @Test
-    void everyPromiseNamesATestThatExists() throws IOException {
-        Map<String, String> tests = tests();
-        List<String> wrong = new ArrayList<>();
-        List<String> rows = Stream.concat(
-                        Files.readAllLines(PAGE).stream()
-                                .filter(line -> line.startsWith("| ") && !line.startsWith("| promise ")),
-                        Files.readAllLines(RELIABILITY).stream().filter(line -> line.startsWith("| CVE-")))
-                .toList();
-        for (String row : rows) {
-            List<String> missing = missing(row.split(" \\| ", 2)[1], tests);
-            missing.forEach(name -> wrong.add(name + " in: " + row));
-        }
-
-        assertThat(rows).hasSizeGreaterThan(30);
-        assertThat(wrong).isEmpty();
+    void everyNamedTestExists() {
+        assertThat(promises).hasSizeGreaterThan(100);
+        assertThat(promises.stream().flatMap(promise -> promise.names().stream()))
+                .filteredOn(name -> name.tests().isEmpty())
+                .isEmpty();
     }
 
-    /** Returns the named tests that do not exist, or "no test" if the column names none. */
-    private static List<String> missing(String column, Map<String, String> tests) {
-        List<String> missing = new ArrayList<>();
-        String current = "";
-        Matcher name = NAME.matcher(column);
+    @Test
+    void everySafetyPromiseHasATestInTheSafetyGroup() {
+        assertThat(promises)
+                .filteredOn(promise -> !SURFACE_SECTIONS.contains(promise.section()))
+                .filteredOn(promise -> !promise.hasTestIn(Group.SAFETY))
+                .isEmpty();
+    }
+
+    @Test
+    void everyPromiseHasATestThatRunsForEachChange() {
+        assertThat(promises)
+                .filteredOn(promise -> !promise.hasTestIn(Group.SAFETY) && !promise.hasTestIn(Group.SURFACE))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyTheListedTestsWaitForARelease() {
+        assertThat(tests.all())
+                .filteredOn(test -> test.group() == Group.RELEASE)
+                .filteredOn(test -> !test.file().startsWith("test-cluster/bench"))
+                .isNotEmpty()
+                .filteredOn(test -> !RELEASE_TESTS.contains(test.type()) && !RELEASE_TESTS.contains(test.toString()))
+                .isEmpty();
+    }
+
+    @Test
+    void aTestHasTheLaterOfItsOwnGroupAndThatOfItsClass() {
+        // The escapes hide these tags when this file itself is read.
+        String source = """
+                @Tag(\"surface\")
+                final class SampleTest {
+                    @Tag(\"release\")
+                    @ParameterizedTest
+                    void large(int size) {}
+
+                    @Test
+                    void small() {}
+                }
+                """;
+
+        assertThat(DeclaredTests.in(Path.of("SampleTest.java"), source))
+                .extracting(test -> test + " " + test.group())
+                .containsExactly("SampleTest.large RELEASE", "SampleTest.small SURFACE");
+    }
+
+    private static List<Promise> promisesIn(Path page, String row) throws IOException {
+        List<Promise> found = new ArrayList<>();
+        String section = "";
+        for (String line : Files.readAllLines(page)) {
+            if (line.startsWith("## ")) {
+                section = line;
+            } else if (line.matches(row)) {
+                String[] cells = line.split(" \\| ", 2);
+                found.add(new Promise(section, cells[0], namesIn(cells[1])));
+            }
+        }
+        return found;
+    }
+
+    private static List<Name> namesIn(String cells) {
+        List<Name> names = new ArrayList<>();
+        String type = "";
+        Matcher name = NAME.matcher(cells);
         while (name.find()) {
-            current = name.group(1) == null ? current : name.group(1);
-            String source = tests.getOrDefault(current, "");
-            boolean isThere =
-                    name.group(2) == null ? !source.isEmpty() : source.contains("void " + name.group(2) + "(");
-            if (!isThere) {
-                missing.add(name.group());
-            }
+            type = name.group(1) == null ? type : name.group(1);
+            names.add(new Name(type, name.group(2) == null ? "" : name.group(2)));
         }
-        if (current.isEmpty()) {
-            missing.add("no test");
-        }
-        return missing;
+        return names;
     }
 
-    /** Returns the source text of all test classes by name; joins the texts of classes with the same name. */
-    private static Map<String, String> tests() throws IOException {
-        Map<String, String> tests = new TreeMap<>();
-        for (String module :
-                List.of("formats", "state-machine", "raft", "server", "shell", "testing", "test-cluster")) {
-            try (Stream<Path> files = Files.walk(ROOT.resolve(module))) {
-                files.filter(file -> file.toString().endsWith("Test.java"))
-                        .forEach(file -> tests.merge(
-                                file.getFileName().toString().replace(".java", ""), text(file), String::concat));
-            }
+    private record Name(String type, String method) {
+        List<Declared> tests() {
+            return tests.named(type, method);
         }
-        return tests;
     }
 
-    private static String text(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private record Promise(String section, String text, List<Name> names) {
+        boolean hasTestIn(Group group) {
+            return names.stream().flatMap(name -> name.tests().stream()).anyMatch(test -> test.group() == group);
         }
     }
 }

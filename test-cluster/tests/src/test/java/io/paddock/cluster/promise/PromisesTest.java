@@ -59,7 +59,8 @@ final class PromisesTest {
 
     static Stream<EnsembleSettings> ensembles() {
         return KindsUnderTest.all().stream()
-                .flatMap(kind -> Stream.of(1, 3).map(size -> EnsembleSettings.of(kind, size)));
+                .flatMap(kind -> Stream.of(1, 3)
+                        .map(size -> EnsembleSettings.of(kind, size).embedded()));
     }
 
     @BeforeParameterizedClassInvocation

@@ -1,5 +1,6 @@
 package io.paddock.cluster.settings;
 
+import static io.paddock.cluster.fault.Operator.logOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +54,7 @@ final class SettingsTest {
     @ParameterizedTest
     @EnumSource(Way.class)
     void aSettingTakesEffectHoweverItIsGiven(Way way) throws Exception {
-        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1);
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded();
         settings = way.give(settings, "extendedTypesEnabled", "true");
         settings = way.give(settings, "enforceQuota", "true");
         settings = way.give(settings, "znode.container.checkIntervalMs", "50");
@@ -78,6 +80,7 @@ final class SettingsTest {
     @Test
     void anEmptyContainerIsRemovedWithinTheIntervalAlsoIfATickIsLonger() throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
                 .withConfig("tickTime", "60000")
                 .withConfig("znode.container.checkIntervalMs", "250");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
@@ -87,8 +90,23 @@ final class SettingsTest {
     }
 
     @Test
+    void aSessionThatIsShorterThanATickExpiresWithoutWaitingForTheTick() throws Exception {
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
+                .withTickTimeMs(600_000)
+                .withConfig("minSessionTimeout", "1000");
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
+            RawClient.openSession(ensemble.server(1).address(), 1000).close();
+
+            Deadline.in(Duration.ofMinutes(1))
+                    .await("the expiry", () -> logOf(ensemble.server(1)).contains("expiring session"));
+        }
+    }
+
+    @Test
     void zooKeepersDefaultsApplyWithoutSettings() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1));
+        try (LocalEnsemble ensemble = LocalEnsemble.start(
+                        EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded());
                 OfficialClient client = OfficialClient.connect(ensemble.connectString(), Integer.MAX_VALUE)) {
             ZooKeeper zk = client.zookeeper();
 
@@ -105,7 +123,8 @@ final class SettingsTest {
     @ParameterizedTest
     @MethodSource("io.paddock.cluster.ensemble.KindsUnderTest#all")
     void anExceededQuotaIsLogged(ServerKind kind) throws Exception {
-        EnsembleSettings settings = EnsembleSettings.of(kind, 1).withJvmArgument("-Dzookeeper.enforceQuota=true");
+        EnsembleSettings settings =
+                EnsembleSettings.of(kind, 1).embedded().withJvmArgument("-Dzookeeper.enforceQuota=true");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
                 OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
             ZooKeeper zk = client.zookeeper();

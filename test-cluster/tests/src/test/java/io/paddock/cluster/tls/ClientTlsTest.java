@@ -244,6 +244,7 @@ final class ClientTlsTest {
     private static EnsembleSettings tlsSettings(ServerKind kind, String form)
             throws IOException, GeneralSecurityException {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1)
+                .embedded()
                 .withConfig(
                         "ssl.keyStore.location",
                         certificates.keys("server", form).toString())

@@ -19,7 +19,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +51,6 @@ final class ConnectingCertificateTest {
 
     /** On its TLS client port, ZooKeeper 3.9.5 takes every client for localhost, so it accepts that name without a lookup. */
     @ParameterizedTest
-    @Tag("nightly")
     @CsvSource({
         "clientAuth=need,address name other,address name other",
         "clientAuth=none,address name other none,address name other none",
@@ -67,7 +65,6 @@ final class ConnectingCertificateTest {
 
     /** The reason for the warning of a server without {@code ssl.quorum.clientHostnameVerification}. */
     @Test
-    @Tag("nightly")
     void zooKeeperChecksTheHostOfAConnectingServerByDefault() throws Exception {
         assertThat(accepted(ServerKind.ZOOKEEPER, "hostnameVerification=true"))
                 .containsExactly("address", "address", "address name other");
@@ -106,6 +103,7 @@ final class ConnectingCertificateTest {
 
     private static EnsembleSettings settings(ServerKind kind, String lines) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 3)
+                .embedded()
                 .withSteadyLeader()
                 .withConfig("sslQuorum", "true")
                 .withConfig("portUnification", "true")

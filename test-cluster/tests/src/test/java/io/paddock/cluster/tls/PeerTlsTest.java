@@ -27,7 +27,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,7 +105,7 @@ final class PeerTlsTest {
     @Test
     void aServerWithACertificateThatTheOthersDoNotTrustNeverJoins() throws Exception {
         Path trust = certificates.trust("p12", List.of("peer", "next"));
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings(trust))) {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings(trust).embedded())) {
             ServerProcess stranger = ensemble.server(3);
             stranger.startWith(List.of(keys("stranger")));
             ensemble.server(1).startWith(List.of(keys("peer")));
@@ -119,7 +118,7 @@ final class PeerTlsTest {
             }
 
             assertThat(stranger.words().role()).isEmpty();
-            stranger.kill9();
+            stranger.stop();
             int port = peerPorts(ensemble).get(4);
             assertThatCode(() -> welcomeLeader(port, certificates.context("peer", List.of("peer"))))
                     .doesNotThrowAnyException();
@@ -155,11 +154,11 @@ final class PeerTlsTest {
     }
 
     @Test
-    @Tag("nightly")
     void runningServersReloadTheirKeysAndCertificates() throws Exception {
         Path keys = Files.copy(certificates.keys("peer", "p12"), folder.resolve("keys.p12"));
         Path trust = Files.copy(certificates.trust("p12", List.of("peer")), folder.resolve("trust.p12"));
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings(trust)
+                .embedded()
                 .withConfig("sslQuorumReloadCertFiles", "true")
                 .withConfig("ssl.quorum.hostnameVerification", "false"))) {
             for (ServerProcess server : ensemble.servers()) {
@@ -170,7 +169,7 @@ final class PeerTlsTest {
             Certificates.replace(trust, certificates.trust("p12", List.of("next")));
             Certificates.replace(keys, certificates.keys("next", "p12"));
             ServerProcess leader = ensemble.awaitLeader(Duration.ofMinutes(1));
-            leader.kill9();
+            leader.stop();
             leader.startWith(List.of(KEYS + keys));
             ensemble.awaitServing();
 

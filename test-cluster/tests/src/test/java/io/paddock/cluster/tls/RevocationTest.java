@@ -19,14 +19,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients whose certificates have a common signer, which has revoked one of them. */
-@Tag("nightly")
 final class RevocationTest {
     private static final int TIMEOUT_MS = 60_000;
     private static final int BACKLOG = 50;

@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,7 +75,8 @@ final class RollingTlsTest {
 
     @Test
     void threeRollingRestartsTurnTlsOnAndEndPlainText() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.start(settings(ServerKind.PADDOCK))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.start(settings(ServerKind.PADDOCK).embedded())) {
             roll(ensemble, ON);
 
             List<Integer> ports = ensemble.peerPorts(1);
@@ -94,13 +94,11 @@ final class RollingTlsTest {
     }
 
     @Test
-    @Tag("nightly")
     void paddockTurnsTlsOnAndOffWithSaslInsteadOfClientCertificates() throws Exception {
         rollWithSasl(ServerKind.PADDOCK);
     }
 
     @Test
-    @Tag("nightly")
     void zooKeeperTakesTheSameSteps() throws Exception {
         rollWithSasl(ServerKind.ZOOKEEPER);
     }
@@ -121,9 +119,9 @@ final class RollingTlsTest {
     }
 
     @Test
-    @Tag("nightly")
     void serversInMixedPhasesRecoverLostDataAndCloseIdleConnections() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings(ServerKind.PADDOCK))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(settings(ServerKind.PADDOCK).embedded())) {
             Phase.ACCEPTED.start(ensemble.server(1));
             Phase.PREFERRED.start(ensemble.server(2));
             Phase.ACCEPTED.start(ensemble.server(3));

@@ -25,11 +25,9 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows {@code docs/operate/runbooks/fatal-entry.md}, with a log that the first release wrote. */
-@Tag("nightly")
 final class FatalEntryTest {
 
     private static final int TIMEOUT_MS = 40_000;

@@ -7,23 +7,20 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.paddock.shell.EmbeddedShell;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Health, load and limits while one server runs this build, and the others an earlier release. */
-@Tag("nightly")
 final class MixedReleasesTest {
     @Test
     void theNewServerCountsTheOldOnesAsVotersAndReportsTheUnfinishedUpgrade() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(
-                EnsembleSettings.of(ServerKind.PADDOCK, 3).withConfig("4lw.commands.whitelist", "srvr,mntr,ruok"))) {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3)
+                .embedded()
+                .withConfig("4lw.commands.whitelist", "srvr,mntr,ruok"))) {
             for (ServerProcess server : ensemble.servers()) {
                 server.install(Optional.of(ReleasedBuild.of(ReleasedBuild.SECOND)));
                 server.start();
@@ -45,7 +42,8 @@ final class MixedReleasesTest {
 
     @Test
     void release030StoresAndProtectsLimitsAndEnforcesThemAfterItsUpgrade() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
             for (ServerProcess server : ensemble.servers()) {
                 server.install(Optional.of(ReleasedBuild.of(ReleasedBuild.THIRD)));
                 server.start();
@@ -79,10 +77,6 @@ final class MixedReleasesTest {
     }
 
     private static String shell(ServerProcess server, String... words) {
-        try {
-            return new ShellProgram(server.connectString()).run(words);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return EmbeddedShell.outputOf(server.connectString(), words);
     }
 }

@@ -14,7 +14,8 @@ final class NewEnsembleTest {
 
     @Test
     void aNewEnsembleHasTheNewestFormatBeforeItsFirstSessionAlsoWhileAServerIsDown() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
             ServerProcess server = ensemble.server(1);
             server.start();
             ensemble.server(2).start();

@@ -24,7 +24,8 @@ final class RecoveringUpgradeTest {
     @ParameterizedTest
     @ValueSource(strings = {ReleasedBuild.FIRST, ReleasedBuild.SECOND})
     void aWipedServerRecoversFromAnEarlyReleaseAndThenVotes(String commit) throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
             start(ensemble, commit);
             ServerProcess wiped = ensemble.server(3);
             wiped.kill9();

@@ -28,10 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Replaces the servers of each earlier release one by one by those of this build's archive while clients write, and checks
- * that a server can be downgraded.
+ * that a server can be downgraded and that no session ends.
  */
 @Tag("alone")
 final class RollingUpgradeTest {
+    private static final String FORMAT = Integer.toString(EnsembleFormat.CURRENT);
     private static final int SESSION_TIMEOUT_MS = 40_000;
     private static final int ROUNDS = 5;
     /** The clients write all the time, but leave most of the processors to the servers that start. */
@@ -52,24 +53,28 @@ final class RollingUpgradeTest {
     private record Earlier(String commit, int format, String ownRefusal, String othersRefusal) {}
 
     @Test
-    @Tag("nightly")
     void serversOfTheFirstReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
         upgradeFrom(new Earlier(
                 ReleasedBuild.FIRST,
                 1,
-                "version 6, this software knows 1",
-                "supports only format 1 and this ensemble writes format 6"));
+                "version " + FORMAT + ", this software knows 1",
+                "supports only format 1 and this ensemble writes format " + FORMAT));
     }
 
     @Test
-    @Tag("nightly")
     void serversOfTheSecondReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
-        upgradeFrom(new Earlier(ReleasedBuild.SECOND, 3, "the ensemble writes format 6", "ensemble writes format 6"));
+        upgradeFrom(new Earlier(
+                ReleasedBuild.SECOND, 3, "the ensemble writes format " + FORMAT, "ensemble writes format " + FORMAT));
     }
 
     @Test
     void serversOfTheThirdReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
         upgradeFrom(new Earlier(ReleasedBuild.THIRD, 5, "the ensemble writes format", "ensemble writes format"));
+    }
+
+    @Test
+    void serversOfTheFourthReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
+        upgradeFrom(new Earlier(ReleasedBuild.FOURTH, 6, "the ensemble writes format", "ensemble writes format"));
     }
 
     private void upgradeFrom(Earlier release) throws Exception {
@@ -112,11 +117,15 @@ final class RollingUpgradeTest {
                             "every server still writes the old format",
                             () -> ensemble.servers().stream()
                                     .allMatch(server -> format(server).equals(String.valueOf(release.format()))));
-            finalizeUpgrade(ensemble, release);
-            if (release.format() < EnsembleFormat.CURRENT) {
-                rollBackTooLate(ensemble, release, next);
+            try (IdleSessions idle = new IdleSessions(ensemble)) {
+                finalizeUpgrade(ensemble, release);
+                idle.abandonAnother();
+                if (release.format() < EnsembleFormat.CURRENT) {
+                    rollBackTooLate(ensemble, release, next);
+                }
+                deleteTree(ensemble);
+                idle.assertOnlyTheAbandonedOneExpires();
             }
-            deleteTree(ensemble);
             workload.awaitRounds(ROUNDS, soon());
 
             FaultTrial.assertNothingLost(ensemble, workload);
@@ -137,11 +146,11 @@ final class RollingUpgradeTest {
                         .isInstanceOf(KeeperException.UnimplementedException.class);
             }
 
-            zookeeper.setData("/zookeeper/paddock/format", "6".getBytes(StandardCharsets.US_ASCII), -1);
+            zookeeper.setData("/zookeeper/paddock/format", FORMAT.getBytes(StandardCharsets.US_ASCII), -1);
             soon().await(
-                            "every server writes format 6",
+                            "every server writes format " + FORMAT,
                             () -> ensemble.servers().stream()
-                                    .allMatch(server -> format(server).equals("6")));
+                                    .allMatch(server -> format(server).equals(FORMAT)));
         }
     }
 
