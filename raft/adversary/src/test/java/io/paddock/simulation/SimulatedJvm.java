@@ -34,7 +34,7 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public long nanoTime() {
-        agenda.pass(simulation.current().isQuiet ? 0 : LOOK_NANOS);
+        agenda.pass(simulation.current().isQuiet || simulation.current().pins > 0 ? 0 : LOOK_NANOS);
         return simulation.current().process.nanoTime(agenda.now());
     }
 
@@ -131,7 +131,10 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public void begin(Thread thread) {
-        if (threads.containsKey(thread)) {
+        SimulatedThread known = threads.get(thread);
+        // Also if it has the turn already: it may have got it only to be killed.
+        if (known != null && !known.hasBegun) {
+            known.hasBegun = true;
             simulation.awaitFirstTurn();
         }
     }

@@ -22,6 +22,7 @@ final class SimulatedThread {
     /** The permit of {@link java.util.concurrent.locks.LockSupport}. */
     boolean hasPermit;
 
+    boolean hasBegun;
     boolean isInterrupted;
     /** Its process was killed. */
     boolean isKilled;

@@ -380,7 +380,7 @@ public final class Simulation {
 
     /** Another thread may get the turn here. */
     public void point() {
-        if (current.isQuiet || --pointsLeft > 0 || isUnwinding(1) || current.pins > 0) {
+        if (current.isQuiet || isUnwinding(1) || current.pins > 0 || --pointsLeft > 0) {
             return;
         }
         pointsLeft = 1 + random.nextInt(2 * interference.pointsPerSwitch());

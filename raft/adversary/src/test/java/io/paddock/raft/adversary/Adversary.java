@@ -21,6 +21,9 @@ final class Adversary {
     /** The prefix of a line that names a safeguard without which its property has failed. */
     static final String FOUND = "FOUND ";
 
+    /** The prefix of a line that is equal for two runs only if one repeats the other. */
+    static final String FINGERPRINT = "fingerprint ";
+
     /** The file with the sums of the search so far, which the next JVM continues. */
     static final String TOTALS = "totals";
 
@@ -106,6 +109,7 @@ final class Adversary {
     private Run.Result simulate(Plan plan, String name) throws IOException {
         Run run = new Run(plan);
         Run.Result result = run.run();
+        System.out.println(FINGERPRINT + "of seed " + plan.seed() + ": " + run.fingerprint());
         if (!result.limits().isEmpty()) {
             System.out.println(
                     "seed " + plan.seed() + " reaches " + result.limits() + "; excused: " + result.excused());

@@ -86,6 +86,17 @@ class AdversaryTest {
     }
 
     @Test
+    void aRunDependsOnlyOnItsSeed() throws IOException, InterruptedException {
+        Path directory = directory("adversary-repeated");
+
+        Output all = simulate(directory, List.of(), List.of(Long.toString(seed), "6"));
+        Output last = simulate(directory, List.of(), List.of(Long.toString(seed + 2), "4"));
+
+        assertThat(last.after(Adversary.FINGERPRINT))
+                .isEqualTo(all.after(Adversary.FINGERPRINT).subList(2, 6));
+    }
+
+    @Test
     void oneSickServerNeverStopsTheOthers() throws IOException, InterruptedException {
         int runs = Integer.getInteger(RUNS_PROPERTY, RUNS_WITH_INCIDENTS);
         Path directory = directory("adversary-incidents");
@@ -128,9 +139,9 @@ class AdversaryTest {
             int count = Math.min(RUNS_PER_JVM, runs - done);
             System.out.println("simulates the seeds " + first + " to " + (first + count - 1));
             Output output = simulate(directory, options, List.of(Long.toString(first), Integer.toString(count)));
-            String repetition = "to repeat these runs: mvn -pl raft/adversary -am test -Dtest='AdversaryTest#raft*'"
-                    + " -Dsurefire.failIfNoSpecifiedTests=false -Dpaddock.seed=" + first + " -D" + RUNS_PROPERTY + "="
-                    + count + " " + String.join(" ", options);
+            String repetition = "to repeat a run: mvn -pl raft/adversary -am test -Dtest='AdversaryTest#raft*'"
+                    + " -Dsurefire.failIfNoSpecifiedTests=false -Dpaddock.seed=SEED -D" + RUNS_PROPERTY + "=1 "
+                    + String.join(" ", options);
             assertThat(output.after(Adversary.VIOLATION)).as(repetition).isEmpty();
             assertThat(output.status())
                     .as("exit status of the simulator; %s", repetition)

@@ -3,13 +3,16 @@ package io.paddock.raft.adversary;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.append.EarlyCommit;
 import io.paddock.raft.ratis.SnapshotOffers;
+import io.paddock.ratis.rpc.CallId;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.util.BatchLogger;
 import io.paddock.server.ensemble.admission.AdmissionState;
 import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.lease.ServerLease;
 import io.paddock.simulation.Buffers;
 import io.paddock.simulation.Maps;
 import io.paddock.simulation.Timeline;
+import io.paddock.simulation.Uuids;
 import io.paddock.simulation.disk.SimulatedFiles;
 import io.paddock.simulation.net.SimulatedServerSocket;
 import io.paddock.simulation.net.SimulatedSocket;
@@ -23,7 +26,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentMap;
+import javax.management.MBeanServer;
 import org.slf4j.LoggerFactory;
 
 /** Weaves Ratis, Paddock's part of Raft, the admission and the leases. */
@@ -37,6 +42,7 @@ public final class RaftWeaving implements WeavingPlan {
                 .replace(File.class, SimulatedFiles.OldFiles.class)
                 .replace(FileChannel.class, SimulatedFiles.Channels.class)
                 .replace(ByteBuffer.class, Buffers.class)
+                .replace(UUID.class, Uuids.class)
                 .replace(Map.class, Maps.class)
                 .replace(ConcurrentMap.class, Maps.class)
                 .construct(Socket.class, SimulatedSocket.class)
@@ -48,6 +54,10 @@ public final class RaftWeaving implements WeavingPlan {
                 .replace(PeerAnswer.class, UnsafeAdmission.class)
                 .replace(Quorum.class, UnsafeAdmission.class)
                 .replace(ServerLease.class, UnsafeLease.class)
+                .replace(CallId.class, RatisGlobals.class)
+                .replace(BatchLogger.class, RatisGlobals.class)
+                .replace(MBeanServer.class, RatisGlobals.class)
+                .initialiser("MemoizedSupplier", "get")
                 .own("TimeoutExecutor", "getInstance")
                 .revertible("RoleChange")
                 .revertible("FlushedAppend")

@@ -68,6 +68,11 @@ final class Run {
         return world.timeline();
     }
 
+    String fingerprint() {
+        return world.simulation().switches() + " switches in "
+                + world.simulation().now() + " ns";
+    }
+
     Result run() {
         world.simulation().run(this::script);
         return new Result(

@@ -17,6 +17,7 @@ record World(Simulation simulation, Network network, Timeline timeline, Map<Stri
     private static final int LOOK_MS = 100;
 
     static World of(long seed, Interference interference) {
+        RatisGlobals.reset();
         Simulation simulation = new Simulation(seed, interference, World::copy);
         return new World(simulation, new Network(simulation), new Timeline(simulation), new TreeMap<>());
     }

@@ -74,7 +74,7 @@ public interface Machine {
     /** The copy of a shared object that belongs to the caller's process. */
     Object own(Object shared);
 
-    /** Waits until a new thread gets its first turn. Returns at once if the thread is not simulated. */
+    /** Waits until a new thread gets its first turn. Returns at once if it has begun or is not simulated. */
     void begin(Thread thread);
 
     /** Called when the calling thread ends. */

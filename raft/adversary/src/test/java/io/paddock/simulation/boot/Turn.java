@@ -30,10 +30,9 @@ public final class Turn {
 
     /** Woven into the beginning of each {@code run()}. */
     public static void begin() {
-        Thread current = Thread.currentThread();
         Machine known = machine;
-        if (known != null && current != holder) {
-            known.begin(current);
+        if (known != null) {
+            known.begin(Thread.currentThread());
         }
     }
 

@@ -45,9 +45,10 @@ public final class Launcher {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-javaagent:" + agent + "=" + plan.getName(),
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
-                // Otherwise the order of hash maps would differ from run to run.
+                // All identity hash codes are equal. Even a counter would make the order of hash maps depend on the
+                // class path.
                 "-XX:+UnlockExperimentalVMOptions",
-                "-XX:hashCode=3",
+                "-XX:hashCode=2",
                 // Otherwise tasks without an executor run in the JVM's common pool.
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=1"));
         command.addAll(options);

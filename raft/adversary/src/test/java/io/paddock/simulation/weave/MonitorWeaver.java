@@ -81,7 +81,9 @@ final class MonitorWeaver extends CallWeaver {
 
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String called, boolean isInterface) {
-        if (opcode != Opcodes.INVOKESPECIAL && type.startsWith("java/util/concurrent/")) {
+        if (opcode != Opcodes.INVOKESPECIAL
+                && type.startsWith("java/util/concurrent/")
+                && !type.endsWith("/TimeUnit")) {
             mv.visitMethodInsn(Opcodes.INVOKESTATIC, TURN, "point", "()V", false);
         }
         super.visitMethodInsn(opcode, type, name, called, isInterface);

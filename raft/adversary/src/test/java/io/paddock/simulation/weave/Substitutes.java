@@ -22,6 +22,7 @@ public final class Substitutes {
     private final Map<String, Class<?>> classes = new HashMap<>();
     private final Map<String, Class<?>> constructed = new HashMap<>();
     private final Set<String> owned = new HashSet<>();
+    private final Set<String> initialisers = new HashSet<>();
     private final Set<String> methods = new HashSet<>();
     private final Set<String> revertible = new HashSet<>();
 
@@ -73,12 +74,29 @@ public final class Substitutes {
         return this;
     }
 
+    /**
+     * Marks a method that computes a value at its first call. Like a static initialiser it keeps the turn, so that a run
+     * does not depend on whether an earlier one has called it.
+     */
+    public Substitutes initialiser(String simpleName, String name) {
+        initialisers.add("/" + simpleName + "." + name);
+        return this;
+    }
+
+    boolean isInitialiser(String owner, String name) {
+        return name.equals("<clinit>") || initialisers.contains(lastPart(owner) + "." + name);
+    }
+
+    private static String lastPart(String type) {
+        return type.substring(Math.max(0, type.lastIndexOf('/')));
+    }
+
     boolean isRevertible(String type) {
-        return revertible.contains(type.substring(Math.max(0, type.lastIndexOf('/'))));
+        return revertible.contains(lastPart(type));
     }
 
     boolean isOwn(String owner, String name) {
-        return owned.contains(owner.substring(Math.max(0, owner.lastIndexOf('/'))) + "." + name);
+        return owned.contains(lastPart(owner) + "." + name);
     }
 
     private static String key(String owner, String name, String descriptor) {

@@ -34,6 +34,7 @@ final class Weaver implements ClassFileTransformer {
     /** How much of a class is woven. */
     private enum Depth {
         NOTHING,
+        SALT,
         BEGIN_AND_END,
         CALLS,
         ALL
@@ -42,6 +43,9 @@ final class Weaver implements ClassFileTransformer {
     private Depth depthOf(String type) {
         if (type.equals(THREAD)) {
             return Depth.BEGIN_AND_END;
+        }
+        if (SaltRemover.hasSalt(type)) {
+            return Depth.SALT;
         }
         if (type.startsWith(CONCURRENT)) {
             String name = type.substring(CONCURRENT.length());
@@ -105,6 +109,7 @@ final class Weaver implements ClassFileTransformer {
             return switch (depth) {
                 case ALL -> new MonitorWeaver(next, substitutes, name, isSynchronized, isStatic, descriptor);
                 case CALLS -> new CallWeaver(next, substitutes);
+                case SALT -> new SaltRemover(next);
                 case BEGIN_AND_END, NOTHING -> next;
             };
         }
@@ -120,7 +125,7 @@ final class Weaver implements ClassFileTransformer {
             if (method.equals("exit()V") && name.equals(THREAD)) {
                 return new Prologue(next, "end");
             }
-            if (method.equals("<clinit>()V")) {
+            if (substitutes.isInitialiser(name, method.substring(0, method.indexOf('(')))) {
                 return depth == Depth.ALL ? new Initialisation(next) : next;
             }
             if (substitutes.isRevertible(name) && (access & STATIC_AND_PRIVATE) == Opcodes.ACC_STATIC) {
@@ -164,7 +169,7 @@ final class Weaver implements ClassFileTransformer {
 
         @Override
         public void visitInsn(int opcode) {
-            if (opcode == Opcodes.RETURN) {
+            if (opcode == Opcodes.RETURN || opcode == Opcodes.ARETURN) {
                 pin(Opcodes.ICONST_M1);
             }
             super.visitInsn(opcode);
