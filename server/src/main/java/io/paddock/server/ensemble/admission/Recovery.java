@@ -74,10 +74,13 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
 
     /** May lose writes. No better copy can appear if all voters have logs; an empty disk may only be unmounted. */
     private Optional<ServerRecord> fromBestCopy() {
-        Set<Integer> voters = voters();
+        Set<Integer> voters = new TreeSet<>(voters());
+        Optional<Rollback> begun = begunRollback();
+        // A removed server looks like a voter again once it is fenced, if only its own log has the removal.
+        begun.ifPresent(rollback -> voters.removeIf(voter -> survey.isFencedBy(rollback, voter)));
         if (!voters.contains(survey.self())
-                || !absentVoters().isEmpty()
-                || (!absentListedVoters().isEmpty() && !hasRollbackBegun())
+                || !absent(voters).isEmpty()
+                || (!absentListedVoters().isEmpty() && begun.isEmpty())
                 || survey.reports().anyMatch(ServerReport::leads)) {
             return Optional.empty();
         }
@@ -96,18 +99,22 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         return best == survey.self() ? Optional.of(source(survey.membership().asOneList(), last)) : Optional.empty();
     }
 
-    /** Returns whether a voter has decided on the same rollback. That may have fenced a server which this one lists. */
-    private boolean hasRollbackBegun() {
-        LogPosition best = survey.report(bestOf(voters())).last();
-        return voters().stream()
+    /** Returns the rollback to the best copy, if a voter has decided on it. It may have fenced a server that this one awaits. */
+    private Optional<Rollback> begunRollback() {
+        Set<Integer> answering = new TreeSet<>(voters());
+        answering.removeAll(absentVoters());
+        return answering.stream()
                 .flatMap(voter -> survey.report(voter).rollback().stream())
-                .anyMatch(rollback -> rollback.from().equals(best));
+                .filter(rollback ->
+                        rollback.from().equals(survey.report(bestOf(answering)).last()))
+                .findFirst();
     }
 
     /** An earlier rollback to the same copies has left no trace on them, so only the clock avoids its terms. */
     private long lastSkippedTerm(Rollback rollback) {
-        long extra =
-                hasRollbackBegun() ? 0 : Math.floorMod(TimeUnit.MILLISECONDS.toSeconds(rollback.atMs()), EXTRA_TERMS);
+        long extra = begunRollback().isPresent()
+                ? 0
+                : Math.floorMod(TimeUnit.MILLISECONDS.toSeconds(rollback.atMs()), EXTRA_TERMS);
         return Math.max(survey.term(), rollback.term() + extra);
     }
 

@@ -105,6 +105,11 @@ final class Survey {
                         .anyMatch(report -> fenced.get(peer).isBefore(report.last()));
     }
 
+    /** Returns whether this peer is fenced, and its log ends with an entry that the rollback has dropped. */
+    boolean isFencedBy(Rollback rollback, int peer) {
+        return fenced.containsKey(peer) && rollback.hasLost(fenced.get(peer));
+    }
+
     Stream<ServerReport> reports() {
         return peers.values().stream().map(ProbeReply::report);
     }

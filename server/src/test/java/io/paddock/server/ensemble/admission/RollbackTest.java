@@ -44,6 +44,27 @@ final class RollbackTest {
     }
 
     @Test
+    void aVoterFollowsARollbackThatHasFencedTheOnlyServerWithItsOwnRemoval() {
+        LogPosition removal = new LogPosition(3, 40);
+
+        assertThat(decideNextToFencedVoter(removal, BEGUN).map(ServerRecord::floor))
+                .contains(BEST);
+        assertThat(decideNextToFencedVoter(removal, Optional.empty())).isEmpty();
+        assertThat(decideNextToFencedVoter(new LogPosition(1_004, 40), BEGUN)).isEmpty();
+    }
+
+    /** By the logs of the others, server 3 still votes. */
+    private static Optional<ServerRecord> decideNextToFencedVoter(LogPosition ofFenced, Optional<Rollback> ofPeer) {
+        LogMembership all = LogMembership.of(Scenario.lines("1 2 3"), BEST);
+        ServerRecord lost = ServerRecord.EMPTY.with(Condition.OUTDATED, "damaged");
+        LocalFacts facts = facts(2, BEST, all, 0);
+        Map<Integer, ProbeReply> replies = Map.of(
+                1, reply(Phase.MEMBER, BEST, 1_003, all, ofPeer),
+                3, reply(Phase.FENCED, ofFenced, ofFenced.term(), MEMBERS, Optional.empty()));
+        return new Recovery(lost, facts, survey(lost, facts, replies)).decide();
+    }
+
+    @Test
     void anObserverThatALaterLeaderHasAdmittedIsNotFencedForThatLeadersEntries() {
         ServerRecord sound = OLD_COPY.with(Condition.SOUND, "");
 
@@ -54,20 +75,21 @@ final class RollbackTest {
 
     private static Optional<ServerRecord> decide(
             ServerRecord record, long termOfPeer, Optional<Rollback> ofPeer, long nowMs) {
-        LocalFacts facts = facts(2, BEST, nowMs);
+        LocalFacts facts = facts(2, BEST, MEMBERS, nowMs);
         return new Recovery(record, facts, survey(record, facts, termOfPeer, ofPeer)).decide();
     }
 
     private static Optional<String> contradictionOfObserver(ServerRecord record) {
-        return new Disputes(record, survey(record, facts(3, new LogPosition(3, 40), 0), 1_004, BEGUN)).contradiction();
+        return new Disputes(record, survey(record, facts(3, new LogPosition(3, 40), MEMBERS, 0), 1_004, BEGUN))
+                .contradiction();
     }
 
-    private static LocalFacts facts(int self, LogPosition last, long nowMs) {
+    private static LocalFacts facts(int self, LogPosition last, LogMembership members, long nowMs) {
         return new LocalFacts(
                 new AdmissionSettings(self, Scenario.lines("1 2 3"), Set.of()),
                 new LocalFacts.Disk(LogContent.ENTRIES, last.term(), last, CLUSTER),
                 CLUSTER,
-                Optional.of(new RaftView(last.term(), last, last, MEMBERS, false, false)),
+                Optional.of(new RaftView(last.term(), last, last, members, false, false)),
                 Optional.empty(),
                 nowMs,
                 0);
@@ -75,22 +97,29 @@ final class RollbackTest {
 
     /** Only server 1 answers. */
     private static Survey survey(ServerRecord record, LocalFacts facts, long term, Optional<Rollback> rollback) {
-        ServerReport peer = new ServerReport(
+        Phase phase = rollback.isPresent() ? Phase.LEARNING : Phase.WAITING;
+        return survey(record, facts, Map.of(1, reply(phase, new LogPosition(1, 1), term, MEMBERS, rollback)));
+    }
+
+    private static Survey survey(ServerRecord record, LocalFacts facts, Map<Integer, ProbeReply> replies) {
+        return new Survey(
+                facts.settings(), ServerReport.of(AdmissionState.atStart(record, 100), facts), replies, Set.of(2, 3));
+    }
+
+    private static ProbeReply reply(
+            Phase phase, LogPosition last, long term, LogMembership members, Optional<Rollback> rollback) {
+        ServerReport report = new ServerReport(
                 CLUSTER,
-                rollback.isPresent() ? Phase.LEARNING : Phase.WAITING,
+                phase,
                 ServerReport.Service.NOT_YET,
                 ServerReport.Copy.LOG,
-                new LogPosition(1, 1),
+                last,
                 term,
                 false,
-                MEMBERS,
+                members,
                 rollback,
                 Optional.empty(),
                 false);
-        return new Survey(
-                facts.settings(),
-                ServerReport.of(AdmissionState.atStart(record, 100), facts),
-                Map.of(1, new ProbeReply(peer, 0, false, false, false, "")),
-                Set.of(2, 3));
+        return new ProbeReply(report, 0, false, false, false, "");
     }
 }
