@@ -272,6 +272,13 @@ final class Exchange implements AutoCloseable {
                 .orElseThrow(() -> Failure.badRequest("send the lease in the header " + Parameter.LEASE.text()));
     }
 
+    /** Renews the lease of the request, if it has one. Its holder relies on that after each success. */
+    void renewLease() throws Failure {
+        if (key.lease().isPresent()) {
+            call(new Call.Ping());
+        }
+    }
+
     /** Fails if the server does not accept the caller. Works without a leader. */
     void checkLogin() throws Failure {
         List<Identity> unused = identities();

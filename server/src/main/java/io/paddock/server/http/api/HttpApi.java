@@ -133,6 +133,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
             if (gate.budget().isFull()) {
                 throw unavailable("clients have used up their memory limit on this server (paddock.clientBytesMax)");
             }
+            exchange.renewLease();
             return route.handler().answer(exchange);
         } catch (Failure failure) {
             return Json.failure(

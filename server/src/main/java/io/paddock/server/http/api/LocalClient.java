@@ -17,8 +17,10 @@ import io.paddock.server.request.wire.ReplyWriter;
 import io.paddock.server.request.wire.RequestWriter;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -26,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A client inside this process with its own session. Its requests take effect in the order in which {@link #send} was
- * called, and each gets its reply, or a {@link DisconnectedException}. It sends no pings.
+ * called, and each gets its reply, or a {@link DisconnectedException}. It sends no pings by itself.
  *
  * <p>Thread-safe. The fields belong to the event loop of the connection.
  */
@@ -39,6 +41,9 @@ public final class LocalClient {
     private final Channel connection;
     private final CompletableFuture<Reply.Connected> session = new CompletableFuture<>();
     private final Map<Integer, CompletableFuture<Reply>> waiting = new HashMap<>();
+    /** The keys of the waiting pings, whose replies all have the same xid. */
+    private final Queue<Integer> pings = new ArrayDeque<>();
+
     private final boolean endsIdle;
 
     private int lastXid;
@@ -101,6 +106,9 @@ public final class LocalClient {
         usedNanos = System.nanoTime();
         lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
         waiting.put(lastXid, reply);
+        if (call.kind() == Call.Kind.PING) {
+            pings.add(lastXid);
+        }
         connection.writeAndFlush(RequestWriter.request(lastXid, call));
     }
 
@@ -157,7 +165,8 @@ public final class LocalClient {
             cause = Cause.AUTHENTICATION;
         } else if (reply.xid() != ReplyWriter.XID_AUTH) {
             usedNanos = System.nanoTime();
-            waiting.remove(reply.xid()).complete(reply);
+            int xid = reply.xid() == ReplyWriter.XID_PING ? pings.remove() : reply.xid();
+            waiting.remove(xid).complete(reply);
         }
     }
 

@@ -44,7 +44,14 @@ final class Sessions {
 
     /** Returns the session of a caller, or resumes that of a lease. */
     Session of(Key key) {
-        return sessions.computeIfAbsent(key, this::open);
+        Session known = sessions.get(key);
+        return known != null ? known : openOnce(key);
+    }
+
+    /** Connecting waits for the event loop, which removes sessions. So it must hold no lock of the map. */
+    private synchronized Session openOnce(Key key) {
+        Session known = sessions.get(key);
+        return known != null ? known : open(key);
     }
 
     /** Runs a task in a turn of a caller. Does not wait for its session, so an event loop may call it. */
@@ -56,10 +63,11 @@ final class Sessions {
         SessionRequest request = key.lease()
                 .map(lease -> new SessionRequest(lease.session(), lease.password(), lease.timeoutMs(), false))
                 .orElse(NEW);
-        return forgetWhenEnded(new Session(key, connect(key.caller(), request), new Turns(threads)));
+        return keepUntilEnded(new Session(key, connect(key.caller(), request), new Turns(threads)));
     }
 
-    private Session forgetWhenEnded(Session session) {
+    private Session keepUntilEnded(Session session) {
+        sessions.put(session.key(), session);
         session.client().whenEnded(() -> sessions.remove(session.key(), session));
         return session;
     }
@@ -77,7 +85,7 @@ final class Sessions {
 
     /** Keeps the client of a new lease for its next requests. */
     void keep(Key key, LocalClient client) {
-        sessions.put(key, forgetWhenEnded(new Session(key, client, new Turns(threads))));
+        keepUntilEnded(new Session(key, client, new Turns(threads)));
     }
 
     private LocalClient connect(Caller caller, SessionRequest request) {

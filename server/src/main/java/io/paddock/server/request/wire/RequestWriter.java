@@ -69,8 +69,8 @@ public final class RequestWriter {
                         header(ReplyWriter.XID_AUTH, OpCode.AUTH),
                         new AuthPacket(0, proof.scheme(), proof.credentials().array()));
             }
-            case PING,
-                    RECONFIG,
+            case PING -> frame(header(ReplyWriter.XID_PING, OpCode.PING));
+            case RECONFIG,
                     OPERATE,
                     COUNT_DESCENDANTS,
                     GET_EPHEMERALS,

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /** A server in this process with the HTTP API, and a client for it, which compares each reply with the OpenAPI document. */
@@ -117,9 +118,15 @@ final class ApiServer implements AutoCloseable {
 
     /** Sends the same request as the user {@code me} over many connections at once, and returns the statuses. */
     Set<Integer> sendAtOnce(int count, String request) {
+        return sendAtOnce(count, request, number -> new String[0]);
+    }
+
+    /** Does the same with other headers for each request. */
+    Set<Integer> sendAtOnce(int count, String request, IntFunction<String[]> headers) {
         List<CompletableFuture<HttpResponse<String>>> sent = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            sent.add(client.sendAsync(request("me:secret", request, new byte[0]), BodyHandlers.ofString()));
+            sent.add(client.sendAsync(
+                    request("me:secret", request, new byte[0], headers.apply(i)), BodyHandlers.ofString()));
         }
         return sent.stream().map(reply -> reply.join().statusCode()).collect(Collectors.toSet());
     }

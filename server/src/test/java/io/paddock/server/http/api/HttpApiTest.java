@@ -4,6 +4,7 @@ import static io.paddock.server.http.api.ApiServer.compact;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.time.Deadline;
+import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -250,6 +252,29 @@ class HttpApiTest {
         });
 
         assertThat(send("PUT /leases", "", "Paddock-Lease", lease).statusCode()).isEqualTo(410);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"servers", "sessions", "health", "top", "limits", "backups"})
+    void aRequestThatNeedsNoSessionSucceedsOnlyIfItRenewsItsLease(String route) throws Exception {
+        String lease = field(send("POST /leases", ""), "lease");
+        assertThat(send("GET /" + route, "", "Paddock-Lease", lease).statusCode())
+                .isEqualTo(200);
+
+        send("DELETE /leases", "", "Paddock-Lease", lease);
+
+        assertThat(send("GET /" + route, "", "Paddock-Lease", lease).statusCode())
+                .isEqualTo(410);
+    }
+
+    @Test
+    void sessionsThatEndWhileOthersOpenBlockNoRequest() {
+        IntFunction<String[]> expired = number ->
+                new String[] {"Paddock-Lease", new Lease(1L + number, 30_000, Bytes.of(new byte[16])).token()};
+
+        for (int round = 0; round < 10; round++) {
+            assertThat(server.sendAtOnce(40, "PUT /leases", expired)).containsExactly(410);
+        }
     }
 
     /** A caller whose address has changed, or who continues with another server, attaches the session again. */
