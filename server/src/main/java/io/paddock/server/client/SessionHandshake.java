@@ -183,8 +183,14 @@ final class SessionHandshake {
     /**
      * Serves a session of the ensemble too, even if this server does not know it: it may have been created after this
      * server lost the others. The ensemble decides later whether the session is still alive.
+     *
+     * <p>The owner of an ephemeral stays disconnected, or it would trust a lock that is about to expire. This server knows
+     * each ephemeral that the client has seen.
      */
     private Outcome openReadOnly(int timeoutMs) {
+        if (!isNew() && pipeline.hasEphemerals(hello.sessionId())) {
+            return refuse("a read-only server cannot keep the ephemerals of this session");
+        }
         long session = isNew() ? gate.nextSessionId() : hello.sessionId();
         Bytes password = isNew() ? SessionPasswords.next() : hello.password();
         pipeline.openReadOnly(session, password, timeoutMs, hello.hasReadOnly());

@@ -237,6 +237,16 @@ public final class RequestPipeline implements ConnectedClient {
         sendFrame(ReplyWriter.connected(sessionTimeoutMs, session, password, withReadOnly, true));
     }
 
+    /** Returns whether a session owns an ephemeral, as far as this server knows. */
+    public boolean hasEphemerals(long session) {
+        parts.state().lock().lockShared();
+        try {
+            return parts.state().sessions().ephemeralCount(session) > 0;
+        } finally {
+            parts.state().lock().unlockShared();
+        }
+    }
+
     /** Returns whether the password is right, or the session unknown here. */
     private boolean isPasswordOf(long session, Bytes password) {
         parts.state().lock().lockShared();

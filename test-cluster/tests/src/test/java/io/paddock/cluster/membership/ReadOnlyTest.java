@@ -54,6 +54,7 @@ final class ReadOnlyTest {
 
     private static OfficialClient before;
     private static HandshakeReply session;
+    private static HandshakeReply holder;
 
     @BeforeAll
     static void connectBeforeTheQuorumIsLost() throws Exception {
@@ -62,6 +63,11 @@ final class ReadOnlyTest {
         before.zookeeper().create("/kept", bytes("kept"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         try (RawClient client = RawClient.openSession(left.address(), OUTLIVING_MS)) {
             session = client.session();
+        }
+        try (RawClient client = RawClient.openSession(left.address(), OUTLIVING_MS)) {
+            Request lock = Requests.create(1, "/lock", "", CreateMode.EPHEMERAL.toFlag());
+            assertThat(client.call(lock, Deadline.in(TIMEOUT)).error()).isZero();
+            holder = client.session();
         }
     }
 
@@ -179,6 +185,16 @@ final class ReadOnlyTest {
             Handshake other = new Handshake(0, TIMEOUT_MS, id, Optional.of(wrong), readOnly);
             assertThat(client.handshake(other, Deadline.in(TIMEOUT)).filter(HandshakeReply::isAccepted))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void aSessionWithAnEphemeralStaysDisconnected() throws Exception {
+        Handshake resumed =
+                new Handshake(0, TIMEOUT_MS, holder.sessionId(), Optional.of(holder.password()), Optional.of(true));
+
+        try (RawClient client = RawClient.connect(RUNNING.ensemble().server(1).address())) {
+            assertThat(client.handshake(resumed, Deadline.in(TIMEOUT))).isEmpty();
         }
     }
 
