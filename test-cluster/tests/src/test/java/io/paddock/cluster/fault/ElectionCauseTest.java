@@ -13,20 +13,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Checks in the servers' logs why a new leader was elected. Each test ends with all servers running. */
+/**
+ * Checks in the servers' logs why a new leader was elected, and that the clients of followers stay connected. Each
+ * test ends with all servers running.
+ */
 final class ElectionCauseTest {
     /**
      * Sets the longest possible election time-out, 10 s or more, so that even on a busy machine it does not fire first.
      */
     private static final int SLOW_TICK_MS = 20_000;
 
-    private static final int SESSION_MS = 60_000;
+    private static final int SESSION_MS = 5 * SLOW_TICK_MS;
     private static final String IS_GONE = "is gone: a majority has lost its connection";
     private static final String TIMED_OUT = "change to CANDIDATE, lastRpcElapsedTime";
 
@@ -46,9 +48,7 @@ final class ElectionCauseTest {
         List<ServerProcess> others = others(ensemble, leader);
         long before = linesWith(others, IS_GONE);
 
-        leader.kill9();
-
-        write(others.get(0), "/after-the-kill");
+        writeAfter(leader::kill9, others, "/after-the-kill");
         assertThat(linesWith(others, IS_GONE)).isEqualTo(before + 1);
         leader.start();
         leader.awaitServing(soon());
@@ -63,9 +63,7 @@ final class ElectionCauseTest {
         long goneBefore = linesWith(others, IS_GONE);
         long timedOutBefore = linesWith(others, TIMED_OUT);
 
-        leader.stop();
-
-        write(others.get(0), "/after-the-stop");
+        writeAfter(leader::stop, others, "/after-the-stop");
         assertThat(linesWith(others, IS_GONE)).isEqualTo(goneBefore);
         assertThat(linesWith(others, TIMED_OUT)).isEqualTo(timedOutBefore);
         leader.start();
@@ -80,9 +78,7 @@ final class ElectionCauseTest {
         long goneBefore = linesWith(others, IS_GONE);
         long timedOutBefore = linesWith(others, TIMED_OUT);
 
-        leader.pause();
-
-        write(others.get(0), "/after-the-pause");
+        writeAfter(leader::pause, others, "/after-the-pause");
         assertThat(linesWith(others, IS_GONE)).isEqualTo(goneBefore);
         assertThat(linesWith(others, TIMED_OUT)).isGreaterThan(timedOutBefore);
         leader.resume();
@@ -94,23 +90,19 @@ final class ElectionCauseTest {
         return ensemble.servers().stream().filter(server -> server != one).toList();
     }
 
-    private static void write(ServerProcess server, String path) throws IOException, InterruptedException {
-        try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_MS)) {
-            soon().await("a write through " + server, () -> isWritten(client, path));
+    private static void writeAfter(Fault fault, List<ServerProcess> followers, String path) throws Exception {
+        try (OfficialClient one = OfficialClient.connect(followers.get(0).connectString(), SESSION_MS);
+                OfficialClient other = OfficialClient.connect(followers.get(1).connectString(), SESSION_MS)) {
+            fault.strike();
+            for (OfficialClient client : List.of(one, other)) {
+                client.zookeeper().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+                assertThat(client.disconnections()).isZero();
+            }
         }
     }
 
-    private static boolean isWritten(OfficialClient client, String path) throws InterruptedException {
-        try {
-            client.zookeeper().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            return true;
-        } catch (KeeperException.NodeExistsException already) {
-            return true;
-        } catch (KeeperException.ConnectionLossException again) {
-            return false;
-        } catch (KeeperException e) {
-            throw new IllegalStateException(e);
-        }
+    private interface Fault {
+        void strike() throws IOException, InterruptedException;
     }
 
     private static long linesWith(List<ServerProcess> servers, String text) throws IOException {
