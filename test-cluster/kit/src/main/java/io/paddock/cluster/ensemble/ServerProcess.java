@@ -90,6 +90,17 @@ public final class ServerProcess {
         return new FourLetterClient(address(), ASK_TIMEOUT);
     }
 
+    /** Returns the values of {@code mntr}. Waits until the server serves, because it reports none during an election. */
+    public Map<String, String> metrics() throws IOException, InterruptedException {
+        Deadline deadline = Deadline.in(ASK_TIMEOUT);
+        Map<String, String> values = words().monitor();
+        while (values.isEmpty()) {
+            awaitServing(deadline);
+            values = words().monitor();
+        }
+        return values;
+    }
+
     /** Returns the data folder. */
     public Path dataFolder() {
         return files.data();

@@ -132,7 +132,7 @@ final class EnsembleCommandsTest {
 
             json(429, ensemble.get(1, "snapshot"));
             json(503, ensemble.post(1, "restore", snapshot).join());
-            assertThat(ensemble.server(1).words().monitor()).containsEntry("zk_snapshot_rate_limited_count", "1");
+            assertThat(ensemble.server(1).metrics()).containsEntry("zk_snapshot_rate_limited_count", "1");
         }
     }
 

@@ -196,10 +196,10 @@ final class ClickHouseTest {
         return clickHouse.unread().replace(END_MARK, "").strip();
     }
 
-    private static long count(List<ServerProcess> servers, String name) throws IOException {
+    private static long count(List<ServerProcess> servers, String name) throws IOException, InterruptedException {
         long sum = 0;
         for (ServerProcess server : servers) {
-            sum += Long.parseLong(server.words().monitor().get("zk_keeper_" + name));
+            sum += Long.parseLong(server.metrics().get("zk_keeper_" + name));
         }
         return sum;
     }

@@ -70,7 +70,7 @@ final class FullDiskTest {
             ensemble.awaitServing();
             try (OfficialClient client = connect(full)) {
                 awaitRejecting(full, "0");
-                assertThat(full.words().monitor().get("zk_disk_spare_bytes")).startsWith("-");
+                assertThat(full.metrics().get("zk_disk_spare_bytes")).startsWith("-");
                 create(client.zookeeper(), "/a", SMALL);
             }
 

@@ -115,7 +115,7 @@ final class KeeperLimitsTest {
         client.close();
         soon().await("an empty budget", () -> {
             try {
-                return server.words().monitor().get("zk_client_memory_bytes").equals("0");
+                return "0".equals(server.words().monitor().get("zk_client_memory_bytes"));
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }

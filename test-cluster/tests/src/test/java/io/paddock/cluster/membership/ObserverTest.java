@@ -41,7 +41,7 @@ final class ObserverTest {
         observer.awaitRole("observer", Deadline.in(TIMEOUT));
 
         assertThat(observer.words().answer("srvr")).contains("Mode: observer\n");
-        assertThat(observer.words().monitor())
+        assertThat(observer.metrics())
                 .containsEntry("zk_server_state", "observer")
                 .containsEntry("zk_quorum_size", "3");
         assertThat(observer.words().answer("conf")).contains(":observer\n", "peerType=1\n");

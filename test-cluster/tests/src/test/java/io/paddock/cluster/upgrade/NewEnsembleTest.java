@@ -22,7 +22,7 @@ final class NewEnsembleTest {
             ensemble.awaitServing();
 
             try (OfficialClient client = OfficialClient.connect(server.connectString(), 40_000)) {
-                Map<String, String> figures = server.words().monitor();
+                Map<String, String> figures = server.metrics();
 
                 assertThat(client.zookeeper().getSessionId()).isNotZero();
                 assertThat(figures).containsEntry("zk_format", figures.get("zk_format_supported"));
