@@ -124,6 +124,10 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
+            <configuration>
+              <!-- A build without tests finds an empty one. -->
+              <skip>false</skip>
+            </configuration>
           </execution>
         </executions>
       </plugin>
