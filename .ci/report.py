@@ -13,6 +13,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 CLASSES_SHOWN = 20
+REASON_MAX = 1000
 # The order of shorter classes does not matter.
 SECONDS_RECORDED_MIN = 10
 DURATIONS = Path(".ci/durations.tsv")
@@ -41,7 +42,7 @@ def read_test(case: ElementTree.Element) -> Test:
         if found is not None:
             text = (found.get("message") or found.text or "").strip()
             outcome = "skipped" if tag == "skipped" else "failed"
-            return Test(name, outcome, text.partition("\n")[0][:300])
+            return Test(name, outcome, " ".join(text.split())[:REASON_MAX])
     return Test(name, "passed", "")
 
 
