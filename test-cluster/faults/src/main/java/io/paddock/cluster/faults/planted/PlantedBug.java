@@ -156,11 +156,10 @@ public enum PlantedBug {
             new Edit(
                     Paths.SERVER + "ensemble/leader/SessionDuties.java",
                     "return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());",
-                    "return System.currentTimeMillis();"),
-            new Edit(
-                    Paths.SERVER + "ensemble/lease/LeaseKeeper.java",
-                    "return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());",
-                    "return System.currentTimeMillis();"),
+                    "return System.currentTimeMillis() - BOOT_MS;"),
+            new Edit(Paths.SERVER + "ensemble/leader/SessionDuties.java", "private static long nowMs() {", """
+                    private static final long BOOT_MS = System.currentTimeMillis() - System.nanoTime() / 1_000_000;
+                    private static long nowMs() {"""),
             new Edit(Paths.SERVER + "ensemble/lease/SessionClock.java", "nowMs - askedMs > pauseMs", "false")),
     REUSED_NUMBER(
             "a restarted server continues sequential znodes with an earlier number",
