@@ -9,11 +9,14 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs the command again in a process that has its own network and mounts, where it can create hosts for the servers. */
 final class IsolatedRun {
     /** The option by which that process knows itself. */
     static final String OPTION = "--isolated";
+
+    private static final String ARCHIVES = "cluster.archives";
 
     private IsolatedRun() {}
 
@@ -43,6 +46,9 @@ final class IsolatedRun {
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> option.startsWith("-D") || option.startsWith("-X"))
                 .forEach(command::add);
+        // Surefire sets this property after the start of the JVM.
+        Optional.ofNullable(System.getProperty(ARCHIVES))
+                .ifPresent(folder -> command.add("-D" + ARCHIVES + "=" + folder));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), SoakMain.class.getName(), OPTION));
         command.addAll(arguments);
         return command;
