@@ -31,6 +31,7 @@ final class ElectionCauseTest {
     private static final int SESSION_MS = 5 * SLOW_TICK_MS;
     private static final String IS_GONE = "is gone: a majority has lost its connection";
     private static final String TIMED_OUT = "change to CANDIDATE, lastRpcElapsedTime";
+    private static final String HAS_FAILED = "and a quorum agrees. This server stands for election";
 
     @RegisterExtension
     static final EnsembleExtension SERVERS =
@@ -49,9 +50,9 @@ final class ElectionCauseTest {
         long before = linesWith(others, IS_GONE);
 
         writeAfter(leader::kill9, others, "/after-the-kill");
-        assertThat(linesWith(others, IS_GONE)).isEqualTo(before + 1);
         leader.start();
         leader.awaitServing(soon());
+        assertThat(linesWith(others, IS_GONE)).isEqualTo(before + 1);
         FaultTrial.assertEqualDigests(ensemble);
     }
 
@@ -61,11 +62,11 @@ final class ElectionCauseTest {
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         List<ServerProcess> others = others(ensemble, leader);
         long goneBefore = linesWith(others, IS_GONE);
-        long timedOutBefore = linesWith(others, TIMED_OUT);
+        long timedOutBefore = timeouts(others);
 
         writeAfter(leader::stop, others, "/after-the-stop");
         assertThat(linesWith(others, IS_GONE)).isEqualTo(goneBefore);
-        assertThat(linesWith(others, TIMED_OUT)).isEqualTo(timedOutBefore);
+        assertThat(timeouts(others)).isEqualTo(timedOutBefore);
         leader.start();
         leader.awaitServing(soon());
     }
@@ -76,14 +77,19 @@ final class ElectionCauseTest {
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         List<ServerProcess> others = others(ensemble, leader);
         long goneBefore = linesWith(others, IS_GONE);
-        long timedOutBefore = linesWith(others, TIMED_OUT);
+        long timedOutBefore = timeouts(others);
 
         writeAfter(leader::pause, others, "/after-the-pause");
-        assertThat(linesWith(others, IS_GONE)).isEqualTo(goneBefore);
-        assertThat(linesWith(others, TIMED_OUT)).isGreaterThan(timedOutBefore);
         leader.resume();
         leader.awaitServing(soon());
         FaultTrial.assertEqualDigests(ensemble);
+        assertThat(linesWith(others, IS_GONE)).isEqualTo(goneBefore);
+        assertThat(timeouts(others)).isGreaterThan(timedOutBefore);
+    }
+
+    /** A waiting write lets the followers act after the shortest election timeout, which races with Ratis' random one. */
+    private static long timeouts(List<ServerProcess> servers) throws IOException {
+        return linesWith(servers, TIMED_OUT) + linesWith(servers, HAS_FAILED);
     }
 
     private static List<ServerProcess> others(LocalEnsemble ensemble, ServerProcess one) {
