@@ -32,4 +32,11 @@ public record LogLimits(
             throw new IllegalArgumentException("a log limit is negative");
         }
     }
+
+    /** Returns how much may wait for the disk before commits do so too. All of it is on the heap. */
+    long backlogBytesMax() {
+        return Math.min(
+                2L * Math.min(entryBytesMax, USUAL.entryBytesMax()),
+                Runtime.getRuntime().maxMemory() / 16);
+    }
 }

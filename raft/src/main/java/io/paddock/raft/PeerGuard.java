@@ -43,4 +43,9 @@ public interface PeerGuard {
 
     /** Called when the membership or {@link RaftView#isCurrent} has changed. */
     default void raftChanged() {}
+
+    /** Returns how long the start of a peer has waited for this server's disk, or 0. Until then, it cannot follow. */
+    default long confirmingMs() {
+        return 0;
+    }
 }

@@ -6,6 +6,7 @@ import io.paddock.raft.election.CatchUp;
 import io.paddock.raft.election.LeaderChanges;
 import io.paddock.raft.election.ProgressWatch;
 import io.paddock.raft.election.RoleMonitor;
+import io.paddock.raft.ratis.DurableLog;
 import io.paddock.raft.ratis.EntryOfTerm;
 import io.paddock.raft.ratis.ForcedMembers;
 import io.paddock.raft.ratis.LogVolume;
@@ -29,6 +30,8 @@ import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.server.raftlog.RaftLog;
+import io.paddock.ratis.server.raftlog.segmented.UnflushedEntries;
 import io.paddock.ratis.thirdparty.com.google.protobuf.ByteString;
 import io.paddock.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
@@ -77,6 +80,8 @@ public final class RaftNode implements AutoCloseable {
     private final ProgressWatch progress;
     private final LeaderChanges leaderChanges;
     private final CatchUp catchUp = new CatchUp();
+    private final DurableLog durable = new DurableLog();
+    private final WaitingReads reads;
     private final RaftGroupId group;
     private final ClientId client;
     private final FollowerReports reports = new FollowerReports();
@@ -125,9 +130,21 @@ public final class RaftNode implements AutoCloseable {
         this.leaderChanges = new LeaderChanges(
                 settings, state, progress, this::division, client, calls::incrementAndGet, reports::noteOf);
         this.installation = new SnapshotInstallation(snapshots, source, roleWatch::wake);
-        AdapterEvents events = new AdapterEvents(roleWatch, trigger, progress.diskSpeed());
+        this.reads = new WaitingReads(new ReadsLeader(), this.fatal);
+        AdapterEvents events = new AdapterEvents(roleWatch, trigger, progress.diskSpeed(), reads::applied);
         this.runParts = new RatisRun.Parts(
-                settings, state, snapshots, volume, this.fatal, events, reports, installation, guard, progress);
+                settings,
+                state,
+                snapshots,
+                volume,
+                this.fatal,
+                events,
+                reports,
+                installation,
+                guard,
+                progress,
+                durable,
+                reads);
     }
 
     /** Another one for each run of each server: Ratis takes what has the client and the number of an earlier request for that request. */
@@ -254,6 +271,41 @@ public final class RaftNode implements AutoCloseable {
                 future.whenComplete((reply, failure) -> listener.submitted(RatisTypes.outcome(reply, failure)));
     }
 
+    /**
+     * Waits until this server's log has an entry on disk that the state has applied, or is applying. Nothing else that
+     * shows its effects may be stored before.
+     *
+     * @throws IOException if the log was closed without it
+     */
+    public void awaitDurable(long index) throws IOException {
+        durable.await(index);
+    }
+
+    /**
+     * Returns a future that completes once this server has applied all that any server had applied before this call. Callers
+     * share it, and what depends on it must be quick. It never completes without a quorum. All members must know format 7.
+     */
+    public CompletableFuture<Void> readBarrier() {
+        return reads.join();
+    }
+
+    private final class ReadsLeader implements WaitingReads.Leader {
+        @Override
+        public void ask(long number) {
+            run.askForReadIndex(number);
+        }
+
+        @Override
+        public long appliedHere() {
+            return appliedIndex();
+        }
+
+        @Override
+        public long roundTripNanos() {
+            return RaftNode.this.roundTripNanos();
+        }
+    }
+
     /** Whether this server leads and has applied all entries of earlier terms. */
     public boolean isLeaderReady() {
         return division().getInfo().isLeaderReady();
@@ -267,6 +319,12 @@ public final class RaftNode implements AutoCloseable {
     public Optional<QuorumContact> quorumContact(long term, int witness) {
         return reports.confirmations()
                 .contact(division(), term, witness, settings.timeouts().progressMs());
+    }
+
+    /** Returns whether all entries of this server's log are committed. Takes no lock. */
+    public boolean hasCommittedAll() {
+        RaftLog log = division().getRaftLog();
+        return log.getLastCommittedIndex() >= UnflushedEntries.lastIndexOf(log);
     }
 
     /** Returns the index of the last entry that this server has applied. Takes no lock. */
@@ -308,7 +366,7 @@ public final class RaftNode implements AutoCloseable {
     public void checkProgress(long periodMs) {
         RatisRun current = run;
         if (current != null && current.division().getInfo().isAlive()) {
-            progress.look(current.division(), current.following().leaderReports(), periodMs);
+            progress.look(current.division(), current.following().leaderReports(), guard.confirmingMs(), periodMs);
         }
     }
 
@@ -402,10 +460,12 @@ public final class RaftNode implements AutoCloseable {
             hasEnded = false;
         } else if (!hasEnded
                 && !division().getInfo().isLeader()
+                && !run.hasBacklog()
                 && installation.isFetched(run.offers().committed())) {
             enterAgain("has fetched a snapshot: restarting replication from it");
         }
         checkProgress(pauseMs);
+        run.rpc().closeBlocked();
         run.lostLeader().askIfDue();
         followGuard();
         pauseMs = leaderChanges.look(isCurrent() && progress.isIdle());
@@ -441,7 +501,7 @@ public final class RaftNode implements AutoCloseable {
         boolean hasCaughtUp = catchUp.check(
                 term,
                 follows ? run.following().leaderCommit(term) : OptionalLong.empty(),
-                run.adapter().applied(),
+                run.appliedAndFlushed(),
                 System.nanoTime());
         boolean isCurrentNow = (hasCaughtUp && stall().isEmpty()) || isLeaderReady();
         if (isCurrentNow) {
@@ -504,7 +564,8 @@ public final class RaftNode implements AutoCloseable {
 
     /** Returns {@link FollowerNote#UNFIT} while this server could not lead at once. */
     private int priority(RatisRun asked) {
-        if (progress.diskSpeed().isSuspect(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
+        if (progress.diskSpeed().isSuspect(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
+                || guard.confirmingMs() > 0) {
             return FollowerNote.UNFIT;
         }
         return !hasPriority || !guard.mayCampaign() || stall().isPresent() || asked.unapplied() > UNAPPLIED_MAX
@@ -583,6 +644,7 @@ public final class RaftNode implements AutoCloseable {
             return;
         }
         roleWatch.stop();
+        reads.close();
         trigger.stop();
         run.leave();
     }

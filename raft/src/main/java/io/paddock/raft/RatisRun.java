@@ -6,6 +6,7 @@ import io.paddock.raft.append.SocketRpcType;
 import io.paddock.raft.election.AdapterEvents;
 import io.paddock.raft.election.LeaderFailureDetector;
 import io.paddock.raft.election.ProgressWatch;
+import io.paddock.raft.ratis.DurableLog;
 import io.paddock.raft.ratis.LogVolume;
 import io.paddock.raft.ratis.RatisAdapter;
 import io.paddock.raft.ratis.RatisSettings;
@@ -20,6 +21,7 @@ import io.paddock.raft.transport.FollowerNote;
 import io.paddock.raft.transport.Following;
 import io.paddock.raft.transport.OfferNote;
 import io.paddock.raft.transport.PeerHandlers;
+import io.paddock.raft.transport.ReadIndex;
 import io.paddock.raft.transport.SocketRpc;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -28,6 +30,7 @@ import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import io.paddock.ratis.protocol.RaftGroup;
 import io.paddock.ratis.protocol.RaftGroupId;
+import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
@@ -41,10 +44,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.ToIntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One run of Ratis, from its start until it is closed. A {@link RaftNode} restarts Ratis for some changes. Thread-safe. */
 final class RatisRun {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RatisRun.class);
     private static final long CLOSE_TIMEOUT_S = 5;
     private static final long ENDING_NANOS_MAX = 10_000_000_000L;
 
@@ -59,7 +65,9 @@ final class RatisRun {
             FollowerReports reports,
             SnapshotInstallation installation,
             PeerGuard guard,
-            ProgressWatch progress) {}
+            ProgressWatch progress,
+            DurableLog durable,
+            WaitingReads reads) {}
 
     private final RaftSettings settings;
     private final RatisAdapter adapter;
@@ -68,6 +76,7 @@ final class RatisRun {
     private final LeaderFailureDetector lostLeader;
     private final SnapshotOffers offers;
     private final Following following;
+    private final Parts parts;
     /** Since when Raft has been ending by itself, 0 when it does not; the role thread. */
     private long closingNanos;
 
@@ -80,7 +89,14 @@ final class RatisRun {
         settings = parts.settings();
         RaftGroupId group = RaftGroupId.valueOf(settings.groupId());
         LogPosition begin = new StartupCheck(settings, parts.state(), parts.snapshots()).run();
-        adapter = new RatisAdapter(parts.state(), parts.volume(), parts.fatal(), parts.events());
+        adapter = new RatisAdapter(
+                parts.state(),
+                parts.volume(),
+                parts.fatal(),
+                parts.events(),
+                parts.durable(),
+                settings.limits().backlogBytesMax());
+        this.parts = parts;
         adapter.beginAt(begin);
         server = RaftServer.newBuilder()
                 .setServerId(RatisTypes.peerId(settings.serverId()))
@@ -91,7 +107,8 @@ final class RatisRun {
                 .setParameters(SocketRpcFactory.Transport.of(settings).asParameters(parts.state(), parts.reports()))
                 .build();
         division = server.getDivision(group);
-        SocketRpc rpc = (SocketRpc) server.getServerRpc();
+        adapter.readFrom(division::getRaftLog);
+        SocketRpc rpc = rpc();
         lostLeader = new LeaderFailureDetector(
                 division,
                 rpc,
@@ -102,12 +119,14 @@ final class RatisRun {
         offers = new SnapshotOffers(server, division, adapter, parts.installation());
         following = new Following(
                 index -> InlineCommit.commitInFollower(division, index),
+                () -> division.getRaftLog().getFlushIndex(),
                 () -> new FollowerNote(
                         priority.applyAsInt(this),
                         parts.events().disk().atMostMs(),
                         adapter.applied().index()),
                 (previous, term) -> compare(previous, term, parts.guard()));
-        rpc.answerWith(new PeerHandlers(lostLeader, this::answer, this::vote, parts.guard(), following));
+        rpc.answerWith(new PeerHandlers(
+                lostLeader, this::answer, this::vote, parts.guard(), following, parts.reads()::answered));
     }
 
     /** A voter with entries that its leader lacks may have the best copy, and can still be elected. */
@@ -149,10 +168,46 @@ final class RatisRun {
         return new RaftView(
                 term,
                 last,
-                flushed == null ? adapter.applied() : RatisTypes.position(flushed),
+                flushed == null ? appliedAndFlushed() : RatisTypes.position(flushed),
                 RatisStatus.membership(division.getRaftConf(), last),
                 isLeader && last.term() == term,
                 isCurrent);
+    }
+
+    /** Returns the last applied entry that is on disk. Those after it have the same term, whose first entry is flushed. */
+    LogPosition appliedAndFlushed() {
+        LogPosition applied = adapter.applied();
+        return new LogPosition(
+                applied.term(), Math.min(applied.index(), division.getRaftLog().getFlushIndex()));
+    }
+
+    /** Returns whether committed entries wait for the disk, as a restart would. */
+    boolean hasBacklog() {
+        return division.getRaftLog().getFlushIndex() < division.getRaftLog().getLastCommittedIndex();
+    }
+
+    /** Asks the leader, which may be this server. Without one, the question is lost. */
+    void askForReadIndex(long number) {
+        DivisionInfo info = division.getInfo();
+        ReadIndex.Question question = new ReadIndex.Question(number, info.getCurrentTerm());
+        RaftPeerId leader = info.getLeaderId();
+        // After the term, which stands still once this run is closed.
+        if (leader == null || !info.isAlive()) {
+            return;
+        }
+        if (leader.equals(division.getId())) {
+            parts.reports().readRounds().ask(division, settings.serverId(), question, parts.reads()::answered);
+            return;
+        }
+        try {
+            rpc().ask(leader, question);
+        } catch (IOException broken) {
+            LOG.debug("cannot ask server {} for a read index", leader, broken);
+        }
+    }
+
+    SocketRpc rpc() {
+        return (SocketRpc) server.getServerRpc();
     }
 
     void start() throws IOException {
@@ -277,5 +332,6 @@ final class RatisRun {
         adapter.expectClose();
         lostLeader.close();
         new RatisShutdown(server, timeoutS).close();
+        parts.durable().requireAll();
     }
 }

@@ -71,6 +71,14 @@ public interface ReplicatedState {
         return false;
     }
 
+    /**
+     * Returns whether this state may apply entries that its own log has not flushed (docs/decisions/0028). It must then
+     * call {@link RaftNode#awaitDurable} before it stores their effects. Thread-safe; called often.
+     */
+    default boolean appliesBeforeFlush() {
+        return false;
+    }
+
     /** Returns this server's priority for the leadership, at least 0. The highest one leads. Thread-safe. */
     default int leaderPriority() {
         return 0;

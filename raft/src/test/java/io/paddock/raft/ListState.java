@@ -31,6 +31,8 @@ public final class ListState implements ReplicatedState {
     private volatile boolean expectsToSubmit;
     private volatile boolean hasClients = true;
     private volatile boolean commitsEarly;
+    private volatile boolean appliesBeforeFlush;
+    private volatile CountDownLatch thawed = new CountDownLatch(0);
     private volatile int priority;
     private final FaultyWritePath writePath = new FaultyWritePath();
 
@@ -60,9 +62,30 @@ public final class ListState implements ReplicatedState {
 
     @Override
     public void logFlushed(long nanos) {
+        awaitUninterruptibly(thawed);
         if (nanos > 0) {
             flushes.incrementAndGet();
         }
+    }
+
+    @Override
+    public boolean appliesBeforeFlush() {
+        return appliesBeforeFlush;
+    }
+
+    /** Lets any quorum commit from now on. */
+    void useFormat7() {
+        commitsEarly = true;
+        appliesBeforeFlush = true;
+    }
+
+    /** Keeps each fsync of the log from ending until {@link #thaw}. */
+    void freeze() {
+        thawed = new CountDownLatch(1);
+    }
+
+    void thaw() {
+        thawed.countDown();
     }
 
     /** The number of log flushes that were reported. */

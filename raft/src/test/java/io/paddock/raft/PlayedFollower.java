@@ -60,7 +60,7 @@ final class PlayedFollower {
         switch (question.kind()) {
             case VOTE -> question.vote(true);
             case APPEND -> append(question);
-            case START_ELECTION, SNAPSHOT_NOTICE, FAILED, LEADER_LOST, APPENDED_WITHOUT_CLIENTS -> {}
+            case START_ELECTION, SNAPSHOT_NOTICE, FAILED, LEADER_LOST, APPENDED_WITHOUT_CLIENTS, READ_INDEX -> {}
         }
     }
 

@@ -19,6 +19,8 @@ public enum FormatFeature {
     ABSENT_OBSERVERS(5, "`/zookeeper/config` can list an observer that has not run yet"),
     SECURE_CLIENT_PORTS(6, "secure client ports in `/zookeeper/config`"),
     GROUPS(6, "groups and weights in the membership and in `/zookeeper/config`"),
+    ANY_QUORUM(7, "a server can commit and apply an entry before its own fsync"),
+    READ_INDEX(7, "the messages with which `sync` and linearizable reads get a read index"),
     LEASES(7, "the messages with which a leader grants leases");
 
     private final int since;

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 
 /**
  * The thread that writes generations to disk, one after the other, and flushes from time to time.
@@ -53,6 +54,7 @@ final class BackgroundWriter {
     private volatile boolean hasEnded;
     private final AtomicLong generations = new AtomicLong();
     private volatile long lastWriteMs;
+    private volatile LongConsumer awaitDurable = index -> {};
 
     BackgroundWriter(Disk disk, Memory memory, StoreSettings settings, StoreFailureListener listener) {
         this.disk = disk;
@@ -69,6 +71,11 @@ final class BackgroundWriter {
 
     void start() {
         thread.start();
+    }
+
+    /** See {@link StateStore#stayBehind}. Thread-safe. */
+    void stayBehind(LongConsumer log) {
+        awaitDurable = log;
     }
 
     /** Wakes the writer, because there may be something to do. Thread-safe. */
@@ -206,6 +213,8 @@ final class BackgroundWriter {
     }
 
     private void write(Generation generation) {
+        // Not just before a flush, because RocksDB also flushes by itself.
+        awaitDurable.accept(generation.position().index());
         long start = System.nanoTime();
         memory.cache().fillIn(generation);
         disk.write(generation);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -72,6 +73,12 @@ public interface StateStore extends AutoCloseable {
 
     /** Passes the published paths of all descendants to {@code taker}, in any order. Otherwise like {@link #forEachChild}. */
     void forEachDescendant(String path, Consumer<String> taker);
+
+    /**
+     * From now on, writes the changes up to an entry only after {@code awaitDurable} has returned for its index. If that
+     * throws, the store fails.
+     */
+    void stayBehind(LongConsumer awaitDurable);
 
     /** Waits while too many published changes are not written. Only for the apply thread, without a lock. */
     void awaitRoom();

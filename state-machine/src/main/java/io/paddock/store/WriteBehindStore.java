@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -165,6 +166,11 @@ public final class WriteBehindStore implements StateStore {
     @Override
     public void forEachDescendant(String path, Consumer<String> taker) {
         new PublishedPaths(disk, chain).forEachDescendant(path, taker);
+    }
+
+    @Override
+    public void stayBehind(LongConsumer awaitDurable) {
+        writer.stayBehind(awaitDurable);
     }
 
     @Override

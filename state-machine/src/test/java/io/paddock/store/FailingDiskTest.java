@@ -63,6 +63,20 @@ final class FailingDiskTest {
     }
 
     @Test
+    void notEvenAClosingStoreWritesAnEntryThatTheLogLacks() {
+        store.stayBehind(awaited -> {
+            throw new IllegalStateException("the log lacks entry " + awaited);
+        });
+        publish("/early");
+
+        store.close();
+
+        assertThat(disk.writes).hasValue(0);
+        assertThat(failures.remove()).hasMessageStartingWith("the log lacks entry");
+        assertThat(WriteBehindStore.readPosition(directory)).isEqualTo(Position.START);
+    }
+
+    @Test
     void publishingAndReadsStillWorkAfterAFailure() throws InterruptedException {
         breakWrites();
         publishUntil(1000);

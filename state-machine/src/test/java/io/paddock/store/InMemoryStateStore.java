@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -130,6 +131,9 @@ public final class InMemoryStateStore implements StateStore {
                 .filter(other -> !other.equals(path) && ZnodePath.isWithin(other, path))
                 .forEach(taker);
     }
+
+    @Override
+    public void stayBehind(LongConsumer awaitDurable) {}
 
     @Override
     public void awaitRoom() {

@@ -1,6 +1,8 @@
 package io.paddock.raft.append;
 
 import io.paddock.raft.ReplicatedState;
+import io.paddock.raft.transport.LeaderNote;
+import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.server.leader.FollowerInfo;
 
 /**
@@ -8,6 +10,9 @@ import io.paddock.ratis.server.leader.FollowerInfo;
  * are committable for it ({@link EarlyCommit}), also while they are in flight. Before that, no notification is due while
  * entries are in flight: Ratis then leaves the previous entry out of the request, and a follower of an earlier release
  * cannot advance its commit index without it.
+ *
+ * <p>Once {@link ReplicatedState#appliesBeforeFlush} holds, a follower also needs the leader's commit index for the entries
+ * that it has not flushed.
  *
  * <p>Guarded by the appender's {@link RequestWindow}, except for {@link #areSentInFlight} and {@link #holdMs}.
  */
@@ -22,6 +27,7 @@ final class CommitNotifications {
     private final EarlyCommit early;
     private final FollowerInfo follower;
     private long notified = -1;
+    private long notifiedCommit = -1;
 
     CommitNotifications(ReplicatedState state, EarlyCommit early, FollowerInfo follower) {
         this.state = state;
@@ -34,8 +40,17 @@ final class CommitNotifications {
         return state.commitsEarly() ? early.committable() : early.log().getLastCommittedIndex();
     }
 
-    /** Returns the last of the sent entries that the follower may commit. */
-    long newest() {
+    /** Returns a number that grows with each commit that the follower could hear of. */
+    long news() {
+        return newest() + newestCommit();
+    }
+
+    private long newestCommit() {
+        return state.appliesBeforeFlush() ? ofSentEntries(early.log().getLastCommittedIndex()) : 0;
+    }
+
+    /** Returns the last of the sent entries that the follower may commit once it has flushed them. */
+    private long newest() {
         return ofSentEntries(committable());
     }
 
@@ -50,7 +65,12 @@ final class CommitNotifications {
     /** Returns whether the follower could commit more than it knows, and a notification would let it. */
     boolean isDue(boolean hasEntriesInFlight, boolean hasClients) {
         return (!hasEntriesInFlight || areSentInFlight(hasClients))
-                && newest() > Math.max(notified, follower.getCommitIndex());
+                && (newest() > Math.max(notified, follower.getCommitIndex()) || isOutvoted());
+    }
+
+    /** Returns whether others have committed entries that the follower is still flushing, and it does not know. */
+    private boolean isOutvoted() {
+        return state.appliesBeforeFlush() && newestCommit() > Math.max(notifiedCommit, follower.getMatchIndex());
     }
 
     /** Returns how long a notification may wait for an entry that can carry it, in ms. */
@@ -61,20 +81,23 @@ final class CommitNotifications {
         return state.expectsToSubmit() ? HELD_MS_MAX : 0;
     }
 
-    /** Called when a notification is sent. */
-    void sent(long index) {
-        notified = index;
+    /** Called before a notification is built. */
+    void sending() {
+        notified = newest();
+        notifiedCommit = newestCommit();
     }
 
-    /** Called when entries are sent with this index in their note. */
-    void carried(long committable) {
+    /** Called when entries are sent. */
+    void carried(AppendEntriesRequestProto request) {
         if (state.commitsEarly()) {
-            notified = Math.max(notified, ofSentEntries(committable));
+            notified = Math.max(notified, ofSentEntries(LeaderNote.in(request).committable()));
+            notifiedCommit = Math.max(notifiedCommit, ofSentEntries(request.getLeaderCommit()));
         }
     }
 
     /** Called when notifications may have been lost. */
     void forget() {
         notified = -1;
+        notifiedCommit = -1;
     }
 }

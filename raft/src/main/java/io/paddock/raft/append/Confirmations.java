@@ -51,12 +51,12 @@ public final class Confirmations {
         return last == null ? Long.MIN_VALUE : Math.min(0, last.atNanos() - nowNanos);
     }
 
-    /** Returns the most that one of these followers had applied {@code recentMs} ago. A silent one may have {@code flushed}. */
-    long appliedAtMost(Collection<Integer> followers, long flushed, long recentMs, long nowNanos) {
+    /** Returns the most that one of these followers had applied {@code recentMs} ago. A silent one may have {@code committed}. */
+    long appliedAtMost(Collection<Integer> followers, long committed, long recentMs, long nowNanos) {
         long most = -1;
         for (int follower : followers) {
             boolean isRecent = recency(follower, nowNanos) > -recentMs * NANOS_PER_MS;
-            most = Math.max(most, isRecent ? newest.get(follower).applied() : flushed);
+            most = Math.max(most, isRecent ? newest.get(follower).applied() : committed);
         }
         return most;
     }
@@ -80,7 +80,7 @@ public final class Confirmations {
         others.remove(self);
         long index = Math.max(
                 info.getLastAppliedIndex(),
-                appliedAtMost(others, division.getRaftLog().getFlushIndex(), recentMs, nowNanos));
+                appliedAtMost(others, EarlyCommit.committedAtMost(division.getRaftLog()), recentMs, nowNanos));
         return ageMs(quorum, voter -> voter == self || voter == witness, nowNanos)
                 .filter(age -> info.getCurrentTerm() == term && info.isAlive())
                 .map(age -> new QuorumContact(age, index));

@@ -17,7 +17,13 @@ public record EarlyCommit(RaftServer.Division leader, RaftLog log, QuorumCache q
         // Before the members, so that they are not older than these entries.
         long flushed = flushedIndex();
         RaftConfiguration members = leader.getRaftConf();
-        return quorums.isMetByPair(members) && hasCommittedInTerm(members) ? flushed : log.getLastCommittedIndex();
+        long committed = log.getLastCommittedIndex();
+        return quorums.isMetByPair(members) && hasCommittedInTerm(members) ? Math.max(flushed, committed) : committed;
+    }
+
+    /** Returns the last entry that any server can have committed, by the log of a leader that is ready. */
+    public static long committedAtMost(RaftLog log) {
+        return Math.max(log.getLastCommittedIndex(), log.getFlushIndex());
     }
 
     /**

@@ -10,6 +10,7 @@ public final class FollowerReports {
 
     private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
     private final Confirmations confirmations = new Confirmations();
+    private final ReadRounds readRounds = new ReadRounds();
     private volatile long majorityRoundTripNanos;
 
     record Report(long roundTripNanos, FollowerNote note) {}
@@ -54,5 +55,10 @@ public final class FollowerReports {
     public FollowerNote noteOf(int follower) {
         Report report = reports.get(follower);
         return report == null ? FollowerNote.NONE : report.note();
+    }
+
+    /** Returns the reads that wait until the followers have accepted this leader again. */
+    public ReadRounds readRounds() {
+        return readRounds;
     }
 }

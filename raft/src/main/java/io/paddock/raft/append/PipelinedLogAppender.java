@@ -10,6 +10,7 @@ import io.paddock.raft.transport.FollowerNote;
 import io.paddock.raft.transport.Frame;
 import io.paddock.raft.transport.LeaderNote;
 import io.paddock.raft.transport.PeerLink;
+import io.paddock.raft.transport.ReadIndex;
 import io.paddock.raft.transport.SocketRpc;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -98,6 +100,13 @@ public final class PipelinedLogAppender extends LogAppenderBase
     @GuardedBy("turn")
     private long nextLookNanos = System.nanoTime();
 
+    /** The last of the {@link ReadRounds} for which a heartbeat was sent. */
+    @GuardedBy("turn")
+    private long sentRound;
+
+    /** The answer to the follower's newest question, until it is sent. It also answers the earlier ones. */
+    private final AtomicReference<ReadIndex> readIndex = new AtomicReference<>();
+
     /** Whether the follower has clients, according to its last reply. */
     private volatile boolean hasClients = true;
 
@@ -136,10 +145,17 @@ public final class PipelinedLogAppender extends LogAppenderBase
             follower.updateLastRpcResponseTime();
             contact.received(receipt, System.nanoTime());
         });
+        link.onRead(question -> reports.readRounds().ask(server, id, question, answer -> {
+            hasClients = true;
+            readIndex.set(answer);
+            sendOrWake(true);
+        }));
     }
 
     @Override
     public void run() throws InterruptedException {
+        Runnable onRound = () -> sendOrWake(true);
+        reports.readRounds().addListener(onRound);
         batched.add(this);
         try {
             while (isRunning()) {
@@ -148,6 +164,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
                 getEventAwaitForSignal().await(waitMs, TimeUnit.MILLISECONDS);
             }
         } finally {
+            reports.readRounds().removeListener(onRound);
             batched.remove(this);
             reports.remove(id);
             link.close();
@@ -180,6 +197,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
             held.release();
             Sending last = Sending.SENT;
             while (isRunning() && last == Sending.SENT) {
+                sendForReads();
                 last = sendNext(Integer.MAX_VALUE);
             }
             long now = System.nanoTime();
@@ -203,8 +221,9 @@ public final class PipelinedLogAppender extends LogAppenderBase
         return isBatched() ? BATCHED_MS_MAX : notifications.holdMs(false);
     }
 
+    /** The leader stands in for a follower only while its own disk keeps up. */
     private boolean isBatched() {
-        return !hasClients && mayWait.test(quorum());
+        return !hasClients && log.getFlushIndex() >= log.getLastCommittedIndex() && mayWait.test(quorum());
     }
 
     private Quorum quorum() {
@@ -224,17 +243,28 @@ public final class PipelinedLogAppender extends LogAppenderBase
      */
     @Override
     public void notifyLogAppender() {
-        if (!isSentAtOnce()) {
+        sendOrWake(false);
+    }
+
+    private void sendOrWake(boolean isForReads) {
+        if (!isSentAtOnce(isForReads)) {
             getEventAwaitForSignal().signal();
         }
     }
 
-    private boolean isSentAtOnce() {
+    private boolean isSentAtOnce(boolean isForReads) {
         // A failure while this thread sends is reported in the same call.
         if (turn.isHeldByCurrentThread() || !turn.tryLock()) {
             return false;
         }
         try {
+            if (isForReads) {
+                boolean isPossible = isRunning() && takesShortRequest();
+                if (isPossible) {
+                    sendForReads();
+                }
+                return isPossible;
+            }
             if (isRunning() && isBatched()) {
                 // If the appender's thread is about to check anyway, it sends the whole batch then.
                 return nextLookNanos - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(BATCHED_MS_MAX);
@@ -285,6 +315,19 @@ public final class PipelinedLogAppender extends LogAppenderBase
         return sendNext(SHORT_BYTES) != Sending.LEFT;
     }
 
+    /** Sends a heartbeat for a new round, and the follower's read index with the commits that its reads need. */
+    @GuardedBy("turn")
+    private void sendForReads() throws IOException {
+        if (sentRound < reports.readRounds().round() && isVoter()) {
+            Sending unused = send(true, Integer.MAX_VALUE);
+        }
+        ReadIndex answer = readIndex.getAndSet(null);
+        if (answer != null) {
+            Sending unused = sendCommit(0);
+            link.answer(answer);
+        }
+    }
+
     /** Checks the size of an entry, to avoid building a request that is too long. */
     private boolean isShort(long index) throws RaftLogIOException {
         LogEntryProto entry = getRaftLog().get(index);
@@ -308,7 +351,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
             Sending unused = send(true, bytesMax);
         }
         Sending sending = send(false, bytesMax);
-        return sending == Sending.NOTHING ? sendCommit() : sending;
+        return sending == Sending.NOTHING ? sendCommit(notifications.holdMs(hasClients)) : sending;
     }
 
     /** A connection begins with a heartbeat, without which the follower sends no receipts for a large request. */
@@ -333,8 +376,11 @@ public final class PipelinedLogAppender extends LogAppenderBase
             record = recorded(request);
         }
         getFollower().updateLastRpcSendTime(!record.hasEntries());
+        if (!record.hasEntries()) {
+            sentRound = reports.readRounds().round();
+        }
         try {
-            link.send(Frame.Kind.APPEND, request, new Reply(record));
+            link.send(Frame.Kind.APPEND, request, new Reply(record, request.getLeaderTerm(), sentRound));
         } catch (IOException unreachable) {
             takeBack(record);
             throw unreachable;
@@ -372,7 +418,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
             roundTrips.probed(System.nanoTime());
         } else {
             getFollower().increaseNextIndex(request.getEntries(count - 1).getIndex() + 1);
-            notifications.carried(LeaderNote.in(request).committable());
+            notifications.carried(request);
         }
         return window.add(request);
     }
@@ -384,17 +430,16 @@ public final class PipelinedLogAppender extends LogAppenderBase
 
     /** Sends a commit notification if one is due and no entry will carry it. */
     @GuardedBy("turn")
-    private Sending sendCommit() throws IOException {
+    private Sending sendCommit(long holdMs) throws IOException {
         AppendEntriesRequestProto notification;
         synchronized (window) {
             if (!isNotificationDue()) {
                 return Sending.NOTHING;
             }
-            long commit = notifications.newest();
-            if (held.holds(commit, notifications.holdMs(hasClients), System.nanoTime())) {
+            if (held.holds(notifications.news(), holdMs, System.nanoTime())) {
                 return nextLookNanos - held.endNanos() <= 0 ? Sending.NOTHING : Sending.LEFT;
             }
-            notifications.sent(commit);
+            notifications.sending();
             notification = request(true);
         }
         getFollower().updateLastRpcSendTime(true);
@@ -405,8 +450,12 @@ public final class PipelinedLogAppender extends LogAppenderBase
     /** Handles the reply to a request, or its loss. */
     private final class Reply implements PeerLink.Answer {
         private final Sent request;
+        private final long term;
+        private final long round;
 
-        Reply(Sent request) {
+        Reply(Sent request, long term, long round) {
+            this.term = term;
+            this.round = round;
             this.request = request;
         }
 
@@ -414,7 +463,11 @@ public final class PipelinedLogAppender extends LogAppenderBase
         public void arrived(Frame.Kind kind, byte[] body) {
             hasClients = kind != Frame.Kind.APPENDED_WITHOUT_CLIENTS;
             try {
-                answered(request, AppendEntriesReplyProto.parseFrom(body));
+                AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(body);
+                if (!request.hasEntries() && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
+                    reports.readRounds().confirmed(id, term, round);
+                }
+                answered(request, reply);
             } catch (InvalidProtocolBufferException malformed) {
                 lost(malformed);
             }
@@ -475,7 +528,9 @@ public final class PipelinedLogAppender extends LogAppenderBase
         FollowerNote note = FollowerNote.in(reply);
         reports.put(id, new FollowerReports.Report(roundTrips.add(tookNanos), note), leaderId, quorum());
         contact.answered(heartbeat.callId(), now - tookNanos, FollowerNote.intervalNanosIn(reply), note.applied(), now);
-        return early.acknowledgedBy(reply);
+        // It rejects committed entries that are sent again, so only this shows that it has flushed them since.
+        long commit = reply.getFollowerCommit();
+        return commit < getFollower().getNextIndex() ? commit : early.acknowledgedBy(reply);
     }
 
     /** Called when the follower has flushed the leader's log up to this index. */

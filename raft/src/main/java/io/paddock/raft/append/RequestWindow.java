@@ -9,8 +9,9 @@ import java.util.Map;
 /** The requests that a follower has not answered yet. The appender locks this object for each use. */
 final class RequestWindow {
 
-    /** More than the entries that a server keeps in progress over a slow network. */
-    private static final int REQUESTS_MAX = 128;
+    /** The memory of a request without its entries, on both sides. */
+    private static final long REQUEST_BYTES = 1 << 10;
+
     /** With this many requests, their commit notifications and a short request, a socket's buffers are not full. */
     private static final int FEW_REQUESTS = 32;
 
@@ -92,7 +93,7 @@ final class RequestWindow {
 
     /** Returns whether another request with entries may be sent. */
     boolean hasRoom() {
-        return withEntries == 0 || (hasAnswered && withEntries < REQUESTS_MAX && bytes < BYTES_MAX);
+        return withEntries == 0 || (hasAnswered && bytes + withEntries * REQUEST_BYTES < BYTES_MAX);
     }
 
     /** Returns whether the socket's buffer has room for a short request, so that sending it does not block. */

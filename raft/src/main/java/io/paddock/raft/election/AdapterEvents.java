@@ -3,9 +3,10 @@ package io.paddock.raft.election;
 import io.paddock.raft.ratis.RatisAdapter;
 import io.paddock.raft.ratis.SnapshotTrigger;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 /** Passes the adapter's events to the parts that need them. */
-public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, DiskSpeed disk)
+public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, DiskSpeed disk, LongConsumer onApplied)
         implements RatisAdapter.Events {
 
     @Override
@@ -21,5 +22,10 @@ public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, Disk
     @Override
     public void snapshotDue() {
         trigger.due();
+    }
+
+    @Override
+    public void applied(long index) {
+        onApplied.accept(index);
     }
 }

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether a follower has caught up with its leader. It has once it applies, within {@link #LAG_NANOS}, what the
+ * Decides whether a follower has caught up with its leader. It has once it applies and flushes, within {@link #LAG_NANOS}, what the
  * leader had committed. From then on, {@link ServiceRule} decides. Owned by the role thread.
  */
 public final class CatchUp {

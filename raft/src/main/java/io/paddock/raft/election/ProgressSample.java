@@ -13,6 +13,7 @@ import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.DivisionInfo;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.raftlog.RaftLog;
+import io.paddock.ratis.server.raftlog.segmented.Backlog;
 import io.paddock.ratis.server.raftlog.segmented.UnflushedEntries;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,7 +47,11 @@ record ProgressSample(
     }
 
     boolean hasWork() {
-        return applied < last;
+        return Math.min(applied, flushed) < last;
+    }
+
+    BacklogRule.View backlog(RaftLog log) {
+        return new BacklogRule.View(leads, last, flushed, committed, Backlog.isLarge(log));
     }
 
     LeaderRule.View ofLeader(WritePath path) {
@@ -81,7 +86,7 @@ record ProgressSample(
         return new ServiceRule.Position(applied, last, elsewhere);
     }
 
-    /** No follower applies an entry that its leader has not flushed, so one that has flushed it is ahead too. */
+    /** A commit may wait for the leader's disk, so a follower that has flushed more is ahead too. */
     ServiceRule.Position behindQuorum(RaftServer.Division division, IntFunction<FollowerNote> notes) {
         if (!hasWork()) {
             return new ServiceRule.Position(applied, last, applied);

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs {@link LeaderRule} and {@link ServiceRule} on the state of Raft, and publishes their verdicts. Thread-safe: two
+ * Runs {@link LeaderRule}, {@link ServiceRule} and {@link BacklogRule} on the state of Raft, and publishes their verdicts. Thread-safe: two
  * threads call {@link #look}, so that either may be stuck, and reading a verdict takes no lock.
  */
 public final class ProgressWatch {
@@ -35,6 +35,9 @@ public final class ProgressWatch {
     private static final long PASSED_OVER_MS = 60_000;
     /** How long operators hear of a replaced leader. */
     private static final long REMEMBERED_MS = 300_000;
+
+    /** A confirmation takes fewer fsyncs, with the write before it. */
+    private static final int CONFIRMATION_FSYNCS = 10;
 
     private static final long NEVER_MS = Long.MIN_VALUE / 2;
 
@@ -52,6 +55,9 @@ public final class ProgressWatch {
 
     @GuardedBy("this")
     private final ServiceRule serviceRule = new ServiceRule();
+
+    @GuardedBy("this")
+    private final BacklogRule backlogRule = new BacklogRule();
 
     @GuardedBy("this")
     private long lookedMs = nowMs();
@@ -109,11 +115,13 @@ public final class ProgressWatch {
     }
 
     /**
-     * Applies both rules, and notifies the state when this server is left behind or keeps up again.
+     * Applies the rules, and notifies the state when this server is left behind or keeps up again.
      *
+     * @param confirmingMs see {@link io.paddock.raft.PeerGuard#confirmingMs}
      * @param pauseMs how long the calling thread has meant to wait since its last call
      */
-    public synchronized void look(RaftServer.Division division, LeaderReports reports, long pauseMs) {
+    public synchronized void look(
+            RaftServer.Division division, LeaderReports reports, long confirmingMs, long pauseMs) {
         long now = nowMs();
         long stepMs = Math.min(now - lookedMs, pauseMs + DELAY_MS_MAX);
         lookedMs = now;
@@ -128,7 +136,10 @@ public final class ProgressWatch {
                 leaderRule.isIdle() && !sample.hasWork(),
                 leaderRule.silentMs());
         Optional<Stall.Cause> cause = causeOfStall(division, sample, stepMs);
-        handover = sample.leads() ? cause : Optional.empty();
+        boolean shutsOutPeer = confirmingMs >= 2 * leaderRule.timeoutMs() + CONFIRMATION_FSYNCS * speed.atMostMs();
+        handover = sample.leads()
+                ? cause.or(() -> Optional.of(Stall.Cause.DISK).filter(disk -> shutsOutPeer))
+                : Optional.empty();
         publish(sample.leads() ? Optional.empty() : cause);
     }
 
@@ -146,6 +157,10 @@ public final class ProgressWatch {
                 Math.min(sample.reports().silentMs(), lookedMs - confirmedMs) < timeouts.progressMs(),
                 state.writePath().lateMs());
         ServiceRule.Reason reason = serviceRule.look(view, stepMs, timeoutMs);
+        if (backlogRule.look(
+                sample.backlog(division.getRaftLog()), stepMs, ServiceRule.limitMs(sample.leads(), timeoutMs))) {
+            return Optional.of(Stall.Cause.DISK);
+        }
         return reason == ServiceRule.Reason.NONE ? Optional.empty() : Optional.of(sample.causeOf(reason, timeoutMs));
     }
 

@@ -76,7 +76,7 @@ final class ServiceRule {
      * @param timeoutMs see {@link LeaderRule#timeoutMs}
      */
     Reason look(View view, long stepMs, long timeoutMs) {
-        long limitMs = view.leads() ? timeoutMs : FOLLOWER_TIMEOUTS * timeoutMs;
+        long limitMs = limitMs(view.leads(), timeoutMs);
         measureLag(view, stepMs);
         measureUsual(view.position(), stepMs);
         measureStandstill(view, stepMs);
@@ -89,6 +89,11 @@ final class ServiceRule {
             return Reason.LATE;
         }
         return isCutOff ? Reason.CUT_OFF : Reason.NONE;
+    }
+
+    /** Returns how long a server may be behind. */
+    static long limitMs(boolean leads, long timeoutMs) {
+        return leads ? timeoutMs : FOLLOWER_TIMEOUTS * timeoutMs;
     }
 
     private void measureStandstill(View view, long stepMs) {

@@ -15,6 +15,8 @@ import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.protocol.exceptions.StateMachineException;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.protocol.TermIndex;
+import io.paddock.ratis.server.raftlog.RaftLog;
+import io.paddock.ratis.server.raftlog.segmented.Backlog;
 import io.paddock.ratis.server.raftlog.segmented.FsyncTimes;
 import io.paddock.ratis.server.storage.FileInfo;
 import io.paddock.ratis.server.storage.RaftStorage;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Ratis' callbacks, translated. It has no rules of its own.
@@ -38,7 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Replay: Ratis begins after the newest checkpoint, and entries that the state has already are skipped here; the state on disk is usually
  * further than the checkpoint.
  */
-public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.Listener {
+public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.Listener, Backlog.Limit {
 
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
 
@@ -56,6 +59,9 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
         /** Something about the leader, the term or the role may have changed. */
         void roleMayHaveChanged();
 
+        /** An entry of any kind is applied. */
+        void applied(long index);
+
         /** Enough log for a snapshot. */
         void snapshotDue();
 
@@ -67,6 +73,8 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
     private final FatalHandler fatal;
     private final Events events;
     private final LogVolume volume;
+    private final DurableLog durable;
+    private final long backlogBytesMax;
 
     /** Configurations seen and not yet reached by the apply thread. */
     private final Map<Long, List<RaftMember>> configurations = new ConcurrentHashMap<>();
@@ -74,9 +82,18 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
     private volatile SnapshotInfo latestCheckpoint;
     private volatile Checkpoint candidate;
     private volatile boolean closing;
+    private volatile Supplier<RaftLog> log;
     private LogPosition alreadyApplied = LogPosition.START;
 
-    public RatisAdapter(ReplicatedState state, LogVolume volume, FatalHandler fatal, Events events) {
+    public RatisAdapter(
+            ReplicatedState state,
+            LogVolume volume,
+            FatalHandler fatal,
+            Events events,
+            DurableLog durable,
+            long backlogBytesMax) {
+        this.durable = durable;
+        this.backlogBytesMax = backlogBytesMax;
         this.state = state;
         this.volume = volume;
         this.fatal = fatal;
@@ -90,6 +107,16 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
         TermIndex at = RatisTypes.termIndex(checkpoint);
         latestCheckpoint = checkpoint.index() < 0 ? null : new CheckpointInfo(at);
         setLastAppliedTermIndex(at);
+    }
+
+    /** Before the start: the log whose entries it applies. */
+    public void readFrom(Supplier<RaftLog> source) {
+        log = source;
+    }
+
+    @Override
+    public long backlogBytesMax() {
+        return state.appliesBeforeFlush() ? backlogBytesMax : 0;
     }
 
     /** The last entry that the state has. Any thread. */
@@ -141,10 +168,12 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
         try {
             ByteString data = entry.getStateMachineLogEntry().getLogData();
             if (entry.getIndex() > alreadyApplied.index()) {
+                durable.applying(log.get(), entry.getIndex());
                 state.apply(ArrayTaker.take(data), entry.getTerm(), entry.getIndex());
             }
             setLastAppliedTermIndex(TermIndex.valueOf(entry));
             volume.add(entry.getIndex(), data.size());
+            events.applied(entry.getIndex());
         } catch (Throwable t) {
             fatal.halt("could not apply the entry " + entry.getIndex() + " of term " + entry.getTerm(), t);
             throw t;
@@ -177,6 +206,7 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
             throw t;
         }
         setLastAppliedTermIndex(TermIndex.valueOf(term, index));
+        events.applied(index);
         events.roleMayHaveChanged();
     }
 

@@ -74,10 +74,10 @@ public final class SnapshotOffers {
         }
     }
 
-    /** Up to where the leader has the same entries: what is committed, and its first entry if it is on this disk. */
+    /** Up to where this disk has the leader's entries: what is committed, and its first entry. The leader counts them. */
     private long held(TermIndex first) {
         RaftLog log = division.getRaftLog();
-        long committed = committed();
+        long committed = Math.min(committed(), log.getFlushIndex());
         boolean hasFirst = log.getFlushIndex() >= first.getIndex() && first.equals(log.getTermIndex(first.getIndex()));
         return hasFirst ? Math.max(committed, first.getIndex()) : committed;
     }

@@ -6,16 +6,15 @@ import io.paddock.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import io.paddock.ratis.server.raftlog.RaftLog;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
-/**
- * The follower's side of the {@link LeaderNote}s. It commits an entry as soon as it has acknowledged it and the leader
- * has called it committable, both in the same term (docs/decisions/0017). Thread-safe.
- */
+/** The follower's side of the {@link LeaderNote}s. It commits by {@link FollowerCommit}. Thread-safe. */
 public final class Following {
 
     private final LongConsumer commit;
+    private final LongSupplier flushed;
     private final Supplier<FollowerNote> ownNote;
     private final ObjLongConsumer<LogPosition> mismatch;
     private final LeaderReports leaderReports = new LeaderReports();
@@ -31,7 +30,7 @@ public final class Following {
     private long acknowledged;
 
     @GuardedBy("this")
-    private long committed;
+    private long matched;
 
     @GuardedBy("this")
     private long lastIndexAtFirstContact;
@@ -43,12 +42,18 @@ public final class Following {
 
     /**
      * @param commit commits this server's log up to an index
+     * @param flushed returns the last entry on this server's disk
      * @param ownNote returns what this server currently reports to its leader
      * @param mismatch gets an entry after which this server has refused to append, and its leader's term
      */
-    public Following(LongConsumer commit, Supplier<FollowerNote> ownNote, ObjLongConsumer<LogPosition> mismatch) {
+    public Following(
+            LongConsumer commit,
+            LongSupplier flushed,
+            Supplier<FollowerNote> ownNote,
+            ObjLongConsumer<LogPosition> mismatch) {
         this.mismatch = mismatch;
         this.commit = commit;
+        this.flushed = flushed;
         this.ownNote = ownNote;
     }
 
@@ -57,8 +62,12 @@ public final class Following {
         return leaderReports;
     }
 
-    /** Called for each request that Ratis has taken, before {@link #acknowledged}. */
-    void received(long leaderTerm, long commitOfLeader, LeaderNote note) {
+    /**
+     * Called for each request that Ratis has taken, before {@link #acknowledged}.
+     *
+     * @param appended its last entry, or no index if it has none or was rejected
+     */
+    void received(long leaderTerm, long commitOfLeader, long appended, LeaderNote note) {
         synchronized (this) {
             if (leaderTerm < term) {
                 return;
@@ -67,11 +76,12 @@ public final class Following {
                 term = leaderTerm;
                 committable = RaftLog.INVALID_LOG_INDEX;
                 acknowledged = RaftLog.INVALID_LOG_INDEX;
-                committed = RaftLog.INVALID_LOG_INDEX;
+                matched = RaftLog.INVALID_LOG_INDEX;
                 leaderCommit = RaftLog.INVALID_LOG_INDEX;
                 lastIndexAtFirstContact = Math.max(note.lastIndex(), commitOfLeader);
             }
             leaderCommit = Math.max(leaderCommit, commitOfLeader);
+            matched = Math.max(matched, appended);
             committable = Math.max(committable, note.committable());
             roundTripNanos = note.roundTripNanos();
         }
@@ -99,11 +109,7 @@ public final class Following {
     private void commitWhatIsDue() {
         long due;
         synchronized (this) {
-            due = Math.min(committable, acknowledged);
-            if (due <= committed) {
-                return;
-            }
-            committed = due;
+            due = FollowerCommit.index(committable, acknowledged, leaderCommit, matched);
         }
         commit.accept(due);
     }
@@ -113,9 +119,13 @@ public final class Following {
         return ownNote.get().applied();
     }
 
-    /** Returns the reply as it is sent. */
+    /** Returns the reply as it is sent. The leader takes its commit index as an acknowledgement, so that ends at the disk. */
     AppendEntriesReplyProto withNote(AppendEntriesReplyProto reply, long intervalNanos) {
-        return reply.getIsHearbeat() ? ownNote.get().addTo(reply, intervalNanos) : reply;
+        long onDisk = flushed.getAsLong();
+        AppendEntriesReplyProto capped = reply.getFollowerCommit() > onDisk
+                ? reply.toBuilder().setFollowerCommit(onDisk).build()
+                : reply;
+        return reply.getIsHearbeat() ? ownNote.get().addTo(capped, intervalNanos) : capped;
     }
 
     /** Called for a snapshot notification: the leader has committed everything before the first entry of its log. */

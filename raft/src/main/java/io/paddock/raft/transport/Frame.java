@@ -59,7 +59,9 @@ public final class Frame {
         /** Asks whether the leader is lost and the sender may succeed it. Contains a RequestVote of Paddock's own. */
         LEADER_LOST(6),
         /** The reply to APPEND of a server without clients, which does not need commit notifications at once. */
-        APPENDED_WITHOUT_CLIENTS(7);
+        APPENDED_WITHOUT_CLIENTS(7),
+        /** A follower's question for a {@link ReadIndex}, or its leader's answer. Both have the number 0. */
+        READ_INDEX(8);
 
         private static final Kind[] ALL = values();
         private final int code;

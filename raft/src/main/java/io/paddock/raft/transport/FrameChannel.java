@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Sends and receives frames on a socket. Sending is thread-safe, receiving is not. */
 final class FrameChannel implements Closeable {
@@ -21,6 +22,16 @@ final class FrameChannel implements Closeable {
     /** The first byte of TLS. A frame that starts with it would have more than 350 MiB. */
     private static final int TLS_HANDSHAKE = 22;
 
+    /** Checks are counted, because time also passes while this process is paused. */
+    private static final int BLOCKED_CHECKS = 3;
+
+    private static final long BLOCKED_NANOS = 500_000_000;
+    private static final int NOT_SENDING = -1;
+
+    /** How often {@link #isBlocked} has found the current frame on its way. */
+    private final AtomicInteger checks = new AtomicInteger(NOT_SENDING);
+
+    private volatile long firstCheckNanos;
     private final PeerSocket socket;
     private final int bodyBytesMax;
     private final InputStream buffered;
@@ -60,6 +71,7 @@ final class FrameChannel implements Closeable {
             out.writeRawBytes(field);
             message.writeTo(out);
             out.flush();
+            checks.lazySet(NOT_SENDING);
         }
     }
 
@@ -69,15 +81,26 @@ final class FrameChannel implements Closeable {
             begin(kind, callId, body.length);
             out.writeRawBytes(body);
             out.flush();
+            checks.lazySet(NOT_SENDING);
         }
     }
 
     @GuardedBy("sending")
     private void begin(Frame.Kind kind, long callId, int length) throws IOException {
+        checks.lazySet(0);
         // These methods write little-endian.
         out.writeFixed32NoTag(Integer.reverseBytes(Frame.HEADER_BYTES + length));
         out.writeRawByte(kind.code());
         out.writeFixed64NoTag(Long.reverseBytes(callId));
+    }
+
+    /** Returns whether the network has not accepted the current frame for half a second. For one thread, which asks regularly. */
+    boolean isBlocked() {
+        int count = checks.updateAndGet(before -> before == NOT_SENDING ? before : before + 1);
+        if (count == 1) {
+            firstCheckNanos = System.nanoTime();
+        }
+        return count >= BLOCKED_CHECKS && System.nanoTime() - firstCheckNanos >= BLOCKED_NANOS;
     }
 
     /** Waits for the next byte without consuming it. Returns false after the socket's timeout. */

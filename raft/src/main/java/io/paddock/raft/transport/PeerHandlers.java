@@ -6,6 +6,7 @@ import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import java.io.IOException;
+import java.util.function.Consumer;
 
 /**
  * Answers the requests of other servers that do not go directly to Ratis. Called by the threads that read connections.
@@ -15,13 +16,15 @@ import java.io.IOException;
  * @param votes answers candidates
  * @param guard decides which requests are answered at all
  * @param following receives the notes of leaders
+ * @param readIndexes receives the answers of leaders to this server's reads
  */
 public record PeerHandlers(
         LeaderWatch watch,
         Handler<InstallSnapshotRequestProto, InstallSnapshotReplyProto> offers,
         Handler<RequestVoteRequestProto, RequestVoteReplyProto> votes,
         PeerGuard guard,
-        Following following) {
+        Following following,
+        Consumer<ReadIndex> readIndexes) {
 
     /** Refuses everything before the start. */
     static final PeerHandlers NONE = new PeerHandlers(
@@ -33,7 +36,8 @@ public record PeerHandlers(
                 throw new IOException("this server does not vote yet");
             },
             PeerGuard.OPEN,
-            new Following(index -> {}, () -> FollowerNote.NONE, (previous, term) -> {}));
+            new Following(index -> {}, () -> -1, () -> FollowerNote.NONE, (previous, term) -> {}),
+            answer -> {});
 
     /** Answers one kind of request. */
     public interface Handler<Q, A> {

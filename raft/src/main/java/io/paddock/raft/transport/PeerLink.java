@@ -51,6 +51,7 @@ public final class PeerLink implements Closeable {
     private volatile boolean isClosed;
     private volatile LongSupplier clusterId = PeerGuard.OPEN::clusterId;
     private volatile Consumer<Optional<Receipt>> receiptListener = receipt -> {};
+    private volatile Consumer<ReadIndex.Question> readListener = question -> {};
 
     /** Hears what became of a question: one of the two, once. Runs in the thread that reads the connection, or in one that found it broken. */
     public interface Answer {
@@ -102,6 +103,22 @@ public final class PeerLink implements Closeable {
     /** From now on, the reading thread calls the listener when the other server has received a part of a request. */
     public void onReceipt(Consumer<Optional<Receipt>> listener) {
         receiptListener = listener;
+    }
+
+    /** From now on, the reading thread calls the listener when the other server asks for a read index. */
+    public void onRead(Consumer<ReadIndex.Question> listener) {
+        readListener = listener;
+    }
+
+    /** Answers such a question over the current connection. The answer may be lost. */
+    public void answer(ReadIndex answer) throws IOException {
+        Connection connection = connected();
+        try {
+            connection.channel.send(Frame.Kind.READ_INDEX, Frame.NO_ANSWER, answer.encode());
+        } catch (IOException broken) {
+            connection.end(broken);
+            throw broken;
+        }
     }
 
     /** Returns whether this link is connected to {@code wanted}, and all its requests were answered. */
@@ -288,7 +305,11 @@ public final class PeerLink implements Closeable {
             }
         }
 
-        private void take(Frame frame) {
+        private void take(Frame frame) throws IOException {
+            if (frame.kind() == Frame.Kind.READ_INDEX) {
+                readListener.accept(ReadIndex.Question.decode(frame.body()));
+                return;
+            }
             if (frame.callId() == Frame.NO_ANSWER) {
                 receiptListener.accept(Receipt.decode(frame.body()));
                 return;

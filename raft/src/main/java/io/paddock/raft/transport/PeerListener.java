@@ -44,7 +44,7 @@ final class PeerListener implements Closeable {
     private final ServerSocket socket;
     private final int bodyBytesMax;
     private final BooleanSupplier hasClients;
-    private final Senders senders = new Senders();
+    private final Senders<FrameChannel> senders = new Senders<>();
     private final Set<FrameChannel> channels = ConcurrentHashMap.newKeySet();
     private final Thread acceptor = new Thread(this::accept, "raft-acceptor");
     private volatile boolean isClosed;
@@ -85,6 +85,28 @@ final class PeerListener implements Closeable {
     /** Whether {@code peer} has a connection here over which it sent its log. */
     boolean isConnected(RaftPeerId peer) {
         return senders.isConnected(peer);
+    }
+
+    /** Sends a question on the connection of this leader's log, if there is one. */
+    void ask(RaftPeerId leader, ReadIndex.Question question) throws IOException {
+        Optional<FrameChannel> channel = senders.connectionOf(leader);
+        if (channel.isPresent()) {
+            channel.get().send(Frame.Kind.READ_INDEX, Frame.NO_ANSWER, question.encode());
+        }
+    }
+
+    /** Closes the connections of servers that have stopped reading. The log's writer may be the thread that waits for one. */
+    void closeBlocked() {
+        for (FrameChannel channel : channels) {
+            if (channel.isBlocked()) {
+                LOG.info("closing the connection from {}: {}", channel, "it does not read the replies");
+                try {
+                    channel.close();
+                } catch (IOException failed) {
+                    LOG.debug("{} did not close cleanly", channel, failed);
+                }
+            }
+        }
     }
 
     private void accept() {
@@ -209,6 +231,7 @@ final class PeerListener implements Closeable {
                 case START_ELECTION -> answer(channel, frame, server.startLeaderElection(requests.transfer(frame)));
                 case SNAPSHOT_NOTICE -> answer(channel, frame, handlers.offers().answer(requests.offer(frame)));
                 case LEADER_LOST -> answer(channel, frame, handlers.watch().asked(requests.vote(frame)));
+                case READ_INDEX -> handlers.readIndexes().accept(ReadIndex.decode(frame.body()));
                 case FAILED, APPENDED_WITHOUT_CLIENTS -> throw new IOException(frame.kind() + " is not a request");
             }
         } catch (IOException | RuntimeException refused) {
@@ -238,7 +261,7 @@ final class PeerListener implements Closeable {
             leaderReports.taken();
         }
         if (!flushed.isCompletedExceptionally()) {
-            handlers.following().received(term, commit, note);
+            handlers.following().received(term, commit, lastAppended(request, flushed), note);
         }
         flushed.whenComplete((reply, failure) -> {
             appended(channel, question, intervalNanos, reply, failure);
@@ -246,6 +269,16 @@ final class PeerListener implements Closeable {
                 handlers.following().acknowledged(term, previous, reply);
             }
         });
+    }
+
+    /** Ratis rejects a request at once, under its lock. Only one that it has appended waits for the disk. */
+    private static long lastAppended(
+            AppendEntriesRequestProto request, CompletableFuture<AppendEntriesReplyProto> reply) {
+        int count = request.getEntriesCount();
+        boolean isRejected = reply.isDone() && reply.join().getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS;
+        return count == 0 || isRejected
+                ? RaftLog.INVALID_LOG_INDEX
+                : request.getEntries(count - 1).getIndex();
     }
 
     /** Ratis lowers the commit index of a request to its last entry, so only this list shows how far a follower lags. */

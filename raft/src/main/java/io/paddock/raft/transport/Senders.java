@@ -1,7 +1,6 @@
 package io.paddock.raft.transport;
 
 import io.paddock.ratis.protocol.RaftPeerId;
-import java.io.Closeable;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,17 +11,17 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>A server opens another connection only after giving up the previous one, so older connections do not matter.
  */
-final class Senders {
+final class Senders<C> {
 
-    private final Map<RaftPeerId, Closeable> newest = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, C> newest = new ConcurrentHashMap<>();
 
     /** Records that the connection belongs to {@code sender}. */
-    void sentBy(RaftPeerId sender, Closeable connection) {
+    void sentBy(RaftPeerId sender, C connection) {
         newest.put(sender, connection);
     }
 
     /** Called when a connection has ended. Returns the server whose newest connection it was, if any. */
-    Optional<RaftPeerId> ended(Closeable connection) {
+    Optional<RaftPeerId> ended(C connection) {
         return newest.entrySet().stream()
                 .filter(entry -> entry.getValue() == connection)
                 .map(Map.Entry::getKey)
@@ -32,5 +31,9 @@ final class Senders {
 
     boolean isConnected(RaftPeerId sender) {
         return newest.containsKey(sender);
+    }
+
+    Optional<C> connectionOf(RaftPeerId sender) {
+        return Optional.ofNullable(newest.get(sender));
     }
 }

@@ -175,6 +175,22 @@ public final class SocketRpc implements RaftServerRpc {
         return started != null && started.isConnected(peer);
     }
 
+    /** Asks a leader for a read index, on the connection of its log. The question may be lost. */
+    public void ask(RaftPeerId leader, ReadIndex.Question question) throws IOException {
+        PeerListener started = listener;
+        if (started != null) {
+            started.ask(leader, question);
+        }
+    }
+
+    /** Closes the connections of servers that do not read this server's replies. For one thread, which calls it regularly. */
+    public void closeBlocked() {
+        PeerListener started = listener;
+        if (started != null) {
+            started.closeBlocked();
+        }
+    }
+
     /** Returns whether the host of {@code peer} refuses connections to its port. */
     public boolean isRefusedBy(RaftPeerId peer) throws IOException {
         return sockets.isRefused(addressOf(peer), REFUSAL_MS);

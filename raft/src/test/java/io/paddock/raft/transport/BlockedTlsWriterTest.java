@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
+import io.paddock.raft.Wait;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -122,8 +123,8 @@ final class BlockedTlsWriterTest {
         PeerSockets sockets = sockets(mode);
         ServerSocket port = sockets.listen(0);
         PeerHandlers none = PeerHandlers.NONE;
-        PeerHandlers handlers =
-                new PeerHandlers(none.watch(), none.offers(), vote -> large, none.guard(), none.following());
+        PeerHandlers handlers = new PeerHandlers(
+                none.watch(), none.offers(), vote -> large, none.guard(), none.following(), none.readIndexes());
         try (PeerListener listener = new PeerListener(null, handlers, sockets, port, BODY_MAX, () -> false);
                 Socket peer = new Socket(InetAddress.getLoopbackAddress(), port.getLocalPort())) {
             listener.start();
@@ -132,6 +133,25 @@ final class BlockedTlsWriterTest {
             Future<?> closed = closeInAnotherThread(listener);
 
             assertThat(closed).succeedsWithin(SOON);
+        }
+    }
+
+    @Test
+    void aChannelNoticesThatTheOtherServerDoesNotRead() throws Exception {
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                FrameChannel channel = new FrameChannel(
+                        new PeerSocket(new Socket(port.getInetAddress(), port.getLocalPort())), BODY_MAX)) {
+            channel.send(Frame.Kind.APPEND, 1, Frame.NO_BODY);
+            assertThat(channel.isBlocked()).isFalse();
+
+            Future<?> reply = threads.submit(() -> {
+                channel.send(Frame.Kind.APPEND, 2, large);
+                return null;
+            });
+
+            Wait.until("the blocked channel", channel::isBlocked);
+            assertThat(closeInAnotherThread(channel)).succeedsWithin(SOON);
+            assertFails(reply);
         }
     }
 

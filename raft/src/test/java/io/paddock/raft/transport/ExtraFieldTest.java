@@ -95,4 +95,15 @@ final class ExtraFieldTest {
         assertThat(FollowerNote.in(AppendEntriesReplyProto.getDefaultInstance()).priority())
                 .isZero();
     }
+
+    @Test
+    void aReadIndexAndItsQuestionHaveFixedBytes() throws IOException {
+        byte[] golden = HexFormat.of().parseHex("00000000000001020000000000000007");
+
+        assertThat(new ReadIndex(258, 7).encode()).isEqualTo(golden);
+        assertThat(ReadIndex.decode(golden)).isEqualTo(new ReadIndex(258, 7));
+        assertThat(new ReadIndex.Question(258, 7).encode()).isEqualTo(golden);
+        assertThat(ReadIndex.Question.decode(golden)).isEqualTo(new ReadIndex.Question(258, 7));
+        assertThat(Frame.Kind.READ_INDEX.code()).isEqualTo((byte) 8);
+    }
 }

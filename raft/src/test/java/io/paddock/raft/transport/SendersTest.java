@@ -12,7 +12,7 @@ class SendersTest {
     private static final RaftPeerId ONE = RaftPeerId.valueOf("1");
     private static final RaftPeerId TWO = RaftPeerId.valueOf("2");
 
-    private final Senders senders = new Senders();
+    private final Senders<Closeable> senders = new Senders<>();
     private final Closeable first = OutputStream.nullOutputStream();
     private final Closeable second = OutputStream.nullOutputStream();
 

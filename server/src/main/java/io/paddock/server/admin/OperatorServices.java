@@ -136,7 +136,8 @@ public final class OperatorServices implements AutoCloseable {
         this.published = published;
         this.connections = connections;
         this.disks = new DiskGuard(config.storage(), membership, replication, published, fatal);
-        this.past = new PastReadings(config, replication.past(), () -> positionOf(published), disks.limit(), fatal);
+        this.past = new PastReadings(
+                config, replication.past(), () -> inLogFiles(positionOf(published), replication), disks.limit(), fatal);
         // Discards the requests that arrive while this server stops.
         this.restores = new ThreadPoolExecutor(
                 0,
@@ -346,5 +347,11 @@ public final class OperatorServices implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A replay reads the files of the log, which may lack the last applied entries. */
+    private static Position inLogFiles(Position applied, Replication replication) {
+        replication.awaitDurable(applied.index());
+        return applied;
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.command.FormatFeature;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.SubmitOutcome;
@@ -32,6 +33,7 @@ import io.paddock.server.process.OnDemandThreads;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.audit.AuditLog;
+import io.paddock.server.request.read.LogMarkers;
 import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.state.ClientWakeups;
 import io.paddock.server.request.state.PublishedState;
@@ -42,6 +44,7 @@ import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.past.PastFiles;
 import io.paddock.server.storage.past.PastKeeper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
@@ -149,7 +152,8 @@ public final class Replication {
                 changes,
                 membership.formats(),
                 fatalEntries,
-                past);
+                past,
+                this::awaitDurable);
         raft = newRaft();
         leases = newLeases(rule, timer, loops);
     }
@@ -157,6 +161,15 @@ public final class Replication {
     private LeaseKeeper newLeases(LeaseRule rule, ServerTimer timer, LoopPulse loops) {
         LeaseHost host = new LeaseHost(published, membership.peers(), raft, timer, loops, this::expireSessions);
         return new LeaseKeeper(membership.id(), SessionIds.firstConnection(membership.incarnation()), rule, raft, host);
+    }
+
+    /** Waits until this server's log has an applied entry on disk. */
+    public void awaitDurable(long index) {
+        try {
+            raft.awaitDurable(index);
+        } catch (IOException closed) {
+            throw new UncheckedIOException(closed.getMessage(), closed);
+        }
     }
 
     private void forward(byte[] batch) {
@@ -230,6 +243,11 @@ public final class Replication {
         }
 
         @Override
+        public boolean hasCommittedAll() {
+            return replica.appliesBeforeFlush() && raft.hasCommittedAll();
+        }
+
+        @Override
         public long roundTripNanos() {
             return raft.roundTripNanos();
         }
@@ -251,6 +269,7 @@ public final class Replication {
      */
     public void start() throws IOException {
         leadership.holdBack(true);
+        published.store().stayBehind(this::awaitDurable);
         try {
             membership.admission().startRaft(raft, new Admitted());
             fatalEntries.logEndsAt(raft.status().lastIndex());
@@ -366,9 +385,14 @@ public final class Replication {
         return wakeups;
     }
 
-    /** Lets reads wait for a marker in the log if they are linearizable. */
+    /** Lets syncs wait for earlier writes, and all reads if they are linearizable. */
     public ReadBarriers readBarriers(boolean isLinearizable) {
-        return isLinearizable ? ReadBarriers.through(batcher, membership.owner(), wakeups) : ReadBarriers.off();
+        return new ReadBarriers(
+                isLinearizable,
+                () -> FormatFeature.READ_INDEX.isIn(published.machine().format()),
+                raft::readBarrier,
+                new LogMarkers(batcher, membership.owner()),
+                wakeups);
     }
 
     /** Whether this server leads or follows. */

@@ -8,9 +8,11 @@ import io.paddock.server.request.wire.OpCode;
 import io.paddock.session.Owner;
 import io.paddock.store.ReadView;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Future;
 
-/** A request without a reply so far. Immutable except for its marker. Compared by identity. */
+/** A request without a reply so far. Immutable except for its barrier. Compared by identity. */
 public final class PendingRequest {
 
     private final Requester requester;
@@ -21,7 +23,7 @@ public final class PendingRequest {
     private final int bytes;
     private final long receivedNanos;
     /** Guarded by the publish lock. */
-    private long mark;
+    private Optional<Future<Void>> barrier = Optional.empty();
 
     private HeldMemory memory = HeldMemory.NONE;
 
@@ -114,14 +116,19 @@ public final class PendingRequest {
         return receivedNanos;
     }
 
-    /** Returns the marker in the log that this read waits for, or 0. */
-    public long mark() {
-        return mark;
+    /** Returns whether this read has a barrier, passed or not. */
+    public boolean hasBarrier() {
+        return barrier.isPresent();
     }
 
-    /** Makes this read wait for a marker in the log. */
-    public void waitFor(long newMark) {
-        mark = newMark;
+    /** Returns whether this read still waits for its barrier. */
+    public boolean isBarred() {
+        return barrier.isPresent() && !barrier.get().isDone();
+    }
+
+    /** Makes this read wait until {@code passed} is done. */
+    public void waitFor(Future<Void> passed) {
+        barrier = Optional.of(passed);
     }
 
     /** Returns a copy with another call. */

@@ -57,6 +57,8 @@ final class Faults {
         NARROW_NETWORK,
         /** The server crashes several times during its start, each time before another change to its disk. */
         CRASH_WHILE_STARTING,
+        /** The server's disk is slower than the others for a while. Then it loses its power, or stops cleanly. */
+        END_WITH_BACKLOG,
         /** Stands for {@link Incidents}, which take the place of all other faults. */
         SICK_SERVER,
         /** This one and the following ones are {@link Disasters}. */
@@ -142,16 +144,7 @@ final class Faults {
         this.random = new Random(plan.seed());
         servers.forEach(server -> server.onFetch(this::fetches));
         actions.put(Fault.CUT_OFF, this::cutOff);
-        actions.put(Fault.CUT_ONE_WAY, server -> {
-            boolean isDeaf = random.nextBoolean();
-            others(server, other -> {
-                if (isDeaf) {
-                    cut(other, server);
-                } else {
-                    cut(server, other);
-                }
-            });
-        });
+        actions.put(Fault.CUT_ONE_WAY, this::cutOneWay);
         actions.put(
                 Fault.RESET, server -> others(server, other -> world.network().reset(server.host(), other.host())));
         actions.put(Fault.SLOW_NETWORK, server -> links(server, link -> link.delay(NANOS_PER_MS, ms(200))));
@@ -177,6 +170,7 @@ final class Faults {
         actions.put(Fault.REPLACE_OLD_ENTRIES, server -> replaceOldEntries());
         actions.put(Fault.NARROW_NETWORK, server -> links(server, link -> link.narrow(16_000L << random.nextInt(5))));
         actions.put(Fault.CRASH_WHILE_STARTING, this::crashWhileStarting);
+        actions.put(Fault.END_WITH_BACKLOG, this::endWithBacklog);
         kinds = plan.kinds().isEmpty() ? someOf(actions.keySet()) : new ArrayList<>(plan.kinds());
         if (!plan.outsiders().isEmpty()) {
             kinds.add(Fault.CHANGE_MEMBERS);
@@ -447,6 +441,23 @@ final class Faults {
         others(server, other -> {
             cut(server, other);
             cut(other, server);
+        });
+    }
+
+    private void cutOneWay(Server server) {
+        boolean isDeaf = random.nextBoolean();
+        others(server, other -> cut(isDeaf ? other : server, isDeaf ? server : other));
+    }
+
+    private void endWithBacklog(Server server) {
+        long nanos = ms(STALL_MS / 2);
+        server.trouble().delay(nanos, 2 * nanos);
+        later(STALL_MS, () -> {
+            if (random.nextInt(3) > 0) {
+                server.kill(true);
+            } else {
+                server.running().ifPresent(ServerStart::stop);
+            }
         });
     }
 

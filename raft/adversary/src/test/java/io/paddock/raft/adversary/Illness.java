@@ -4,6 +4,8 @@ package io.paddock.raft.adversary;
 enum Illness {
     NONE,
     FROZEN_DISK,
+    /** Each fsync takes a tenth of a second. */
+    SLOW_DISK,
     STUCK_APPLY,
     /** It reports no sessions, and does not check its own progress. */
     STUCK_TIMER,
@@ -23,6 +25,6 @@ enum Illness {
 
     /** Returns whether a follower with it cannot serve, and can notice that. */
     boolean leavesFollowerBehind() {
-        return this != BLOCKED_PORT && this != SWALLOWS_WRITES && this != PAUSED;
+        return this != BLOCKED_PORT && this != SWALLOWS_WRITES && this != PAUSED && this != SLOW_DISK;
     }
 }

@@ -23,6 +23,7 @@ final class Incidents {
     /** The longest election timeout, and one repeated round. */
     private static final int ELECTION_MS_MAX = 2_000;
 
+    private static final int HANDOVER_MS_MAX = 900;
     private static final int ILLNESS_MS = 9_000;
     private static final int BURDEN_MS = 20_000;
     /** Until a new leader has proven itself. */
@@ -97,12 +98,11 @@ final class Incidents {
                 var unused = leader.raft().transferLeadership(sick.id());
             });
         }
-        boolean fallsSilent = sick == leader && (illness == Illness.PAUSED || illness == Illness.MUTE);
         write(
                 ledger.wantsWrites() ? sound : List.of(any(sound)),
                 ILLNESS_MS,
-                fallsSilent ? ELECTION_MS_MAX : PAUSE_MS_MAX);
-        if (sick != leader && !hasTransfer && ledger.terms() > terms) {
+                sick == leader ? pauseMsMax(illness) : PAUSE_MS_MAX);
+        if ((sick != leader || illness == Illness.SLOW_DISK) && !hasTransfer && ledger.terms() > terms) {
             ledger.violated(Property.NO_NEEDLESS_ELECTION, sick + " with " + illness + " has deposed the leader");
         }
         if (dismissals(sound) > dismissals) {
@@ -114,6 +114,13 @@ final class Incidents {
                 && world.read(sick.raft()::stall).isEmpty()) {
             ledger.violated(Property.SICK_SERVER_STOPS_SERVING, sick + " still serves with " + illness);
         }
+    }
+
+    private static int pauseMsMax(Illness ofLeader) {
+        if (ofLeader == Illness.FROZEN_DISK || ofLeader == Illness.SLOW_DISK) {
+            return HANDOVER_MS_MAX;
+        }
+        return ofLeader == Illness.PAUSED || ofLeader == Illness.MUTE ? ELECTION_MS_MAX : PAUSE_MS_MAX;
     }
 
     private void infect(Server sick, Illness illness, Server leader) {

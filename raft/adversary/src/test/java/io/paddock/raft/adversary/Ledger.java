@@ -387,6 +387,18 @@ final class Ledger {
                                 + due.after().position()));
     }
 
+    /** Called when a linearizable read arrives. Returns the check for the moment at which it may be answered. */
+    Runnable reads(Server server, SimulatedState state) {
+        Store due = heads.getOrDefault(server.clusterId(), Store.EMPTY);
+        return () -> {
+            if (!due.equals(Store.EMPTY) && !isOnPath(due, state.store()) && !hasRollbacks()) {
+                violated(
+                        Property.LINEARIZABLE_READS,
+                        server + " reads at " + state.applied() + " without " + due.position());
+            }
+        };
+    }
+
     /** Checks that a server has a cause to go out of service. */
     void fenced(Server server, String reason) {
         look();

@@ -1,6 +1,7 @@
 package io.paddock.raft.adversary;
 
 import static io.paddock.raft.adversary.Property.ALL_SERVE;
+import static io.paddock.raft.adversary.Property.LINEARIZABLE_READS;
 import static io.paddock.raft.adversary.Property.NO_FENCE_WITHOUT_ROLLBACK;
 import static io.paddock.raft.adversary.Property.ONE_CLUSTER_ID;
 import static io.paddock.raft.adversary.Property.ONE_LEADER_PER_TERM;
@@ -43,6 +44,7 @@ enum Limit {
                         SERVES_ACKNOWLEDGED_WRITES,
                         WARNED_BEFORE_EXPIRY,
                         RECENT_READS,
+                        LINEARIZABLE_READS,
                         NO_FENCE_WITHOUT_ROLLBACK,
                         QUORUM_SERVES,
                         ALL_SERVE);

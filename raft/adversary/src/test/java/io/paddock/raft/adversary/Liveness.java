@@ -39,6 +39,7 @@ final class Liveness {
     private final Plan plan;
     private final Random random;
     private int firstWrite;
+    private long beginNanos;
 
     Liveness(World world, Ledger ledger) {
         this.world = world;
@@ -74,6 +75,7 @@ final class Liveness {
             }
         }
         firstWrite = ledger.written();
+        beginNanos = world.simulation().now();
         require(
                 Property.QUORUM_SERVES,
                 () -> servers.stream().anyMatch(this::isCurrent),
@@ -104,6 +106,7 @@ final class Liveness {
         world.timeline().note("adversary", "-- starts all servers");
         servers.forEach(Server::start);
         firstWrite = ledger.written();
+        beginNanos = world.simulation().now();
         int ordersMax = plan.hasDisasters() ? ORDERS_MAX : 0;
         for (int i = 0; i < ordersMax && !await(this::allServe, ORDER_DELAY_MS); i++) {
             if (!emptyStrays()) {
@@ -134,7 +137,9 @@ final class Liveness {
     }
 
     private boolean isCurrent(Server server) {
-        return server.isServing() && ledger.hasWriteSince(server, firstWrite);
+        return server.isServing()
+                && ledger.hasWriteSince(server, firstWrite)
+                && !server.running().orElseThrow().hasReadBefore(beginNanos);
     }
 
     private boolean allServe() {

@@ -40,5 +40,7 @@ enum Property {
     /** A client is disconnected a third of its timeout before its session expires; a sixth if its server freezes late. */
     WARNED_BEFORE_EXPIRY,
     /** A read shows every entry that any server had applied before the documented bound. */
-    RECENT_READS
+    RECENT_READS,
+    /** A read behind a barrier shows every entry that any server had applied when it arrived. */
+    LINEARIZABLE_READS
 }

@@ -3,8 +3,10 @@ package io.paddock.raft.adversary;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.append.EarlyCommit;
 import io.paddock.raft.ratis.SnapshotOffers;
+import io.paddock.raft.transport.FollowerCommit;
 import io.paddock.ratis.rpc.CallId;
 import io.paddock.ratis.server.RaftServer;
+import io.paddock.ratis.server.raftlog.RaftLog;
 import io.paddock.ratis.util.BatchLogger;
 import io.paddock.server.ensemble.admission.AdmissionState;
 import io.paddock.server.ensemble.admission.PeerAnswer;
@@ -50,6 +52,8 @@ public final class RaftWeaving implements WeavingPlan {
                 .replace(SnapshotOffers.class, OldInstallation.class)
                 .replace(RaftServer.class, OldInstallation.class)
                 .replace(EarlyCommit.class, UnsafeEarlyCommit.class)
+                .replace(FollowerCommit.class, UnsafeEarlyCommit.class)
+                .replace(RaftLog.class, UnsafeEarlyCommit.class)
                 .replace(AdmissionState.class, UnsafeAdmission.class)
                 .replace(PeerAnswer.class, UnsafeAdmission.class)
                 .replace(Quorum.class, UnsafeAdmission.class)

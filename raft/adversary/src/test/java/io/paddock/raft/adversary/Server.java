@@ -191,6 +191,8 @@ final class Server {
         illness = next;
         if (next == Illness.FROZEN_DISK) {
             trouble.freeze();
+        } else if (next == Illness.SLOW_DISK) {
+            trouble.delay(100_000_000, 100_000_000);
         }
     }
 

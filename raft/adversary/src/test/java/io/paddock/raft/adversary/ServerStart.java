@@ -13,15 +13,20 @@ import io.paddock.server.ensemble.admission.LocalFacts;
 import io.paddock.server.ensemble.admission.Phase;
 import io.paddock.server.ensemble.admission.ServerRecord;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** One start of a server. It connects the product's admission and Raft node in the same order as a real server. */
 final class ServerStart implements Admission.Host, Admission.Replica {
 
     private static final int IN_FLIGHT_MAX = 8;
+    private static final int READ_PAUSE_WRITES = 8;
     private static final int AWAIT_MS = 10_000;
     /** Shorter than in the product, as all times of a run. */
     private static final int MARKS_MS = 1_500;
@@ -34,6 +39,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
     private final long newClusterId;
     private final Admission admission;
     private final PeerCalls calls;
+    private final TaskLoop reader;
     private SnapshotFiles snapshots;
     private SimulatedState state;
     private RaftNode raft;
@@ -42,6 +48,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
     private boolean isServing;
     private boolean isRestarting;
     private int underway;
+    private final Queue<Long> readsSinceNanos = new ArrayDeque<>();
 
     /** Reads the files. The main thread of the process. */
     ServerStart(World world, Server server) throws IOException {
@@ -58,6 +65,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
                 new LocalFacts.Disk(
                         RaftNode.logContent(settings), termOf(settings), store.position(), store.clusterId()),
                 this);
+        reader = new TaskLoop(world.simulation(), server.process());
         calls = new PeerCalls(world, server, admission);
     }
 
@@ -123,6 +131,10 @@ final class ServerStart implements Admission.Host, Admission.Replica {
         if (server.plan().hasIncidents()) {
             state.forwarder().start();
         }
+        if (server.plan().hasReads()) {
+            reader.start("reads");
+            readRegularly();
+        }
         if (server.plan().hasDisasters()) {
             world.simulation().begin(server.process(), "marks", this::exchangeMarks);
         }
@@ -138,6 +150,43 @@ final class ServerStart implements Admission.Host, Admission.Replica {
             }
             calls.fetchMarks();
         }
+    }
+
+    private void readRegularly() {
+        int pauseMs = random.nextInt(READ_PAUSE_WRITES * server.plan().writePauseMsMax());
+        world.simulation()
+                .after(
+                        TimeUnit.MILLISECONDS.toNanos(pauseMs),
+                        () -> reader.execute(() -> {
+                            read();
+                            readRegularly();
+                        }));
+    }
+
+    /** Begins a linearizable read, if this server serves. */
+    void readSoon() {
+        reader.execute(this::read);
+    }
+
+    private void read() {
+        if (isServing() && readsSinceNanos.size() < IN_FLIGHT_MAX) {
+            Runnable check = ledger.reads(server, state);
+            readsSinceNanos.add(world.simulation().now());
+            CompletableFuture<Void> unused = raft.readBarrier().thenRun(() -> {
+                readsSinceNanos.remove();
+                check.run();
+            });
+        }
+    }
+
+    /** Returns whether a read that arrived before this time is still waiting. */
+    boolean hasReadBefore(long nanos) {
+        return !readsSinceNanos.isEmpty() && readsSinceNanos.element() < nanos;
+    }
+
+    /** Stops as after SIGTERM, and starts again. */
+    void stop() {
+        isRestarting |= runsRaft;
     }
 
     /** Writes entries while it leads. */
@@ -176,6 +225,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
             runsRaft = false;
             try {
                 raft.close();
+                state.close();
             } catch (IOException slowDisk) {
                 server.note("does not stop in time: " + slowDisk);
             }

@@ -7,6 +7,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.ReplicatedState;
 import io.paddock.raft.WritePath;
 import io.paddock.simulation.Gate;
+import io.paddock.simulation.Reverted;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,10 @@ import java.util.TreeMap;
  */
 final class SimulatedState implements ReplicatedState {
 
+    /** Without it, the store has entries that a power loss takes from the log. */
+    static final String STORE_BEHIND_LOG = "STORE_BEHIND_LOG";
+
+    private static final int ENTRIES_PER_READ = 20;
     private static final String FILE = "state";
     private static final int ENTRIES_PER_WRITE = 20;
 
@@ -35,6 +40,8 @@ final class SimulatedState implements ReplicatedState {
     private final Random random;
     private final NavigableMap<Long, List<RaftMember>> appliedMembers = new TreeMap<>();
     private Optional<SessionServer> sessions = Optional.empty();
+    private final TaskLoop writer;
+    private boolean isWriting;
     private Store store;
     private long leaderTerm;
     private int dismissals;
@@ -48,6 +55,8 @@ final class SimulatedState implements ReplicatedState {
         this.ledger = ledger;
         this.random = random;
         this.store = server.data().store();
+        writer = new TaskLoop(world.simulation(), server.process());
+        writer.start("store-writer");
     }
 
     /** Returns the term of the first leader of this start, or 0. Later ones have committed at least as much. */
@@ -107,17 +116,62 @@ final class SimulatedState implements ReplicatedState {
             world.simulation().await(new Gate(), LOOK_NANOS);
         }
         Store next = store.with(term, index, content);
+        boolean hasNewId = next.clusterId() != store.clusterId();
+        if (hasNewId) {
+            awaitDurable(next);
+        }
         ledger.applied(server, content, store, next);
         server.membersInUse().ifPresent(members -> ledger.uses(server, index, members));
         Optional<Sessions.Change> change = ledger.sessions().applied(content, store, next);
-        boolean hasNewId = next.clusterId() != store.clusterId();
         store = next;
         change.ifPresent(one -> sessions.ifPresent(listener -> listener.applied(one, next)));
-        if (random.nextInt(ENTRIES_PER_WRITE) == 0 || hasNewId) {
-            server.data().store(store);
+        if (hasNewId) {
+            write(next);
+        } else if (!isWriting && random.nextInt(ENTRIES_PER_WRITE) == 0) {
+            isWriting = true;
+            writer.execute(() -> {
+                awaitDurable(next);
+                write(next);
+                isWriting = false;
+            });
         }
+        readElsewhere();
         server.data().hasApplied();
         forwarder.applied(content);
+    }
+
+    /** A client that has seen this entry reads at another server, which may not even know that it is committed. */
+    private void readElsewhere() {
+        if (server.plan().hasReads() && random.nextInt(ENTRIES_PER_READ) == 0) {
+            Server other = ledger.servers().get(random.nextInt(ledger.servers().size()));
+            other.running().filter(ServerStart::isServing).ifPresent(ServerStart::readSoon);
+        }
+    }
+
+    private void awaitDurable(Store due) {
+        try {
+            if (!Reverted.has(STORE_BEHIND_LOG)) {
+                server.raft().awaitDurable(due.position().index());
+            }
+        } catch (IOException closed) {
+            server.halt("cannot write to the store on disk", closed);
+        }
+    }
+
+    private void write(Store due) {
+        if (server.data().store().position().index() < due.position().index()) {
+            server.data().store(due);
+        }
+    }
+
+    /** Called when Raft has stopped cleanly. The log must have all applied entries then. */
+    void close() {
+        write(store);
+    }
+
+    @Override
+    public boolean appliesBeforeFlush() {
+        return server.plan().commitsEarly();
     }
 
     @Override
@@ -129,10 +183,11 @@ final class SimulatedState implements ReplicatedState {
     @Override
     public LogPosition checkpoint(Path target) throws IOException {
         Store copied = store;
+        awaitDurable(copied);
         Files.createDirectory(target);
         Files.writeString(target.resolve(FILE), copied.asText());
         DurableFiles.forceTree(target);
-        server.data().store(copied);
+        write(copied);
         return copied.position();
     }
 

@@ -46,6 +46,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private final Object publishing = new Object();
     private final AtomicBoolean areMarksDue = new AtomicBoolean();
     private final Map<Integer, Long> heardMarks = new ConcurrentSkipListMap<>();
+    private final Map<Integer, Long> unconfirmedSinceMs = new ConcurrentSkipListMap<>();
     private final CompletableFuture<Void> surveyed = new CompletableFuture<>();
     private final long startMs = System.currentTimeMillis();
     private final long startNanos = System.nanoTime();
@@ -452,7 +453,12 @@ public final class Admission implements PeerGuard, AutoCloseable {
     /** Stores the start of a peer that has probed this server. Returns whether it is on disk. */
     public boolean recordStart(int peer, long incarnation) throws IOException {
         if (!hasRecorded(peer, incarnation)) {
-            change(record -> record.with(record.counters().withStartOf(peer, incarnation)));
+            unconfirmedSinceMs.putIfAbsent(peer, nowMs());
+            try {
+                change(record -> record.with(record.counters().withStartOf(peer, incarnation)));
+            } finally {
+                unconfirmedSinceMs.remove(peer);
+            }
             calls.ifPresent(open -> open.probes().hasStarted(peer));
             wakeups.release();
         }
@@ -508,6 +514,15 @@ public final class Admission implements PeerGuard, AutoCloseable {
     /** Returns where the log of the leader of this term ended when it first reached this server, if it has. */
     public OptionalLong leaderEnd(long term) {
         return running.map(parts -> parts.raft().leaderEnd(term)).orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public long confirmingMs() {
+        long longestMs = 0;
+        for (long sinceMs : unconfirmedSinceMs.values()) {
+            longestMs = Math.max(longestMs, nowMs() - sinceMs);
+        }
+        return longestMs;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.replica;
 
 import io.paddock.command.Batch;
+import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
 import io.paddock.command.EntryCodec;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +49,7 @@ public final class Replica implements ReplicatedState {
     private final FormatCheck formats;
     private final FatalEntries fatalEntries;
     private final PastKeeper past;
+    private final LongConsumer awaitDurable;
     /** Held during a checkpoint, and while the store is replaced. */
     private final Object storeInUse = new Object();
     /** Owned by the apply thread. */
@@ -99,7 +102,9 @@ public final class Replica implements ReplicatedState {
             Optional<ChangeFeed> changes,
             FormatCheck formats,
             FatalEntries fatalEntries,
-            PastKeeper past) {
+            PastKeeper past,
+            LongConsumer awaitDurable) {
+        this.awaitDurable = awaitDurable;
         this.past = past;
         this.data = data;
         this.opener = opener;
@@ -127,6 +132,10 @@ public final class Replica implements ReplicatedState {
         Entry entry = EntryCodec.decodeEntry(ByteBuffer.wrap(bytes));
         boolean isSkipped = fatalEntries.begin(entry, bytes, index);
         for (Batch batch : entry.batches()) {
+            if (ControlCodec.isControl(batch) && published.machine().isNext(batch)) {
+                // A restore, a cluster ID and a format have effects on disk outside the store.
+                awaitDurable.accept(index);
+            }
             Optional<ControlRecord.Restore> restore = published.machine().restoreBefore(batch);
             if (!isSkipped && restore.isPresent()) {
                 restore(restore.get());
@@ -178,6 +187,11 @@ public final class Replica implements ReplicatedState {
     }
 
     @Override
+    public boolean appliesBeforeFlush() {
+        return FormatFeature.ANY_QUORUM.isIn(published.machine().format());
+    }
+
+    @Override
     public int leaderPriority() {
         return listener.leaderPriority();
     }
@@ -223,6 +237,7 @@ public final class Replica implements ReplicatedState {
     /** Replaces the state by that in a store with the next number, and deletes the previous store. */
     private void switchTo(int next, String reason) throws IOException {
         StateStore store = opener.open(data.store(next));
+        store.stayBehind(awaitDurable);
         CoordinationMachine machine = CoordinationMachine.open(store);
         formats.require(machine.format());
         StateStore replaced = published.store();

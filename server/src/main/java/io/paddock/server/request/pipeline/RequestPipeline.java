@@ -86,7 +86,7 @@ public final class RequestPipeline implements ConnectedClient {
     RequestPipeline(SharedParts parts, ClientLink link, Outbox outbox, Owner owner, List<Identity> identities) {
         this.parts = parts;
         this.queue = new RequestQueue(
-                new RequestQueue.Parts(parts.state(), parts.barriers(), parts.loader(), parts.budget()),
+                new RequestQueue.Parts(parts.state(), parts.loader(), parts.budget()),
                 new ClientReads(this, parts.state(), parts.features(), parts.statistics()),
                 link,
                 this::look);
@@ -285,16 +285,16 @@ public final class RequestPipeline implements ConnectedClient {
         return taken;
     }
 
-    private boolean admit(PendingRequest pending) {
+    private boolean admit(PendingRequest arrived) {
         if (isClosed) {
-            pending.memory().release();
+            arrived.memory().release();
             return true;
         }
+        PendingRequest pending = parts.barriers().applyTo(arrived, this);
         if (!pending.call().isWrite()) {
             if (pending.call() instanceof Call.Refused refused) {
                 auditRefusal(pending, refused.error().name());
             }
-            pending.waitFor(parts.barriers().markFor(pending, this));
             return queue.add(pending);
         }
         PendingRequest write = lasting.afforded(parts.growth().applyTo(pending));

@@ -6,7 +6,6 @@ import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.Room;
 import io.paddock.server.request.UnloadedRecords;
 import io.paddock.server.request.read.ClientReads;
-import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.read.ReadPaths;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.state.PublishedState;
@@ -57,6 +56,7 @@ final class RequestQueue {
     private final Deque<PendingRequest> queue = new ArrayDeque<>();
 
     private int writes;
+    private int barriers;
     private long bytes;
     private long unreservedBytes;
     /** Whether a read after the last write may be slow. */
@@ -73,7 +73,7 @@ final class RequestQueue {
     private int portionLeft;
 
     /** The shared parts that a queue needs. */
-    record Parts(PublishedState state, ReadBarriers barriers, RecordLoader loader, MemoryBudget budget) {}
+    record Parts(PublishedState state, RecordLoader loader, MemoryBudget budget) {}
 
     /**
      * @param onAnswered runs, with the lock held, after reads were answered that had waited for the disk or for memory
@@ -113,7 +113,8 @@ final class RequestQueue {
             }
             hasSlowRead = false;
             writes++;
-        } else if (writes > 0 || next.mark() > 0) {
+        } else if (writes > 0 || barriers > 0 || next.hasBarrier()) {
+            barriers += next.hasBarrier() ? 1 : 0;
             hasSlowRead = hasSlowRead
                     || !ClientReads.isQuick(next.call(), parts.state().store().view());
         }
@@ -142,7 +143,7 @@ final class RequestQueue {
     }
 
     private boolean isAnswerable(PendingRequest head) {
-        return head != null && !head.call().isWrite() && parts.barriers().allow(head);
+        return head != null && !head.call().isWrite() && !head.isBarred();
     }
 
     /**
@@ -183,6 +184,7 @@ final class RequestQueue {
         if (done.call().isWrite()) {
             writes--;
         } else {
+            barriers -= done.hasBarrier() ? 1 : 0;
             done.memory().release();
             releaseRoom();
         }

@@ -24,6 +24,7 @@ import io.paddock.server.request.wire.Outbox;
 import io.paddock.server.request.wire.Query;
 import io.paddock.server.request.wire.ReplyWriter;
 import io.paddock.server.security.auth.AccessPolicy;
+import io.paddock.session.Session;
 import io.paddock.store.ColdKey;
 import io.paddock.store.ReadView;
 import io.paddock.tree.Bytes;
@@ -105,9 +106,21 @@ public final class ClientReads {
             case REFUSED -> refuse(read, (Call.Refused) read.call());
             case PING ->
                 answer(read, state.zxid(), ReplyWriter.reply(ReplyWriter.XID_PING, state.zxid(), ErrorCode.OK));
-            case WRITE, SYNC, RECONFIG, OPERATE, AUTHENTICATE, SASL ->
+            case SYNC -> sync(read, (Call.Sync) read.call());
+            case WRITE, RECONFIG, OPERATE, AUTHENTICATE, SASL ->
                 throw new IllegalStateException(read.call().kind() + " is not a read");
         };
+    }
+
+    /** Fails like a write if the session has ended or moved. The connection may not be closed yet. */
+    private UnloadedRecords sync(PendingRequest read, Call.Sync call) {
+        Session session = state.sessions().find(client.sessionId());
+        boolean hasEnded = !session.exists() || session.isEnding();
+        if (hasEnded || !session.owner().equals(client.owner())) {
+            client.closeAfterFlush("the session has " + (hasEnded ? "ended" : "moved"));
+            return error(read, hasEnded ? ErrorCode.SESSION_EXPIRED : ErrorCode.SESSION_MOVED);
+        }
+        return reply(read, body -> body.data(call.path()));
     }
 
     /** Refuses a read whose records need more than all the memory for clients. */
@@ -133,7 +146,7 @@ public final class ClientReads {
      */
     public static boolean isQuick(Call read, ReadView view) {
         return switch (read.kind()) {
-            case PING, WHO_AM_I, CONSTANT, REFUSED, ADD_WATCH, REMOVE_WATCHES -> true;
+            case PING, SYNC, WHO_AM_I, CONSTANT, REFUSED, ADD_WATCH, REMOVE_WATCHES -> true;
             case EXISTS -> ReadPaths.znode(view, ((Call.Exists) read).path()).isPresent();
             case GET_DATA -> isShort(ReadPaths.znode(view, ((Call.GetData) read).path()));
             case GET_ACL,
@@ -144,7 +157,6 @@ public final class ClientReads {
                     QUERIES,
                     SET_WATCHES,
                     WRITE,
-                    SYNC,
                     RECONFIG,
                     OPERATE,
                     AUTHENTICATE,

@@ -1,107 +1,80 @@
 package io.paddock.server.request.read;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.paddock.command.Command;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.state.ClientWakeups;
 import io.paddock.server.request.wire.Call;
-import io.paddock.server.request.write.ServerRequester;
-import io.paddock.server.request.write.WriteBatcher;
-import io.paddock.session.Owner;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
- * Makes reads linearizable if that is enabled. Each read waits for a marker that was appended to the log after the read
- * arrived. Every change that any client saw before that moment is in the log before the marker, so the read sees it.
- *
- * <p>At most one marker is in progress. Reads that arrive meanwhile share the next one. A read before a write of the
- * same connection needs none: it is answered when that write is applied.
+ * Lets each sync, and each linearizable read, wait until this server has applied every change that any client saw before it
+ * arrived (docs/decisions/0007). One before a write of the same connection is answered with that write at the latest.
  *
  * <p>Guarded by its own lock, which is always taken after the publish lock.
  */
 public final class ReadBarriers {
-
-    /** The marker before the first one. */
-    private static final long NONE = 0;
-
-    /** The destination of markers. Empty if reads need none. */
-    private final Optional<Sink> sink;
-
-    @GuardedBy("this")
-    private long submitted = NONE;
+    private final boolean isLinearizable;
+    private final BooleanSupplier hasReadIndex;
+    private final Supplier<CompletableFuture<Void>> readIndex;
+    private final Supplier<CompletableFuture<Void>> markers;
+    private final ClientWakeups wakeups;
 
     @GuardedBy("this")
-    private Set<ConnectedClient> waitingForThis = new LinkedHashSet<>();
-
-    @GuardedBy("this")
-    private Set<ConnectedClient> waitingForNext = new LinkedHashSet<>();
-
-    /** Written by the apply thread while it holds the publish lock exclusively. */
-    private volatile long applied = NONE;
-
-    private record Sink(WriteBatcher batcher, Owner owner, ClientWakeups wakeups) {}
-
-    private ReadBarriers(Optional<Sink> sink) {
-        this.sink = sink;
-    }
-
-    /** Reads return what this server has applied. */
-    public static ReadBarriers off() {
-        return new ReadBarriers(Optional.empty());
-    }
+    private final IdentityHashMap<CompletableFuture<Void>, Set<ConnectedClient>> waiting = new IdentityHashMap<>();
 
     /**
-     * Reads return at least what any client of any server saw before they arrived.
-     *
-     * @param owner this server, which puts the markers into its own batches
-     * @param wakeups wakes the clients with waiting reads after the marker was applied
+     * @param isLinearizable whether all reads of the tree wait
+     * @param hasReadIndex whether the format of the ensemble permits {@code readIndex}
+     * @param readIndex returns the barrier for a read that has just arrived
+     * @param markers does the same through the log
      */
-    public static ReadBarriers through(WriteBatcher batcher, Owner owner, ClientWakeups wakeups) {
-        return new ReadBarriers(Optional.of(new Sink(batcher, owner, wakeups)));
+    public ReadBarriers(
+            boolean isLinearizable,
+            BooleanSupplier hasReadIndex,
+            Supplier<CompletableFuture<Void>> readIndex,
+            Supplier<CompletableFuture<Void>> markers,
+            ClientWakeups wakeups) {
+        this.isLinearizable = isLinearizable;
+        this.hasReadIndex = hasReadIndex;
+        this.readIndex = readIndex;
+        this.markers = markers;
+        this.wakeups = wakeups;
     }
 
-    /** Returns the marker for a read that has just arrived. Only for the event loop, which holds the publish lock. */
-    public long markFor(PendingRequest read, ConnectedClient reader) {
-        return sink.isEmpty() || !showsTree(read.call()) ? NONE : join(reader);
-    }
-
-    private synchronized long join(ConnectedClient reader) {
-        waitingForNext.add(reader);
-        long mark = submitted + 1;
-        if (submitted == applied) {
-            submitNext();
+    /** Returns a request that has just arrived, with its barrier if it needs one. Only for the event loop. */
+    public PendingRequest applyTo(PendingRequest request, ConnectedClient client) {
+        if (request.call() instanceof Call.Sync sync && hasReadIndex.getAsBoolean()) {
+            return join(request.withCall(new Call.Sync(sync.path(), false)), readIndex.get(), client);
         }
-        return mark;
-    }
-
-    @GuardedBy("this")
-    private void submitNext() {
-        submitted++;
-        waitingForThis = waitingForNext;
-        waitingForNext = new LinkedHashSet<>();
-        Sink to = sink.orElseThrow();
-        to.batcher().add(ServerRequester.write(to.owner(), new Command.Sync(), outcome -> applied()));
-    }
-
-    /** Only for the apply thread, which holds the publish lock exclusively. */
-    private void applied() {
-        ClientWakeups wakeups = sink.orElseThrow().wakeups();
-        synchronized (this) {
-            applied = submitted;
-            waitingForThis.forEach(wakeups::add);
-            waitingForThis = new LinkedHashSet<>();
-            if (!waitingForNext.isEmpty()) {
-                submitNext();
-            }
+        if (isLinearizable && showsTree(request.call())) {
+            return join(request, (hasReadIndex.getAsBoolean() ? readIndex : markers).get(), client);
         }
+        return request;
     }
 
-    /** Returns whether this read may be answered from the state here. The caller holds the publish lock. */
-    public boolean allow(PendingRequest read) {
-        return read.mark() <= applied;
+    private PendingRequest join(PendingRequest read, CompletableFuture<Void> barrier, ConnectedClient client) {
+        read.waitFor(barrier);
+        if (isFirst(barrier, client)) {
+            // Only an event loop that has ended rejects the task, and its clients are gone.
+            CompletableFuture<Void> unused = barrier.thenRun(() -> wakeups.wakeNow(take(barrier)));
+        }
+        return read;
+    }
+
+    private synchronized boolean isFirst(CompletableFuture<Void> barrier, ConnectedClient client) {
+        boolean isNew = !waiting.containsKey(barrier);
+        waiting.computeIfAbsent(barrier, first -> new LinkedHashSet<>()).add(client);
+        return isNew;
+    }
+
+    private synchronized Set<ConnectedClient> take(CompletableFuture<Void> barrier) {
+        return waiting.remove(barrier);
     }
 
     private static boolean showsTree(Call call) {

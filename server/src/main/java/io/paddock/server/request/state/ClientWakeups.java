@@ -2,6 +2,7 @@ package io.paddock.server.request.state;
 
 import io.paddock.server.request.ConnectedClient;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -10,7 +11,7 @@ import java.util.concurrent.Executor;
  * Collects the clients that have something to send after an entry, by event loop. So each loop is woken only once per
  * entry, or more often if an event has many watchers.
  *
- * <p>Only for the apply thread.
+ * <p>Only for the apply thread, except for {@link #wakeNow}.
  */
 public final class ClientWakeups {
 
@@ -24,7 +25,7 @@ public final class ClientWakeups {
 
     /** The clients of one event loop. */
     private static final class Group {
-        /** Clients with an answered write or a reached marker, whose next reads may now be answered. */
+        /** Clients with an answered write or a passed barrier, whose next reads may now be answered. */
         private final List<ConnectedClient> answered = new ArrayList<>();
         /** Clients that have events to send. */
         private List<ConnectedClient> notified = new ArrayList<>();
@@ -92,5 +93,14 @@ public final class ClientWakeups {
             loop.execute(() -> group.goOn(lock));
         });
         byLoop.clear();
+    }
+
+    /** Wakes the event loops of clients whose next reads may be answered. Thread-safe. */
+    public void wakeNow(Collection<ConnectedClient> clients) {
+        IdentityHashMap<Executor, Group> groups = new IdentityHashMap<>(2);
+        clients.forEach(client -> groups.computeIfAbsent(client.loop(), loop -> new Group())
+                .answered
+                .add(client));
+        groups.forEach((loop, group) -> loop.execute(() -> group.goOn(lock)));
     }
 }

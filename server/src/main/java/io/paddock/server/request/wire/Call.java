@@ -55,16 +55,21 @@ public sealed interface Call {
         }
     }
 
-    /** Opcode 9. The reply repeats the path, which may be anything, even null. */
-    record Sync(Bytes path) implements Call {
-        @Override
-        public Kind kind() {
-            return Kind.SYNC;
+    /**
+     * Opcode 9.
+     *
+     * @param path the reply repeats it. It may be anything, even null
+     * @param isWrite false once it waits for a read index instead
+     */
+    record Sync(Bytes path, boolean isWrite) implements Call {
+        /** Creates one as it arrives. */
+        public Sync(Bytes path) {
+            this(path, true);
         }
 
         @Override
-        public boolean isWrite() {
-            return true;
+        public Kind kind() {
+            return Kind.SYNC;
         }
     }
 

@@ -11,6 +11,11 @@ public interface EntryLog {
      */
     void submit(long term, byte[] entry, Done done);
 
+    /** Returns whether the submitted entries only wait for this server to apply them. */
+    default boolean hasCommittedAll() {
+        return false;
+    }
+
     /** Returns the network's round trip that a write of this server waits for, in ns, or 0 if it is unknown. */
     default long roundTripNanos() {
         return 0;

@@ -24,7 +24,7 @@ final class EntryProposer {
     private static final int IN_FLIGHT_MAX = 4;
 
     /** An entry may take this long if it ends sessions with very many ephemerals. */
-    private static final long LONG_MS = 20;
+    static final long LONG_MS = 20;
 
     private final BatchSettings settings;
     private final EntryLog log;
@@ -110,10 +110,16 @@ final class EntryProposer {
      */
     boolean hasRoom() {
         int inFlight = entriesInFlight.get();
-        return inFlight < settings.entriesInFlightMax()
-                || (inFlight < IN_FLIGHT_MAX
-                        && (waitingBytes.get() >= settings.entryBytesMax()
-                                || clockMs.getAsLong() - submittedMs >= LONG_MS));
+        if (inFlight < settings.entriesInFlightMax()
+                || (inFlight < IN_FLIGHT_MAX && waitingBytes.get() >= settings.entryBytesMax())) {
+            return true;
+        }
+        return clockMs.getAsLong() - submittedMs >= LONG_MS && (inFlight < IN_FLIGHT_MAX || awaitsOnlyApply());
+    }
+
+    /** Returns whether other servers can go on while this one is still applying, which may wait for its disk. */
+    boolean awaitsOnlyApply() {
+        return isInFlight() && hasRoomToOverlap() && log.hasCommittedAll();
     }
 
     /** The entries in progress take no more memory than they may over a fast network. */

@@ -61,6 +61,9 @@ public final class WriteBatcher implements Runnable {
 
     /** Whether a timer will call {@link #move} for the writes that wait. */
     private final AtomicBoolean isTimed = new AtomicBoolean();
+
+    /** The same for a longer timer, in case this leader is late at applying. */
+    private final AtomicBoolean isWatchingApply = new AtomicBoolean();
     /** The number of calls of {@link #move} since no thread was in it. */
     private final AtomicInteger calls = new AtomicInteger();
 
@@ -332,6 +335,9 @@ public final class WriteBatcher implements Runnable {
         boolean isDue = overlaps()
                 ? proposer.hasRoom() || (proposer.hasRoomToOverlap() && !isPausing())
                 : proposer.hasRoom() && !isCoalescing();
+        if (!isDue && !isWatchingApply.get() && proposer.hasForwarded() && proposer.awaitsOnlyApply()) {
+            moveIn(TimeUnit.MILLISECONDS.toNanos(EntryProposer.LONG_MS), isWatchingApply);
+        }
         if (!isDue || !proposer.propose(term, this::nextBatch)) {
             return false;
         }
@@ -343,15 +349,15 @@ public final class WriteBatcher implements Runnable {
     private boolean isCoalescing() {
         long nanos = unapplied.isDue() ? 0 : proposer.coalescingNanos();
         if (nanos > 0 && proposer.waitingWrites() > 0) {
-            moveIn(nanos);
+            moveIn(nanos, isTimed);
         }
         return nanos > 0;
     }
 
-    private void moveIn(long nanos) {
-        if (isTimed.compareAndSet(false, true)) {
+    private void moveIn(long nanos, AtomicBoolean isSet) {
+        if (isSet.compareAndSet(false, true)) {
             later.in(nanos, () -> {
-                isTimed.set(false);
+                isSet.set(false);
                 move();
             });
         }
@@ -361,7 +367,7 @@ public final class WriteBatcher implements Runnable {
     private boolean isPausing() {
         long nanos = leftNanos + WritePace.pauseNanos(log.roundTripNanos()) - System.nanoTime();
         if (nanos > 0 && (isWaiting() || unapplied.isDue())) {
-            moveIn(nanos);
+            moveIn(nanos, isTimed);
         }
         return nanos > 0;
     }

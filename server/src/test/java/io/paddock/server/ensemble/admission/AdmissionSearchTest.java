@@ -20,6 +20,7 @@ import static io.paddock.server.ensemble.admission.Event.recover;
 import static io.paddock.server.ensemble.admission.Event.rejoin;
 import static io.paddock.server.ensemble.admission.Event.restore;
 import static io.paddock.server.ensemble.admission.Event.staleAnswer;
+import static io.paddock.server.ensemble.admission.Event.stall;
 import static io.paddock.server.ensemble.admission.Event.wipe;
 import static io.paddock.server.ensemble.admission.Event.write;
 import static io.paddock.server.ensemble.admission.Oracle.Limit.ALLOWED_WITH_DEPOSED_LEADER;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches small ensembles exhaustively for violations of the properties in docs/internals/admission.md. */
 @Tag("long")
@@ -114,6 +116,23 @@ final class AdmissionSearchTest {
         Scenario start = serving("1 2").with(Sabotage.NEVER_VOTE_AS_LEARNER);
 
         assertThatThrownBy(() -> start.search(wipe())).hasMessageStartingWith("property 2");
+    }
+
+    /** The stalled server is the leader, the one that is wiped, or the other witness. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void unflushedEntriesAndAWipeLoseNoWrite(int stalled) {
+        Search.Result result = three().search(stall().at(stalled), write().at(1), crash().at(stalled), wipe().at(2));
+
+        assertThat(result.limits()).isEmpty();
+    }
+
+    @Test
+    void unflushedEntriesThatALeaderCountsAreLostWithAWipe() {
+        Scenario start = three().with(Sabotage.COUNT_UNFLUSHED);
+
+        assertThatThrownBy(() -> start.search(stall().at(1), write().at(1), crash().at(1), wipe().at(2)))
+                .hasMessageStartingWith("property 1");
     }
 
     private static Scope scope(String name, Supplier<Search.Result> search, Limit... limits) {

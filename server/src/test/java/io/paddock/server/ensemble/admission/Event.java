@@ -81,6 +81,14 @@ interface Event {
         };
     }
 
+    /** The server goes on appending and applying entries, but flushes none for a while. */
+    static Event stall() {
+        return of(
+                "gets a stalled disk",
+                server -> server.runsRaft && !server.isStalled(),
+                (world, server) -> world.edit(server.id, next -> next.flushedMax = next.log.size()));
+    }
+
     static Event wipe() {
         return loss("is wiped", next -> next.takeDiskOf(new ModelServer(next.settings)));
     }

@@ -15,7 +15,7 @@ record ModelRaft(ModelWorld world) {
     private AdmissionState guard(ModelServer server) {
         AdmissionState state = server.state;
         return switch (world.shared.sabotage) {
-            case NONE, KEEP_TERM -> state;
+            case NONE, KEEP_TERM, COUNT_UNFLUSHED -> state;
             case VOTE_BELOW_FLOOR -> state.with(state.record().edited(draft -> draft.floor = LogPosition.START));
             case NEVER_VOTE_AS_LEARNER ->
                 state.phase() == Phase.LEARNING
@@ -166,11 +166,14 @@ record ModelRaft(ModelWorld world) {
             loseLeader(to);
         }
         world.edit(to, next -> {
+            ModelLog onDisk = next.flushed();
             next.log = next.log.following(leader.log.first(count));
+            next.flushedMax = next.isStalled() ? onDisk.shared(next.log) : next.flushedMax;
             next.forced = LogMembership.NONE;
         });
-        if (count > leader.store.size()) {
-            world.edit(from, next -> next.matched = ModelWorld.with(next.matched, to, count));
+        int acknowledged = Math.min(count, world.server(to).flushedMax);
+        if (acknowledged > leader.store.size()) {
+            world.edit(from, next -> next.matched = ModelWorld.with(next.matched, to, acknowledged));
             commit(from);
         }
     }
@@ -182,8 +185,10 @@ record ModelRaft(ModelWorld world) {
         ModelServer leader = world.server(from);
         if (leader.leads) {
             world.edit(to, next -> {
-                next.store = next.log.first(Math.max(next.store.size(), Math.min(count, leader.store.size())));
-                next.currentWith = count >= leader.store.size() ? leader.currentWith : next.currentWith;
+                int committed = Math.min(Math.min(count, leader.store.size()), next.commitMax());
+                next.store = next.log.first(Math.max(next.store.size(), committed));
+                next.currentWith =
+                        Math.min(count, next.flushedMax) >= leader.store.size() ? leader.currentWith : next.currentWith;
             });
             world.driver(to).raftChanged();
         }
@@ -199,11 +204,21 @@ record ModelRaft(ModelWorld world) {
         }
     }
 
+    /** Ends the stall of a disk. */
+    void flush(int id) {
+        world.edit(id, next -> next.flushedMax = Integer.MAX_VALUE);
+        if (world.server(id).leads) {
+            commit(id);
+        }
+    }
+
     private void commit(int id) {
         ModelServer leader = world.server(id);
-        ModelLog committed = leader.log.first((int) leader.membership()
+        int own = (world.shared.sabotage == ModelWorld.Sabotage.COUNT_UNFLUSHED ? leader.log : leader.flushed()).size();
+        long reached = leader.membership()
                 .quorum()
-                .highestReached(voter -> voter == id ? leader.log.size() : leader.matched.getOrDefault(voter, 0)));
+                .highestReached(voter -> voter == id ? own : leader.matched.getOrDefault(voter, 0));
+        ModelLog committed = leader.log.first(Math.min((int) reached, leader.commitMax()));
         if (committed.size() <= leader.store.size() || committed.last().term() != leader.term) {
             return;
         }

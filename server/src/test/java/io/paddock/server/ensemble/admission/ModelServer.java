@@ -41,6 +41,9 @@ final class ModelServer {
     LocalFacts.Disk diskAtStart = LocalFacts.Disk.EMPTY;
     boolean runsRaft;
     boolean leads;
+
+    /** While its disk stalls, the number of entries on it. A stop loses the others, and their effects on the store. */
+    int flushedMax = Integer.MAX_VALUE;
     /** The leader with which it has caught up, or 0. */
     int currentWith;
     /** For a leader, the number of entries that each follower has acknowledged. */
@@ -94,6 +97,7 @@ final class ModelServer {
         next.diskAtStart = diskAtStart;
         next.runsRaft = runsRaft;
         next.leads = leads;
+        next.flushedMax = flushedMax;
         next.currentWith = currentWith;
         next.matched = matched;
         next.stale = stale;
@@ -123,7 +127,27 @@ final class ModelServer {
         forced = LogMembership.NONE;
     }
 
+    boolean isStalled() {
+        return flushedMax != Integer.MAX_VALUE;
+    }
+
+    ModelLog flushed() {
+        return log.first(flushedMax);
+    }
+
+    /** Returns how many entries it may commit. A term, a membership and a cluster ID wait for its disk. */
+    int commitMax() {
+        boolean hasOnlyWrites = !isStalled()
+                || (flushed().last().term() == log.last().term()
+                        && flushed().membership().equals(log.membership())
+                        && flushed().clusterId() == log.clusterId());
+        return hasOnlyWrites ? log.size() : flushedMax;
+    }
+
     void dropMemory() {
+        log = flushed();
+        store = store.first(flushedMax);
+        flushedMax = Integer.MAX_VALUE;
         status = Status.DOWN;
         state = STOPPED;
         diskAtStart = LocalFacts.Disk.EMPTY;
@@ -189,7 +213,7 @@ final class ModelServer {
         LogMembership members =
                 new LogMembership(logMembership().servers(), logMembership().quorum(), log.last());
         Optional<RaftView> raft = runsRaft
-                ? Optional.of(new RaftView(term, log.last(), log.last(), members, leads, currentWith != 0))
+                ? Optional.of(new RaftView(term, log.last(), flushed().last(), members, leads, currentWith != 0))
                 : Optional.empty();
         return new LocalFacts(settings, diskAtStart, store.clusterId(), raft, order, nowMs, random());
     }
@@ -233,6 +257,7 @@ final class ModelServer {
                 term,
                 hasVoted,
                 leads,
+                flushedMax,
                 currentWith,
                 truth,
                 hasConsent,
@@ -271,7 +296,7 @@ final class ModelServer {
     public String toString() {
         return id + ": " + (isUp() ? state.phase() : status) + (leads ? " leads" : "") + (serves() ? " serves" : "")
                 + " " + stored.condition() + "/" + truth + " id=" + ClusterId.text(clusterId()) + " term=" + term
-                + " log=" + log + " applied=" + store.size() + " voters="
+                + " log=" + log + " flushed=" + flushed().size() + " applied=" + store.size() + " voters="
                 + logMembership().quorum().voters()
                 + " trusts=" + new TreeSet<>(state.trusted())
                 + (stored.isLearning()

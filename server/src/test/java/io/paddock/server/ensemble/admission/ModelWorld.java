@@ -33,6 +33,7 @@ final class ModelWorld {
         VOTE_BELOW_FLOOR,
         CAMPAIGN_BELOW_FLOOR,
         KEEP_TERM,
+        COUNT_UNFLUSHED,
         SKIP_CONFIRMATION,
         NEVER_VOTE_AS_LEARNER
     }

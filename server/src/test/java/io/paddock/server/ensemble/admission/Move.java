@@ -18,6 +18,9 @@ record Move(String verb, int server, Object detail, Consumer<ModelWorld> effect)
         ModelRaft raft = world.raft();
         for (int id : world.where(ModelServer::isUp)) {
             ModelServer server = world.server(id);
+            if (server.isStalled()) {
+                moves.add(new Move("flushes its log", id, next -> next.raft().flush(id)));
+            }
             (server.state.bootstrapAtMs() == 0 ? moves : timeouts)
                     .add(new Move("asks", id, next -> next.driver(id).ask()));
             for (ModelServer to : world.servers()) {

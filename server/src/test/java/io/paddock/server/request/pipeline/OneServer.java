@@ -21,6 +21,7 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.audit.AuditLog;
+import io.paddock.server.request.read.LogMarkers;
 import io.paddock.server.request.read.LongReplies;
 import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.read.RecordLoader;
@@ -47,12 +48,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 
 /**
  * The request path of one server without sockets and without Raft: its log is a queue of entries, applied when the test requests it, and its
@@ -83,24 +84,33 @@ public final class OneServer {
     private final EntryApplier applier;
     private final RequestPath path;
     private final MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
+    private Optional<CompletableFuture<Void>> readIndex = Optional.empty();
     private long index;
     private long connections;
     private long sessions;
 
     /** A server over a new store, which keeps so much of it in memory. */
     public OneServer(Path directory, long cacheBytes) {
-        this(directory, cacheBytes, (batching, wakeups) -> ReadBarriers.off());
+        this(directory, cacheBytes, false);
     }
 
     /** One whose reads wait for barriers. */
     static OneServer linearizable(Path directory, long cacheBytes) {
-        return new OneServer(
-                directory,
-                cacheBytes,
-                (batching, wakeups) -> ReadBarriers.through(batching, new Owner(SERVER, 0), wakeups));
+        return new OneServer(directory, cacheBytes, true);
     }
 
-    private OneServer(Path directory, long cacheBytes, BiFunction<WriteBatcher, ClientWakeups, ReadBarriers> barriers) {
+    /** From now on, new syncs and linearizable reads wait for the returned barrier instead of the log. */
+    CompletableFuture<Void> nextReadIndex() {
+        readIndex = Optional.of(new CompletableFuture<>());
+        return readIndex.get();
+    }
+
+    /** Returns the number of entries that wait to be applied. */
+    int unappliedEntries() {
+        return log.size();
+    }
+
+    private OneServer(Path directory, long cacheBytes, boolean isLinearizable) {
         this.directory = directory;
         StoreSettings settings = StoreSettings.DEFAULT.withCaches(cacheBytes, cacheBytes);
         store = WriteBehindStore.open(directory, settings, failure -> {});
@@ -128,7 +138,12 @@ public final class OneServer {
                 published,
                 batcher,
                 wakeups,
-                barriers.apply(batcher, wakeups),
+                new ReadBarriers(
+                        isLinearizable,
+                        () -> readIndex.isPresent(),
+                        () -> readIndex.orElseThrow(),
+                        new LogMarkers(batcher, new Owner(SERVER, 0)),
+                        wakeups),
                 new RecordLoader(loaders, loaders),
                 new ServerFeatures(TreeMap::new),
                 (wanted, identities, then) -> then.accept(Optional.empty()),

@@ -2,17 +2,20 @@ package io.paddock.server.request.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.command.Command;
 import io.paddock.server.request.pipeline.OneServer.Client;
 import io.paddock.server.request.pipeline.OneServer.Frame;
 import io.paddock.server.request.wire.Call;
+import io.paddock.tree.Bytes;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads that go through the log. */
+/** Syncs and reads that wait for a marker in the log, or for a read index. */
 class ReadBarriersTest {
 
     @TempDir
@@ -94,5 +97,61 @@ class ReadBarriersTest {
 
         assertThat(gone.frames()).isEmpty();
         assertThat(other.frames()).hasSize(1);
+    }
+
+    @Test
+    void withAReadIndexSyncsAndReadsWriteNothing() {
+        Client client = server.client();
+        CompletableFuture<Void> first = server.nextReadIndex();
+        client.send(new Call.Sync(Bytes.EMPTY), new Call.Ping());
+        CompletableFuture<Void> second = server.nextReadIndex();
+        client.send(new Call.GetData("/", false));
+        assertThat(server.unappliedEntries()).isZero();
+        assertThat(client.frames()).isEmpty();
+
+        first.complete(null);
+        server.applyAll();
+        assertThat(client.frames()).extracting(Frame::xid).containsExactly(1, -2);
+
+        second.complete(null);
+        server.applyAll();
+        assertThat(client.frames()).extracting(Frame::xid).containsExactly(1, -2, 3);
+    }
+
+    @Test
+    void aSyncFollowsTheWritesOfItsSession() {
+        Client client = server.client();
+        server.nextReadIndex().complete(null);
+        client.send(OneServer.create("/a"), new Call.Sync(Bytes.EMPTY));
+        assertThat(client.frames()).isEmpty();
+
+        server.applyAll();
+
+        assertThat(client.frames()).extracting(Frame::xid).containsExactly(1, 2);
+    }
+
+    @Test
+    void aLaterWriteAnswersASyncThatHasNoReadIndexYet() {
+        Client client = server.client();
+        CompletableFuture<Void> unused = server.nextReadIndex();
+        client.send(new Call.Sync(Bytes.EMPTY), OneServer.create("/a"));
+
+        server.applyAll();
+
+        assertThat(client.frames()).extracting(Frame::xid).containsExactly(1, 2);
+    }
+
+    @Test
+    void theSyncOfAnEndedSessionFails() {
+        Client client = server.client();
+        server.nextReadIndex().complete(null);
+        client.send(new Call.Write(new Command.CloseSession()), new Call.Sync(Bytes.EMPTY));
+
+        server.applyAll();
+
+        assertThat(client.frames())
+                .filteredOn(frame -> frame.error() == 0)
+                .extracting(Frame::xid)
+                .containsExactly(1);
     }
 }

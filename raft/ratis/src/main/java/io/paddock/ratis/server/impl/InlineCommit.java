@@ -24,10 +24,12 @@ public final class InlineCommit {
         void leaderFlushed();
     }
 
-    /** Commits the entries up to {@code index} in a follower that has flushed them and knows that a majority has. */
+    /** Commits the entries up to {@code index} in a follower that has them and knows that a quorum has flushed them. */
     public static void commitInFollower(RaftServer.Division follower, long index) {
         ServerState state = ((RaftServerImpl) follower).getState();
-        state.updateCommitIndex(index, state.getCurrentTerm(), false);
+        if (index > state.getLog().getLastCommittedIndex()) {
+            state.updateCommitIndex(index, state.getCurrentTerm(), false);
+        }
     }
 
     /** The follower has more of the log than before. Does what {@link LeaderState#onFollowerSuccessAppendEntries} does. */

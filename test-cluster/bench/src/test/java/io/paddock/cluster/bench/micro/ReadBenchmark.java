@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -90,7 +91,12 @@ public class ReadBenchmark {
                 published,
                 batcher,
                 new ClientWakeups(published.lock()),
-                ReadBarriers.off(),
+                new ReadBarriers(
+                        false,
+                        () -> false,
+                        CompletableFuture::new,
+                        CompletableFuture::new,
+                        new ClientWakeups(published.lock())),
                 new RecordLoader(loaders, loaders),
                 new ServerFeatures(TreeMap::new),
                 (wanted, identities, then) -> then.accept(Optional.empty()),

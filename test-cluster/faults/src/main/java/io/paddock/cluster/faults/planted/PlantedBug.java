@@ -95,32 +95,15 @@ public enum PlantedBug {
             "a server answers sync at once, without the leader",
             "delay",
             "registers",
-            new Edit(Paths.SERVER + "request/wire/Call.java", """
-                                return Kind.SYNC;
-                            }
-
-                            @Override
-                            public boolean isWrite() {
-                                return true;
-                    """, """
-                                return Kind.SYNC;
-                            }
-
-                            @Override
-                            public boolean isWrite() {
-                                return false;
-                    """),
             new Edit(
-                    Paths.SERVER + "request/read/ClientReads.java",
-                    "            case WRITE, SYNC, RECONFIG, OPERATE, AUTHENTICATE, SASL ->",
-                    """
-                                case SYNC -> reply(read, body -> body.data(((Call.Sync) read.call()).path()));
-                                case WRITE, RECONFIG, OPERATE, AUTHENTICATE, SASL ->""")),
+                    Paths.SERVER + "request/read/ReadBarriers.java",
+                    "false)), readIndex.get(),",
+                    "false)), CompletableFuture.completedFuture(null),")),
     STALE_READ(
             "a server answers linearizable reads without the leader",
             "delay",
             "registers",
-            new Edit(Paths.SERVER + "ensemble/Replication.java", "return isLinearizable ?", "return false ?")),
+            new Edit(Paths.SERVER + "request/read/ReadBarriers.java", "if (isLinearizable &&", "if (false &&")),
     LOST_CHANGE(
             "the change feed resumes at its end, not where the reader left",
             "kill,restart",

@@ -68,7 +68,7 @@ final class SlowDiskTest {
     }
 
     @Test
-    void aPreferredLeaderWithASlowDiskTransfersTheLeadershipOnce() throws Exception {
+    void aPreferredLeaderWhoseDiskCannotKeepUpTransfersTheLeadershipOnce() throws Exception {
         ServerProcess preferred = ensemble.server(1);
         Files.write(preferred.config(), List.of("paddock.leaderPriority=1"), StandardOpenOption.APPEND);
         start();
@@ -76,14 +76,21 @@ final class SlowDiskTest {
                 .await("server 1 leads", () -> preferred.words().role().equals(Optional.of("leader")));
 
         try (OfficialClient client = OfficialClient.connect(ensemble.server(2).connectString(), SESSION_MS)) {
+            long first = write(client);
+            machines.get(0).setDisk(FaultyMachine.Disk.STALLS);
+            assertThat(write(client))
+                    .as("the term of a write without the leader's disk")
+                    .isEqualTo(first);
+            writeUntil(client, () -> preferred.words().role().isEmpty());
             machines.get(0).setFsyncDelay(300);
-            writeUntil(client, () -> preferred.words().role().equals(Optional.of("follower")));
+            machines.get(0).setDisk(FaultyMachine.Disk.WORKS);
+            writeUntil(client, () -> hasNamedItsDisk(preferred));
             long term = write(client);
             // A priority takes effect after 10 s.
             writeUntil(client, Deadline.in(Duration.ofSeconds(13))::hasPassed);
 
             assertThat(write(client)).isEqualTo(term);
-            assertThat(preferred.log()).content().contains("the disk of this server is slow", "because of a slow disk");
+            assertThat(preferred.log()).content().contains("Meanwhile this server transfers the leadership");
             assertThat(health(client)).contains("disk of server 1 needs");
         }
     }

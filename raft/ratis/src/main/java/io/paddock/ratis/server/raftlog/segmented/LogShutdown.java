@@ -3,6 +3,7 @@ package io.paddock.ratis.server.raftlog.segmented;
 import io.paddock.ratis.util.ConcurrentUtils;
 import io.paddock.ratis.util.TimeDuration;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 
 /** Closes a log at once. Ratis' own way takes up to a second, or for ever. */
 final class LogShutdown {
@@ -12,10 +13,17 @@ final class LogShutdown {
 
     /**
      * The thread that evicts segments from memory may be waiting for the log's lock, which Ratis holds while it waits for that thread. So this thread ends
-     * before.
+     * before. Ratis also drops the entries that wait for the disk, although the state may have applied them.
      */
     static void close(SegmentedRaftLog log) throws IOException {
         log.cacheEviction.close();
+        try {
+            // The owner of the state finds out whether they are on disk.
+            boolean unused =
+                    Backlog.awaitFlushed(log, log.getLastCommittedIndex(), FLUSH_TIME_MAX.toLong(TimeUnit.NANOSECONDS));
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
         log.close$ratis();
     }
 
@@ -27,6 +35,7 @@ final class LogShutdown {
         writer.running = false;
         writer.queue.offer(new EmptyTask());
         ConcurrentUtils.shutdownAndWait(FLUSH_TIME_MAX, writer.workerThreadExecutor, null);
+        writer.backlog.close();
         writer.close$ratis();
     }
 }

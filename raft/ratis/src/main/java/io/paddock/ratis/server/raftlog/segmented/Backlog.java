@@ -1,0 +1,109 @@
+package io.paddock.ratis.server.raftlog.segmented;
+
+import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
+import io.paddock.ratis.server.raftlog.RaftLog;
+import io.paddock.ratis.server.raftlog.RaftLogBase;
+import io.paddock.ratis.statemachine.TransactionContext;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The entries of a log that wait for its disk. Ratis commits none of them, so each write waits for the disks of the leader
+ * and of the client's server. See docs/decisions/0028.
+ *
+ * <p>Guarded by this, which is taken after the log's lock.
+ */
+public final class Backlog {
+    /** The heap of an entry's task and futures. */
+    private static final int ENTRY_BYTES = 512;
+
+    private final Queue<Unflushed> entries = new ArrayDeque<>();
+    private long bytes;
+    private long membersIndex = RaftLog.INVALID_LOG_INDEX;
+    private boolean isClosed;
+
+    /** A state machine that stores no entry's effects before {@link #awaitFlushed} has returned for it. */
+    public interface Limit {
+        /** Returns the size of the backlog from which commits wait for this server's disk. With 0, they always do. */
+        long backlogBytesMax();
+    }
+
+    private record Unflushed(long index, int bytes) {}
+
+    static SegmentedRaftLog.Task writeLogEntry(
+            SegmentedRaftLogWorker writer, LogEntryProto entry, TransactionContext context) {
+        writer.backlog.add(entry);
+        return writer.writeLogEntry$ratis(entry, context);
+    }
+
+    static void postUpdateFlushedIndex(SegmentedRaftLogWorker writer, int unflushed) {
+        writer.backlog.flushed(writer.getFlushIndex$ratis());
+        writer.postUpdateFlushedIndex$ratis(unflushed);
+    }
+
+    /**
+     * Returns the last entry that this server may commit. Ratis stores a membership when it applies it, so that entry waits
+     * for the disk. Each term begins with one, so entries that replace others wait too.
+     */
+    public static long commitLimit(RaftLogBase log) {
+        long flushed = log.getFlushIndex();
+        boolean mayPass = log instanceof SegmentedRaftLog files
+                && files.fileLogWorker.stateMachine instanceof Limit limit
+                && files.fileLogWorker.backlog.permitsCommits(flushed, limit.backlogBytesMax());
+        return mayPass ? Math.max(flushed, UnflushedEntries.lastIndexOf(log)) : flushed;
+    }
+
+    /** Returns whether the backlog takes more than half of its limit. */
+    public static boolean isLarge(RaftLog log) {
+        SegmentedRaftLogWorker writer = ((SegmentedRaftLog) log).fileLogWorker;
+        return writer.stateMachine instanceof Limit limit && writer.backlog.bytes() > limit.backlogBytesMax() / 2;
+    }
+
+    /** Waits until a committed entry is on disk. Returns false if the log is closed without it, or after the timeout. */
+    public static boolean awaitFlushed(RaftLog log, long index, long timeoutNanos) throws InterruptedException {
+        return ((SegmentedRaftLog) log).fileLogWorker.backlog.await(log, index, timeoutNanos);
+    }
+
+    private synchronized boolean await(RaftLog log, long index, long timeoutNanos) throws InterruptedException {
+        long begin = System.nanoTime();
+        while (log.getFlushIndex() < index) {
+            long leftNanos = timeoutNanos - (System.nanoTime() - begin);
+            if (isClosed || leftNanos <= 0) {
+                return false;
+            }
+            wait(1 + Math.min(TimeUnit.NANOSECONDS.toMillis(leftNanos), Integer.MAX_VALUE));
+        }
+        return true;
+    }
+
+    private synchronized void add(LogEntryProto entry) {
+        Unflushed next = new Unflushed(entry.getIndex(), ENTRY_BYTES + entry.getSerializedSize());
+        entries.add(next);
+        bytes += next.bytes();
+        if (entry.hasConfigurationEntry()) {
+            membersIndex = entry.getIndex();
+        }
+    }
+
+    private synchronized void flushed(long index) {
+        while (!entries.isEmpty() && entries.element().index() <= index) {
+            bytes -= entries.remove().bytes();
+        }
+        notifyAll();
+    }
+
+    private synchronized boolean permitsCommits(long flushed, long bytesMax) {
+        return membersIndex <= flushed && bytes < bytesMax;
+    }
+
+    private synchronized long bytes() {
+        return bytes;
+    }
+
+    /** Called when the log's writer has ended. */
+    synchronized void close() {
+        isClosed = true;
+        notifyAll();
+    }
+}
