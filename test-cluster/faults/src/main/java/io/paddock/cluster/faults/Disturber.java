@@ -10,6 +10,8 @@ import io.paddock.cluster.faults.network.Way;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -47,6 +49,7 @@ final class Disturber {
             case FAILING_DISK -> breakDisk(Disk.CANNOT_FLUSH, fault);
             case SLOW_DISK -> delayDisk(Disk.IS_SLOW, fault);
             case STALLED_DISK -> delayDisk(Disk.STALLS, fault);
+            case BACKLOG_POWER_CUT, BACKLOG_RESTART -> endWithBacklog(fault);
             case CLOCK -> moveClock(fault);
             case FAST_CLOCK -> speedUpClock(fault);
             case RESTART -> restart(fault);
@@ -131,6 +134,37 @@ final class Disturber {
             servers.machine(id).setDisk(Disk.WORKS);
         }
         servers.release(ids);
+    }
+
+    /** The server has applied more than it has flushed. Its next start must be an ordinary one. */
+    private void endWithBacklog(Fault fault) throws IOException, InterruptedException {
+        List<Integer> ids = servers.reserve(1, fault.choice());
+        for (int id : ids) {
+            FaultyMachine machine = servers.machine(id);
+            machine.setDisk(Disk.IS_SLOW);
+            last(fault.lastingMs());
+            if (fault.kind().isPowerCut()) {
+                machine.setDisk(Disk.STALLS);
+                last(fault.lastingMs() / 2);
+                servers.kill(id);
+                machine.cutPower();
+            } else {
+                servers.stop(id);
+            }
+            machine.setDisk(Disk.WORKS);
+            startWithWholeLog(id);
+        }
+        servers.release(ids);
+    }
+
+    private void startWithWholeLog(int id) throws IOException, InterruptedException {
+        ServerProcess server = servers.server(id);
+        int before = Math.toIntExact(Files.size(server.log()));
+        servers.start(id, List.of());
+        Deadline.in(START).await(server + " has started", () -> Recovery.hasStartedOrEnded(server));
+        if (Files.readString(server.log(), StandardCharsets.ISO_8859_1).indexOf("log is missing", before) >= 0) {
+            servers.add("durability", "the store of server " + id + " was ahead of its log");
+        }
     }
 
     private void moveClock(Fault fault) throws InterruptedException {

@@ -44,7 +44,9 @@ enum FaultKind {
     LONGER_LIST("an operator lists more servers, and starts old and new ones in any order; also alone", 3_000, 9_000),
     SLOW_LINK("the links of one server carry only 1 to 8 Mbit/s", 2_000, 9_000),
     INCIDENT("a minority loses data, amid membership changes, wrong files, slow links and kills", 100, 2_000),
-    DISASTER("the same for all servers but one, which has every acknowledged write", 100, 2_000);
+    DISASTER("the same for all servers but one, which has every acknowledged write", 100, 2_000),
+    BACKLOG_POWER_CUT("the disk of one server is slow, stalls, and then loses its power", 1_000, 4_000),
+    BACKLOG_RESTART("an orderly stop and start of one server while its disk is slow", 1_000, 4_000);
 
     private final String meaning;
     private final int shortestMs;
@@ -69,6 +71,7 @@ enum FaultKind {
                 || this == FULL_DISK
                 || this == FAILING_DISK
                 || this == SLOW_DISK
+                || this == BACKLOG_RESTART
                 || this == STALLED_DISK
                 || this == CLOCK
                 || this == FAST_CLOCK;
@@ -97,7 +100,7 @@ enum FaultKind {
 
     /** Returns whether servers lose the data that they have not flushed. */
     boolean isPowerCut() {
-        return this == POWER_CUT || this == POWER_CUT_MAJORITY || this == POWER_CUT_ALL;
+        return this == POWER_CUT || this == POWER_CUT_MAJORITY || this == POWER_CUT_ALL || this == BACKLOG_POWER_CUT;
     }
 
     /** Returns the name on the command line and in the report. */

@@ -38,6 +38,14 @@ final class SoakRoundsTest {
                         "disaster (old-copy ");
     }
 
+    @Test
+    void aServerWithASlowDiskSurvivesAPowerCutAndAStop() {
+        assertNoViolation("--seed 1 --servers 3 --waves 2 --pace 200 --faults backlog-power-cut,backlog-restart"
+                + " --unprivileged --quick-start");
+
+        assertThat(progress.toString(StandardCharsets.UTF_8)).contains("backlog-power-cut", "backlog-restart");
+    }
+
     private void assertNoViolation(String options) {
         String line = "--home ../.. --seconds 1 --recovery 300 " + options;
 
