@@ -136,7 +136,7 @@ final class Options {
      */
     static Options parse(List<String> arguments) {
         Options options = read(arguments);
-        if (options.special == Special.STEADY && !options.is("--servers")) {
+        if ((options.special == Special.STEADY || options.special == Special.DISKS) && !options.is("--servers")) {
             options = read(options.withSteadyDefaults(arguments));
         }
         if (!options.wantsHelp) {

@@ -158,6 +158,7 @@ public final class PaddockServers implements OwnServers {
                 .redirectErrorStream(true)
                 .redirectOutput(
                         ProcessBuilder.Redirect.appendTo(place.scriptLog().toFile()));
+        builder.environment().putAll(setup.environment());
         builder.environment().put("PADDOCK_HEAP", setup.heap());
         Process process = builder.start();
         process.getOutputStream().close();

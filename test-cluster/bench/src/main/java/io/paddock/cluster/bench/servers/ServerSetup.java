@@ -11,14 +11,21 @@ import java.util.TreeMap;
  * @param heap the maximum heap of each server, in the format of {@code -Xmx}
  * @param config additional settings for zoo.cfg
  * @param roundTrip the delay of a message and its reply between two servers
+ * @param environment additional variables of the processes
  */
-public record ServerSetup(int size, String heap, Map<String, String> config, Duration roundTrip) {
+public record ServerSetup(
+        int size, String heap, Map<String, String> config, Duration roundTrip, Map<String, String> environment) {
     /** Checks the number of servers and copies the settings. */
     public ServerSetup {
         if (size < 1) {
             throw new IllegalArgumentException("expected at least one server but got " + size);
         }
         config = Map.copyOf(config);
+    }
+
+    /** Creates settings without additional variables. */
+    public ServerSetup(int size, String heap, Map<String, String> config, Duration roundTrip) {
+        this(size, heap, config, roundTrip, Map.of());
     }
 
     /** Creates settings without a delay. */
@@ -28,13 +35,13 @@ public record ServerSetup(int size, String heap, Map<String, String> config, Dur
 
     /** Returns a copy with another number of servers. */
     public ServerSetup withSize(int newSize) {
-        return new ServerSetup(newSize, heap, config, roundTrip);
+        return new ServerSetup(newSize, heap, config, roundTrip, environment);
     }
 
     /** Returns a copy with one more setting for zoo.cfg. */
     public ServerSetup with(String key, String value) {
         Map<String, String> more = new TreeMap<>(config);
         more.put(key, value);
-        return new ServerSetup(size, heap, more, roundTrip);
+        return new ServerSetup(size, heap, more, roundTrip, environment);
     }
 }

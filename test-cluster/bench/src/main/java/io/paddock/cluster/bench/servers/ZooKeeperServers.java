@@ -60,6 +60,7 @@ public final class ZooKeeperServers implements OwnServers {
         try {
             ensemble = LocalEnsemble.prepare(settings());
             for (ServerProcess server : ensemble.servers()) {
+                server.useEnvironment(setup.environment());
                 network.connect(server.id(), server.config());
             }
         } catch (IOException e) {

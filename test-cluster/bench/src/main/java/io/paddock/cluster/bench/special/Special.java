@@ -32,7 +32,10 @@ public enum Special {
     /** Migrates from ZooKeeper. */
     TAKEOVER("three ZooKeepers with many znodes migrate to Paddock: the time until their sessions write again"),
     /** Sends a modest load on a schedule. */
-    STEADY("400 requests a second, from the start to a rolling restart: latency, CPU time, memory, disk");
+    STEADY("400 requests a second, from the start to a rolling restart: latency, CPU time, memory, disk"),
+
+    /** Sends the same load to servers with slow disks. */
+    DISKS("the load of steady with slower fsyncs: on all servers, now and then, on one; then with syncs");
 
     private final String meaning;
 
@@ -78,6 +81,7 @@ public enum Special {
             case COPY -> new SubtreeCopies(plan).run();
             case BACKUP -> new BackupTimes(plan).run();
             case TAKEOVER -> new Takeover(plan).run();
+            case DISKS -> new SteadyRun(plan.steady(), plan.progress()).runOnSlowDisks(plan.sides(), plan.rounds());
             case STEADY -> new SteadyRun(plan.steady(), plan.progress()).run(plan.sides(), plan.rounds());
         };
     }

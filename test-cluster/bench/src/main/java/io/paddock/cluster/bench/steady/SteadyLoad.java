@@ -28,6 +28,7 @@ final class SteadyLoad implements AutoCloseable {
     private final Traffic traffic;
     private List<InetSocketAddress> servers = List.of();
     private List<ScheduledSession> sessions = List.of();
+    private boolean syncsBeforeReads;
 
     SteadyLoad(SteadyPlan plan, Supplier<List<ChannelHandler>> encryption) {
         this.plan = plan;
@@ -84,7 +85,16 @@ final class SteadyLoad implements AutoCloseable {
     }
 
     private void send(long step, long dueNanos) {
-        traffic.oneOf(sessions).submit(traffic.request(step, dueNanos));
+        ScheduledSession session = traffic.oneOf(sessions);
+        if (syncsBeforeReads && !Traffic.isWrite(step)) {
+            session.submit(Call.sync(dueNanos));
+        }
+        session.submit(traffic.request(step, dueNanos));
+    }
+
+    /** From now on, each read follows a sync of its session. */
+    void syncBeforeReads() {
+        syncsBeforeReads = true;
     }
 
     /** Opens many sessions at once. Each creates an ephemeral, whose latency includes the connection. Then all end. */

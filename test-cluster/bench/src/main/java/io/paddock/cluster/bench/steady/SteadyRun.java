@@ -6,7 +6,9 @@ import io.paddock.cluster.bench.measure.Facts;
 import io.paddock.cluster.bench.servers.OwnServers;
 import io.paddock.cluster.bench.servers.ServerSetup;
 import io.paddock.cluster.bench.servers.ZooKeeperServers;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +38,25 @@ public final class SteadyRun {
      * @throws BenchFailure when a server exits or the servers stop answering
      */
     public Facts run(List<OwnServers> sides, int rounds) throws InterruptedException {
+        return run(sides, rounds, Map.of(), Turn::run);
+    }
+
+    /** Does the same with other phases: those of disks as clouds have them. */
+    public Facts runOnSlowDisks(List<OwnServers> sides, int rounds) throws InterruptedException {
+        try (SlowDisks disks = new SlowDisks()) {
+            return run(sides, rounds, disks.compile(), turn -> turn.runOn(disks));
+        } catch (IOException e) {
+            throw new BenchFailure(
+                    "cannot slow the disks down, which needs Linux and a C compiler: " + e.getMessage(), e);
+        }
+    }
+
+    private interface Phases {
+        void run(Turn turn) throws InterruptedException;
+    }
+
+    private Facts run(List<OwnServers> sides, int rounds, Map<String, String> environment, Phases phases)
+            throws InterruptedException {
         // The herd would overflow ZooKeeper's default backlog.
         Map<String, String> settings = new TreeMap<>(Map.of("clientPortListenBacklog", "4096"));
         Supplier<List<ChannelHandler>> encryption = List::of;
@@ -46,13 +67,13 @@ public final class SteadyRun {
         }
         for (int round = plan.priming().isZero() ? 1 : 0; round <= rounds; round++) {
             for (OwnServers side : sides) {
-                try (OwnServers servers = withDefaults(side, settings);
+                try (OwnServers servers = withDefaults(side, settings, environment);
                         SteadyLoad load = new SteadyLoad(plan, encryption)) {
                     if (round == 0) {
                         prime(servers, load);
                     } else {
                         progress.println("round " + round + " of " + rounds + ": " + side.name());
-                        new Turn(servers, load).run();
+                        phases.run(new Turn(servers, load));
                     }
                     // Their data is deleted next, so an orderly stop would only take time.
                     IntStream.range(0, servers.setup().size()).forEach(servers::kill);
@@ -65,11 +86,13 @@ public final class SteadyRun {
         return facts;
     }
 
-    private static OwnServers withDefaults(OwnServers side, Map<String, String> defaults) {
+    private static OwnServers withDefaults(
+            OwnServers side, Map<String, String> defaults, Map<String, String> environment) {
         Map<String, String> config = new TreeMap<>(defaults);
         config.putAll(side.setup().config());
         OwnServers servers = side instanceof ZooKeeperServers zooKeeper ? zooKeeper.withoutLogging() : side;
-        return servers.with(new ServerSetup(side.setup().size(), side.setup().heap(), config));
+        return servers.with(
+                new ServerSetup(side.setup().size(), side.setup().heap(), config, Duration.ZERO, environment));
     }
 
     /** Keeps Paddock's build, an empty page cache and a cold load generator out of the first round. */
@@ -104,6 +127,25 @@ public final class SteadyRun {
             measure("fill", load::fill);
             measure("large", () -> load.run(plan.phase()));
             measure("restart", () -> load.runDuring(this::restartAll));
+        }
+
+        void runOn(SlowDisks disks) throws InterruptedException {
+            perform("start", this::start);
+            perform("small tree", load::createSmallTree);
+            perform("warm-up", () -> load.run(plan.warmup()));
+            int size = servers.setup().size();
+            for (String phase : List.of("cloud", "hiccups", "follower", "leader", "sync")) {
+                SlowDisks.Speed usual = phase.equals("hiccups") ? SlowDisks.Speed.HICCUPS : SlowDisks.Speed.CLOUD;
+                IntStream.range(0, size).forEach(server -> disks.set(servers.process(server), usual));
+                if (phase.equals("follower") || phase.equals("leader")) {
+                    int slow = (servers.awaitLeader() + (phase.equals("leader") ? 0 : 1)) % size;
+                    disks.set(servers.process(slow), SlowDisks.Speed.SLOW);
+                } else if (phase.equals("sync")) {
+                    perform("recovery", () -> load.run(plan.pauseAfterHerd()));
+                    load.syncBeforeReads();
+                }
+                measure(phase, () -> load.run(plan.phase()));
+            }
         }
 
         private void start() throws InterruptedException {

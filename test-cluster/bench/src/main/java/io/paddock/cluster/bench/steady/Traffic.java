@@ -38,7 +38,11 @@ final class Traffic {
     /** Returns the read or write of a step. */
     Call request(long step, long dueNanos) {
         String path = isOnLeaves ? leaf(random.nextInt(leaves)) : parent(random.nextInt(parents));
-        return step % STEPS_PER_WRITE == 0 ? Call.write(path, value(), dueNanos) : Call.read(path, dueNanos);
+        return isWrite(step) ? Call.write(path, value(), dueNanos) : Call.read(path, dueNanos);
+    }
+
+    static boolean isWrite(long step) {
+        return step % STEPS_PER_WRITE == 0;
     }
 
     <T> T oneOf(List<T> choices) {
