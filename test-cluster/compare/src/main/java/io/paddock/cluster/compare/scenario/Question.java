@@ -16,7 +16,7 @@ enum Question {
             "A write without a reply may take effect or not, but on all servers alike."),
     STALE_SYNC(
             "Did a read after sync return old data?",
-            "ZooKeeper documents that sync is not a quorum operation. It calls this situation unlikely in practice. Paddock's sync goes through the log."),
+            "ZooKeeper documents that sync is not a quorum operation. It calls this situation unlikely in practice. In Paddock, a quorum confirms each sync."),
     LAGGING_REJECTS(
             "Did the server that is behind close the connection at once?",
             "ZooKeeper rejects such a client, which then tries another server. Paddock lets it wait."),
