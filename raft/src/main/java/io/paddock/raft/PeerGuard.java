@@ -44,8 +44,13 @@ public interface PeerGuard {
     /** Called when the membership or {@link RaftView#isCurrent} has changed. */
     default void raftChanged() {}
 
-    /** Returns how long the start of a peer has waited for this server's disk, or 0. Until then, it cannot follow. */
-    default long confirmingMs() {
+    /** Returns whether a peer cannot follow this server until the guard has written its record. */
+    default boolean keepsPeerWaiting() {
+        return false;
+    }
+
+    /** Returns how long the guard has been writing its record to disk, or 0. */
+    default long writingMs() {
         return 0;
     }
 }

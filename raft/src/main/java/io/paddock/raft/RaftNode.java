@@ -131,7 +131,7 @@ public final class RaftNode implements AutoCloseable {
                 settings, state, progress, this::division, client, calls::incrementAndGet, reports::noteOf);
         this.installation = new SnapshotInstallation(snapshots, source, roleWatch::wake);
         this.reads = new WaitingReads(new ReadsLeader(), this.fatal);
-        AdapterEvents events = new AdapterEvents(roleWatch, trigger, progress.diskSpeed(), reads::applied);
+        AdapterEvents events = new AdapterEvents(roleWatch, trigger, progress, reads::applied);
         this.runParts = new RatisRun.Parts(
                 settings,
                 state,
@@ -366,7 +366,7 @@ public final class RaftNode implements AutoCloseable {
     public void checkProgress(long periodMs) {
         RatisRun current = run;
         if (current != null && current.division().getInfo().isAlive()) {
-            progress.look(current.division(), current.following().leaderReports(), guard.confirmingMs(), periodMs);
+            progress.look(current.division(), current.following().leaderReports(), guard, periodMs);
         }
     }
 
@@ -565,7 +565,7 @@ public final class RaftNode implements AutoCloseable {
     /** Returns {@link FollowerNote#UNFIT} while this server could not lead at once. */
     private int priority(RatisRun asked) {
         if (progress.diskSpeed().isSuspect(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
-                || guard.confirmingMs() > 0) {
+                || progress.isStalled(guard)) {
             return FollowerNote.UNFIT;
         }
         return !hasPriority || !guard.mayCampaign() || stall().isPresent() || asked.unapplied() > UNAPPLIED_MAX

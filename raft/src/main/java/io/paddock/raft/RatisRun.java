@@ -122,7 +122,7 @@ final class RatisRun {
                 () -> division.getRaftLog().getFlushIndex(),
                 () -> new FollowerNote(
                         priority.applyAsInt(this),
-                        parts.events().disk().atMostMs(),
+                        parts.progress().diskSpeed().atMostMs(),
                         adapter.applied().index()),
                 (previous, term) -> compare(previous, term, parts.guard()));
         rpc.answerWith(new PeerHandlers(

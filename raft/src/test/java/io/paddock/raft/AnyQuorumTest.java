@@ -3,6 +3,9 @@ package io.paddock.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.ratis.server.raftlog.RaftLog;
+import io.paddock.ratis.server.raftlog.RaftLogBase;
+import io.paddock.ratis.server.raftlog.segmented.Backlog;
 import io.paddock.ratis.util.LifeCycle;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,6 +91,8 @@ final class AnyQuorumTest {
 
         assertThat(written).isBetween(8, 16);
         Wait.until("the stall", () -> leader.raft().stall().isPresent());
+        RaftLog log = leader.raft().division().getRaftLog();
+        assertThat(Backlog.commitLimit((RaftLogBase) log)).isEqualTo(log.getFlushIndex());
         leader.state().thaw();
         Wait.until("its end", () -> leader.raft().stall().isEmpty());
     }
@@ -139,6 +144,18 @@ final class AnyQuorumTest {
         follower.raft().readBarrier().get();
 
         assertThat(follower.raft().leader()).isNotEqualTo(OptionalInt.of(leader.id()));
+    }
+
+    @Test
+    void aLeaderThatCannotRecordTheStartOfAPeerResigns() {
+        leader.stallRecord();
+
+        Wait.until(
+                "another leader",
+                () -> nodes().stream()
+                        .anyMatch(node -> node != leader && node.raft().isLeaderReady()));
+
+        assertThat(leader.raft().stall()).isEmpty();
     }
 
     private TestNode freeze(TestNode slow) {

@@ -23,6 +23,8 @@ public final class TestNode implements PeerGuard, AutoCloseable {
     private RaftNode raft;
     private boolean running;
     private volatile boolean mayCampaign = true;
+    private volatile long writingMs;
+    private volatile boolean keepsPeerWaiting;
     private volatile LogPosition floor = LogPosition.START;
 
     public TestNode(RaftSettings settings, Path directory, CheckpointSource source) {
@@ -76,6 +78,22 @@ public final class TestNode implements PeerGuard, AutoCloseable {
     /** The applied entries that a leader has contradicted. */
     List<LogPosition> contradictions() {
         return contradicted;
+    }
+
+    @Override
+    public long writingMs() {
+        return writingMs;
+    }
+
+    @Override
+    public boolean keepsPeerWaiting() {
+        return keepsPeerWaiting;
+    }
+
+    /** Lets the guard report that its disk has stood still for an hour, while a peer waits. */
+    void stallRecord() {
+        writingMs = TimeUnit.HOURS.toMillis(1);
+        keepsPeerWaiting = true;
     }
 
     void setMayCampaign(boolean may) {

@@ -6,12 +6,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /** Passes the adapter's events to the parts that need them. */
-public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, DiskSpeed disk, LongConsumer onApplied)
+public record AdapterEvents(
+        RoleMonitor roleWatch, SnapshotTrigger trigger, ProgressWatch progress, LongConsumer onApplied)
         implements RatisAdapter.Events {
 
     @Override
     public void logFlushed(long nanos) {
-        disk.flushed(TimeUnit.NANOSECONDS.toMillis(nanos), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        progress.diskSpeed()
+                .flushed(TimeUnit.NANOSECONDS.toMillis(nanos), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
     @Override
@@ -27,5 +29,10 @@ public record AdapterEvents(RoleMonitor roleWatch, SnapshotTrigger trigger, Disk
     @Override
     public void applied(long index) {
         onApplied.accept(index);
+    }
+
+    @Override
+    public boolean hasLeftForBacklog() {
+        return progress.hasLeftForBacklog();
     }
 }

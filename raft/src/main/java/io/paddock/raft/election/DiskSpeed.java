@@ -124,12 +124,12 @@ public final class DiskSpeed {
         return isSlow;
     }
 
-    /** Returns a low estimate of an fsync. */
+    /** Returns a low estimate of an fsync, by which a leader judges itself. */
     synchronized long atLeastMs() {
         return Math.min(medianMs, earlierMedianMs);
     }
 
-    /** Returns a high estimate of an fsync, by which a leader of 0.4.0 judges this server as its successor. */
+    /** Returns a high estimate of an fsync, by which a leader judges this server as its successor. */
     public synchronized long atMostMs() {
         return Math.max(lastMs, Math.max(medianMs, earlierMedianMs));
     }

@@ -51,7 +51,8 @@ record ProgressSample(
     }
 
     BacklogRule.View backlog(RaftLog log) {
-        return new BacklogRule.View(leads, last, flushed, committed, Backlog.isLarge(log));
+        return new BacklogRule.View(
+                leads, last, flushed, leads ? committed : Math.max(committed, reports.commit()), Backlog.isLarge(log));
     }
 
     LeaderRule.View ofLeader(WritePath path) {

@@ -1,6 +1,7 @@
 package io.paddock.raft.election;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.raft.PeerGuard;
 import io.paddock.raft.RaftTimeouts;
 import io.paddock.raft.ReplacedLeader;
 import io.paddock.raft.ReplacedLeader.Failure;
@@ -36,8 +37,8 @@ public final class ProgressWatch {
     /** How long operators hear of a replaced leader. */
     private static final long REMEMBERED_MS = 300_000;
 
-    /** A confirmation takes fewer fsyncs, with the write before it. */
-    private static final int CONFIRMATION_FSYNCS = 10;
+    /** A write of the guard's record takes fewer fsyncs. */
+    private static final int RECORD_FSYNCS = 10;
 
     private static final long NEVER_MS = Long.MIN_VALUE / 2;
 
@@ -78,6 +79,7 @@ public final class ProgressWatch {
     private volatile Optional<Stalled> stalled = Optional.empty();
     private volatile long confirmedMs = NEVER_MS;
     private volatile boolean hasServed;
+    private volatile boolean isBacklogExceeded;
 
     /** This server's verdict on the leader of a term. */
     record Verdict(
@@ -117,11 +119,9 @@ public final class ProgressWatch {
     /**
      * Applies the rules, and notifies the state when this server is left behind or keeps up again.
      *
-     * @param confirmingMs see {@link io.paddock.raft.PeerGuard#confirmingMs}
      * @param pauseMs how long the calling thread has meant to wait since its last call
      */
-    public synchronized void look(
-            RaftServer.Division division, LeaderReports reports, long confirmingMs, long pauseMs) {
+    public synchronized void look(RaftServer.Division division, LeaderReports reports, PeerGuard guard, long pauseMs) {
         long now = nowMs();
         long stepMs = Math.min(now - lookedMs, pauseMs + DELAY_MS_MAX);
         lookedMs = now;
@@ -135,8 +135,9 @@ public final class ProgressWatch {
                 leaderRule.hasWorkingLeader(),
                 leaderRule.isIdle() && !sample.hasWork(),
                 leaderRule.silentMs());
-        Optional<Stall.Cause> cause = causeOfStall(division, sample, stepMs);
-        boolean shutsOutPeer = confirmingMs >= 2 * leaderRule.timeoutMs() + CONFIRMATION_FSYNCS * speed.atMostMs();
+        boolean hasStalledData = sample.leads() && isStalled(guard);
+        Optional<Stall.Cause> cause = causeOfStall(division, sample, hasStalledData, stepMs);
+        boolean shutsOutPeer = hasStalledData && guard.keepsPeerWaiting();
         handover = sample.leads()
                 ? cause.or(() -> Optional.of(Stall.Cause.DISK).filter(disk -> shutsOutPeer))
                 : Optional.empty();
@@ -144,7 +145,8 @@ public final class ProgressWatch {
     }
 
     @GuardedBy("this")
-    private Optional<Stall.Cause> causeOfStall(RaftServer.Division division, ProgressSample sample, long stepMs) {
+    private Optional<Stall.Cause> causeOfStall(
+            RaftServer.Division division, ProgressSample sample, boolean hasStalledData, long stepMs) {
         if (!hasServed && !sample.leads()) {
             return Optional.empty();
         }
@@ -156,9 +158,12 @@ public final class ProgressWatch {
                 leaderRule.silentMs(),
                 Math.min(sample.reports().silentMs(), lookedMs - confirmedMs) < timeouts.progressMs(),
                 state.writePath().lateMs());
-        ServiceRule.Reason reason = serviceRule.look(view, stepMs, timeoutMs);
-        if (backlogRule.look(
-                sample.backlog(division.getRaftLog()), stepMs, ServiceRule.limitMs(sample.leads(), timeoutMs))) {
+        boolean isStoreFull = hasStalledData && sample.applied() < sample.committed();
+        ServiceRule.Reason reason = serviceRule.look(view, stepMs, isStoreFull ? BacklogRule.LARGE_MS : timeoutMs);
+        isBacklogExceeded = state.appliesBeforeFlush()
+                && backlogRule.look(
+                        sample.backlog(division.getRaftLog()), stepMs, ServiceRule.limitMs(sample.leads(), timeoutMs));
+        if (isBacklogExceeded) {
             return Optional.of(Stall.Cause.DISK);
         }
         return reason == ServiceRule.Reason.NONE ? Optional.empty() : Optional.of(sample.causeOf(reason, timeoutMs));
@@ -258,6 +263,16 @@ public final class ProgressWatch {
     public boolean yields() {
         return stalled.filter(now -> now.cause() != Stall.Cause.NO_ENTRIES).isPresent()
                 && verdict.silentMs() < 2 * timeouts.progressMs();
+    }
+
+    /** Returns whether the disk with the guard's record and the store stands still. The log may be on another one. */
+    public boolean isStalled(PeerGuard guard) {
+        return guard.writingMs() >= 2 * timeouts.progressMs() + RECORD_FSYNCS * speed.atMostMs();
+    }
+
+    /** Returns whether this server has sent its clients away because of its backlog, so that no write waits for it. */
+    boolean hasLeftForBacklog() {
+        return isBacklogExceeded && stalled.isPresent();
     }
 
     /** Returns whether nothing is awaited, so that looks can be rare. */

@@ -59,6 +59,9 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
         /** Something about the leader, the term or the role may have changed. */
         void roleMayHaveChanged();
 
+        /** Whether this server is out of service until its disk keeps up. */
+        boolean hasLeftForBacklog();
+
         /** An entry of any kind is applied. */
         void applied(long index);
 
@@ -116,7 +119,12 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
 
     @Override
     public long backlogBytesMax() {
-        return state.appliesBeforeFlush() ? backlogBytesMax : 0;
+        return backlogBytesMax;
+    }
+
+    @Override
+    public boolean appliesBeforeFlush() {
+        return state.appliesBeforeFlush() && !events.hasLeftForBacklog();
     }
 
     /** The last entry that the state has. Any thread. */

@@ -23,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -46,7 +47,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private final Object publishing = new Object();
     private final AtomicBoolean areMarksDue = new AtomicBoolean();
     private final Map<Integer, Long> heardMarks = new ConcurrentSkipListMap<>();
-    private final Map<Integer, Long> unconfirmedSinceMs = new ConcurrentSkipListMap<>();
+    private final AtomicInteger unrecordedStarts = new AtomicInteger();
     private final CompletableFuture<Void> surveyed = new CompletableFuture<>();
     private final long startMs = System.currentTimeMillis();
     private final long startNanos = System.nanoTime();
@@ -58,6 +59,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private volatile Set<Integer> sources = Set.of();
     private volatile Optional<String> contradiction = Optional.empty();
     private volatile boolean hasEnded;
+    private volatile OptionalLong writingSinceMs = OptionalLong.empty();
     private ServerRecord stored;
     private boolean isFenced;
     private Optional<RecoveryOrder> waitingOrder = Optional.empty();
@@ -365,7 +367,12 @@ public final class Admission implements PeerGuard, AutoCloseable {
         boolean isBlank =
                 record.condition() == Condition.NEW && record.counters().seen().isEmpty();
         if (!record.equals(stored) && !isBlank) {
-            file.write(record);
+            writingSinceMs = OptionalLong.of(nowMs());
+            try {
+                file.write(record);
+            } finally {
+                writingSinceMs = OptionalLong.empty();
+            }
             stored = record;
         }
         state = next;
@@ -453,11 +460,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
     /** Stores the start of a peer that has probed this server. Returns whether it is on disk. */
     public boolean recordStart(int peer, long incarnation) throws IOException {
         if (!hasRecorded(peer, incarnation)) {
-            unconfirmedSinceMs.putIfAbsent(peer, nowMs());
+            unrecordedStarts.incrementAndGet();
             try {
                 change(record -> record.with(record.counters().withStartOf(peer, incarnation)));
             } finally {
-                unconfirmedSinceMs.remove(peer);
+                unrecordedStarts.decrementAndGet();
             }
             calls.ifPresent(open -> open.probes().hasStarted(peer));
             wakeups.release();
@@ -517,12 +524,14 @@ public final class Admission implements PeerGuard, AutoCloseable {
     }
 
     @Override
-    public long confirmingMs() {
-        long longestMs = 0;
-        for (long sinceMs : unconfirmedSinceMs.values()) {
-            longestMs = Math.max(longestMs, nowMs() - sinceMs);
-        }
-        return longestMs;
+    public long writingMs() {
+        long nowMs = nowMs();
+        return nowMs - writingSinceMs.orElse(nowMs);
+    }
+
+    @Override
+    public boolean keepsPeerWaiting() {
+        return unrecordedStarts.get() > 0;
     }
 
     @Override

@@ -26,7 +26,7 @@ final class Leases {
         return Json.reply(201, fields, Map.of());
     }
 
-    /** Sends a write, which fails if the session has expired. */
+    /** Sends a sync, which fails if the session has expired. */
     static HttpReply renew(Exchange exchange) throws Failure {
         Lease lease = exchange.lease();
         exchange.call(new Call.Sync(Bytes.EMPTY));

@@ -118,7 +118,7 @@ public final class ClientReads {
         boolean hasEnded = !session.exists() || session.isEnding();
         if (hasEnded || !session.owner().equals(client.owner())) {
             client.closeAfterFlush("the session has " + (hasEnded ? "ended" : "moved"));
-            return error(read, hasEnded ? ErrorCode.SESSION_EXPIRED : ErrorCode.SESSION_MOVED);
+            return UnloadedRecords.NOTHING;
         }
         return reply(read, body -> body.data(call.path()));
     }

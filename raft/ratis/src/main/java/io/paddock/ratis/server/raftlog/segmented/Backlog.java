@@ -25,8 +25,11 @@ public final class Backlog {
 
     /** A state machine that stores no entry's effects before {@link #awaitFlushed} has returned for it. */
     public interface Limit {
-        /** Returns the size of the backlog from which commits wait for this server's disk. With 0, they always do. */
+        /** Returns the size of the backlog from which commits wait for this server's disk. */
         long backlogBytesMax();
+
+        /** Returns false while all commits wait for it. */
+        boolean appliesBeforeFlush();
     }
 
     private record Unflushed(long index, int bytes) {}
@@ -50,6 +53,7 @@ public final class Backlog {
         long flushed = log.getFlushIndex();
         boolean mayPass = log instanceof SegmentedRaftLog files
                 && files.fileLogWorker.stateMachine instanceof Limit limit
+                && limit.appliesBeforeFlush()
                 && files.fileLogWorker.backlog.permitsCommits(flushed, limit.backlogBytesMax());
         return mayPass ? Math.max(flushed, UnflushedEntries.lastIndexOf(log)) : flushed;
     }
