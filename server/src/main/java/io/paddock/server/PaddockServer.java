@@ -1,6 +1,7 @@
 package io.paddock.server;
 
 import io.paddock.budget.MemoryBudget;
+import io.paddock.clients.OperatorSecret;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.FatalHandler;
@@ -11,6 +12,7 @@ import io.paddock.server.admin.Overview;
 import io.paddock.server.admin.monitor.EnvironmentListing;
 import io.paddock.server.admin.monitor.FourLetterCommands;
 import io.paddock.server.admin.monitor.ProcessFourLetterCommands;
+import io.paddock.server.admin.operations.EarlierOperatorRule;
 import io.paddock.server.admin.operations.Features;
 import io.paddock.server.admin.status.LiveStatus;
 import io.paddock.server.admin.status.ServerFigures;
@@ -54,9 +56,11 @@ import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.security.auth.AccessPolicy;
 import io.paddock.server.security.auth.AccessPolicyFactory;
+import io.paddock.server.security.auth.SecretAuthenticator;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
+import io.paddock.server.storage.PrivateFiles;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.past.PastFiles;
 import io.paddock.server.takeover.MigrationAnswers;
@@ -89,6 +93,7 @@ public final class PaddockServer implements AutoCloseable {
     private final TakeoverFiles takeover;
     private final AtomicBoolean hasServed = new AtomicBoolean();
     private final KeyFiles keys = new KeyFiles();
+    private final String operatorLogin = SecretAuthenticator.newLogin();
     private final ServerStatistics statistics;
     private final MemoryBudget budget;
     private final StoreCondition store;
@@ -182,12 +187,13 @@ public final class PaddockServer implements AutoCloseable {
         List<DirectoryLock> locks = directories.lock();
         scope.own(Part.LOCKS, () -> locks.forEach(DirectoryLock::close));
         directories.prepare();
+        EarlierOperatorRule.noteUpgrade(directories);
         return directories;
     }
 
     private Ports openOperatorPorts() throws IOException {
         List<ClientPort> clients = ClientPorts.of(config.clientPort(), keys, threads.handshakes());
-        AccessPolicy access = AccessPolicyFactory.policy(config, statistics);
+        AccessPolicy access = AccessPolicyFactory.policy(config, statistics).withSecret(operatorLogin);
         ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, EnvironmentListing::ofThisProcess);
         OperatorPorts operators = new OperatorPorts(config, words, threads.loops(), fatal, threads.handshakes());
         scope.own(Part.OPERATOR_PORTS, operators::close);
@@ -279,6 +285,7 @@ public final class PaddockServer implements AutoCloseable {
         ClientListener clients = ClientListener.open(
                 ports.clients(), threads.loops(), config.clientPort().listenBacklog(), gate);
         scope.own(Part.CLIENT_PORTS, clients::close);
+        PrivateFiles.rewrite(data.operatorSecret(), OperatorSecret.text(operatorLogin, clients.addresses()));
         return new Listeners(services, gate, status, clients);
     }
 
@@ -427,6 +434,10 @@ public final class PaddockServer implements AutoCloseable {
         } else if (isServing() && hasServed.compareAndSet(false, true)) {
             HostPort address = HostPort.of(clientAddress());
             audit.serverStarted();
+            LOG.info(
+                    "{} This server's secret is in {}",
+                    listeners.services().describeOperators(),
+                    data.operatorSecret());
             endTakeover();
             host.listener().serving(address);
         }

@@ -8,6 +8,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.OutputFormat;
 import io.paddock.shell.session.ConnectSettings;
 import io.paddock.shell.session.Credential;
+import io.paddock.shell.session.LocalOperator;
 import io.paddock.shell.session.SecretSource;
 import io.paddock.textfile.TextFile;
 import java.nio.file.Path;
@@ -106,13 +107,14 @@ final class ShellOptions {
                 ? sessionTimeoutMs
                 : positive("--connect-timeout", value("--connect-timeout").orElse(DEFAULT_CONNECT_TIMEOUT_MS));
         String servers = value("-s").orElseGet(() -> environment.getOrDefault("PADDOCK_SERVERS", DEFAULT_SERVERS));
-        return new ConnectSettings(
+        ConnectSettings settings = new ConnectSettings(
                 servers,
                 sessionTimeoutMs,
                 connectTimeoutMs,
                 parsed.hasMatchedOption("-r"),
                 clientProperties(),
                 credentials());
+        return parsed.hasMatchedOption("--operator") ? LocalOperator.of(settings) : settings;
     }
 
     private Map<String, String> clientProperties() {
@@ -197,6 +199,7 @@ final class ShellOptions {
                 "how long to wait for a connection (default " + DEFAULT_CONNECT_TIMEOUT_MS + ")",
                 "--connect-timeout");
         option(spec, "SOURCE", "credentials from @FILE or env:NAME (default: PADDOCK_AUTH)", "--auth");
+        flag(spec, "be the super user of the server on this machine", "--operator");
         option(
                 spec,
                 "FILE",

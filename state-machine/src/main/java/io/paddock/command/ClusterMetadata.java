@@ -8,9 +8,15 @@ package io.paddock.command;
  * @param clusterId 0 if the state has none. A restore keeps it
  * @param lastRestore the outcome of the last restore
  * @param lastRestoreOfFormat3 the number that a {@link ControlRecord.RestoreUpload} must exceed to have an effect
+ * @param hasOpenOperators see {@link ControlRecord.KeepOpenOperators}
  */
 public record ClusterMetadata(
-        int format, int requestedFormat, long clusterId, RestoreOutcome lastRestore, long lastRestoreOfFormat3) {
+        int format,
+        int requestedFormat,
+        long clusterId,
+        RestoreOutcome lastRestore,
+        long lastRestoreOfFormat3,
+        boolean hasOpenOperators) {
 
     /**
      * The outcome of a restore.

@@ -38,4 +38,7 @@ public sealed interface ControlRecord {
 
     /** Rejects an upload for good, unless it was restored. */
     record RejectUpload(long upload) implements ControlRecord {}
+
+    /** Records that the ensemble has run release 0.4.0. Requires {@link FormatFeature#OPEN_OPERATORS}. */
+    record KeepOpenOperators() implements ControlRecord {}
 }

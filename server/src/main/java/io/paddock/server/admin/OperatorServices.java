@@ -16,6 +16,7 @@ import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.admin.operations.BackupReading;
 import io.paddock.server.admin.operations.ChangeReading;
 import io.paddock.server.admin.operations.ChildPages;
+import io.paddock.server.admin.operations.EarlierOperatorRule;
 import io.paddock.server.admin.operations.LeadershipMove;
 import io.paddock.server.admin.operations.Operations;
 import io.paddock.server.admin.operations.Operations.Handler;
@@ -63,11 +64,13 @@ import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.wire.ReservedRequest;
 import io.paddock.server.security.tls.KeyFiles;
+import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.Backups;
 import io.paddock.server.storage.backup.Series;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.session.Owner;
 import io.paddock.store.Position;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -95,6 +98,8 @@ public final class OperatorServices implements AutoCloseable {
     private final PastReadings past;
     private final DiskGuard disks;
     private final OperatorRights rights;
+    private final EarlierOperatorRule earlierRule;
+    private final DataDirectory data;
 
     /** Loads the client limits, which must not wait for the requests of a flooding client. */
     private final ExecutorService limits;
@@ -129,7 +134,11 @@ public final class OperatorServices implements AutoCloseable {
             PublishedState published,
             ConnectionTable connections,
             Executor scans,
-            FatalHandler fatal) {
+            FatalHandler fatal)
+            throws IOException {
+        this.data = DataDirectory.of(config);
+        this.earlierRule =
+                new EarlierOperatorRule(data, () -> published.machine().metadata(), replication.proposer());
         this.id = membership.id();
         this.peers = membership.peers();
         this.replication = replication;
@@ -150,7 +159,7 @@ public final class OperatorServices implements AutoCloseable {
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
         this.measuring = OnDemandThreads.atMost(1, new NamedThreads("statistics", fatal));
         this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
-        this.rights = new OperatorRights(config.operators().listed(), published, scans);
+        this.rights = new OperatorRights(config.operators(), earlierRule::applies, published, scans);
         this.backups = Backups.schedule(
                 config.backups(),
                 id,
@@ -174,6 +183,11 @@ public final class OperatorServices implements AutoCloseable {
     /** Returns the limit that rejects new data while disks are nearly full. */
     public GrowthLimit growth() {
         return disks.limit();
+    }
+
+    /** See {@link OperatorRights#describe}. */
+    public String describeOperators() {
+        return rights.describe();
     }
 
     /** Returns the backups of this server. */
@@ -239,7 +253,7 @@ public final class OperatorServices implements AutoCloseable {
             case DESCRIBE_TREE -> (wanted, sender) -> restore.describe(wanted.argument());
             case REMOVE_RESERVED -> (wanted, sender) -> new Write(wanted.write(), sender.identities());
             case LAST_RESTORE -> (wanted, sender) -> restore.describeLast();
-            case RIGHTS -> Operations.describingRights(settings);
+            case RIGHTS -> Operations.describingRights(settings, data.operatorSecret());
             case SERVERS -> (wanted, sender) -> servers.read();
             case HEALTH ->
                 (wanted, sender) -> reading(all -> all.health().check().lines());
@@ -281,7 +295,7 @@ public final class OperatorServices implements AutoCloseable {
         LoadReport shown = sender.isOperator() ? report : report.withoutClients();
         return "operator=" + sender.isOperator() + "\n" + shown.lines()
                 + new SessionPages(all.sessions(), all.inquiries())
-                        .connections(all.sessions().among(shown.connectedSessions()));
+                        .connections(all.sessions().among(sender.isTrusted() ? shown.connectedSessions() : List.of()));
     }
 
     /** Creates the figures of this server, for operators here and at other servers. */
@@ -310,7 +324,8 @@ public final class OperatorServices implements AutoCloseable {
                 replication.admission(),
                 () -> published.machine().format(),
                 growth()::reason,
-                () -> connections.activeLimits().size());
+                () -> connections.activeLimits().size(),
+                rights);
         LoadReports reports =
                 new LoadReports(() -> inquiries.askAll(new DescribeLoad()), new ZnodePermissions(published));
         overview = Optional.of(new Overview(
@@ -325,6 +340,7 @@ public final class OperatorServices implements AutoCloseable {
                 rights));
         timer.every(RequestSamples.PERIOD_MS, load::collect);
         timer.every(HealthMonitor.PERIOD_MS, () -> health.checkIn(monitoring));
+        timer.every(RequestSamples.PERIOD_MS, earlierRule::share);
         disks.start();
         return overview.get();
     }

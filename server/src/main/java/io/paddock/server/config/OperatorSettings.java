@@ -17,10 +17,12 @@ import javax.security.auth.x500.X500Principal;
  * The operators of a server, and the requests that are switched off for them.
  *
  * @param listed {@code paddock.operators}, as the entries of an ACL; empty if it is not set
+ * @param isByAcls whether that setting is {@code acls} instead, so that remote clients count like local ones
  * @param allowsSnapshots {@code admin.snapshot.enabled}: whether operators may read or save the whole tree
  * @param allowsRestores {@code admin.restore.enabled}: whether operators may replace the whole tree
  */
-public record OperatorSettings(List<AclEntry> listed, boolean allowsSnapshots, boolean allowsRestores) {
+public record OperatorSettings(
+        List<AclEntry> listed, boolean isByAcls, boolean allowsSnapshots, boolean allowsRestores) {
 
     static final String OPERATORS = "paddock.operators";
 
@@ -38,8 +40,10 @@ public record OperatorSettings(List<AclEntry> listed, boolean allowsSnapshots, b
 
     static OperatorSettings from(SettingSource source, String digestAlgorithm) throws ConfigException {
         Optional<Setting> setting = source.find(OPERATORS);
+        boolean isByAcls = setting.isPresent() && setting.get().plain().equals("acls");
         return new OperatorSettings(
-                setting.isPresent() ? listed(setting.get(), digestAlgorithm) : List.of(),
+                setting.isPresent() && !isByAcls ? listed(setting.get(), digestAlgorithm) : List.of(),
+                isByAcls,
                 source.flag("admin.snapshot.enabled"),
                 source.flag("admin.restore.enabled"));
     }
@@ -86,6 +90,24 @@ public record OperatorSettings(List<AclEntry> listed, boolean allowsSnapshots, b
         };
     }
 
+    /** Returns a copy with {@code paddock.operators=acls}. */
+    public OperatorSettings byAcls() {
+        return new OperatorSettings(List.of(), true, allowsSnapshots, allowsRestores);
+    }
+
+    /** Describes the operators without naming one, because every client may read this. */
+    public String describe() {
+        String always =
+                "Operators are the super user, the readers of a server's data directory (the shell's --operator), and ";
+        if (!listed.isEmpty()) {
+            return always + "the identities in paddock.operators.";
+        }
+        return always + "all clients that no ACL restricts"
+                + (isByAcls
+                        ? ", on any machine."
+                        : "; only those on a server's machine get the past, limits and the users of sessions.");
+    }
+
     /** Leaves out the hashes of passwords. */
     @Override
     public String toString() {
@@ -93,7 +115,7 @@ public record OperatorSettings(List<AclEntry> listed, boolean allowsSnapshots, b
                 .map(entry -> entry.scheme() + ":"
                         + (entry.scheme().equals(AclScheme.DIGEST) ? DigestIds.masked(entry.id()) : entry.id()))
                 .toList();
-        return "OperatorSettings[listed=" + names + ", allowsSnapshots=" + allowsSnapshots + ", allowsRestores="
-                + allowsRestores + "]";
+        return "OperatorSettings[listed=" + names + ", isByAcls=" + isByAcls + ", allowsSnapshots=" + allowsSnapshots
+                + ", allowsRestores=" + allowsRestores + "]";
     }
 }

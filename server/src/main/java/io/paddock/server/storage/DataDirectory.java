@@ -1,5 +1,6 @@
 package io.paddock.server.storage;
 
+import io.paddock.clients.OperatorSecret;
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.Launcher;
@@ -58,6 +59,16 @@ public record DataDirectory(Path root, Path logRoot) {
     /** Exists while {@code migrate back} is not complete. */
     public Path goingBack() {
         return root.resolve("going-back");
+    }
+
+    /** See {@link OperatorSecret}. */
+    public Path operatorSecret() {
+        return root.resolve(OperatorSecret.NAME);
+    }
+
+    /** Exists if this server knows that its ensemble has run release 0.4.0. */
+    public Path openOperators() {
+        return root.resolve("open-operators");
     }
 
     public Path checkpoints() {

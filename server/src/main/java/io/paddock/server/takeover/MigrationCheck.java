@@ -81,6 +81,7 @@ public final class MigrationCheck {
                                 + options));
         notices.forEach(
                 notice -> add(notice.level() == Notice.Level.WARNING ? Level.CHANGES : Level.OK, notice.text()));
+        add(Level.OK, config.operators().describe());
         if (checkFolders()) {
             checkData(AccessPolicyFactory.usableSchemes(config, schemes));
         }

@@ -66,6 +66,7 @@ public record HealthReport(Map<String, String> values, List<Problem> problems) {
                     + (problem.severity().equals("notice") ? "" : " since " + since) + ": " + problem.text());
             lines.add("  " + problem.remedy());
         }
+        Optional.ofNullable(values.get("operators")).ifPresent(lines::add);
         return lines;
     }
 
@@ -75,6 +76,7 @@ public record HealthReport(Map<String, String> values, List<Problem> problems) {
                 .and("serving", Json.bool(Boolean.parseBoolean(values.get("serving"))))
                 .and("spareServers", Json.number(Long.parseLong(values.get("spareServers"))))
                 .and("summary", Json.string(values.get("summary")))
+                .and("operators", Json.string(values.getOrDefault("operators", "")))
                 .and(
                         "problems",
                         Json.array(problems.stream().map(HealthReport::json).toList()));

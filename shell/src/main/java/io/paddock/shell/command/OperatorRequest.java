@@ -18,8 +18,8 @@ public final class OperatorRequest {
     private static final String LOG_IN =
             "Log in with --auth as the super user, or with an identity that paddock.operators lists on the servers";
 
-    static final String NO_OPERATOR = "Only an operator may do this. " + LOG_IN
-            + ". Without that setting, all permissions on every znode are enough";
+    static final String NO_OPERATOR =
+            "Only an operator may do this. " + LOG_IN + ". On a server's machine, use --operator";
 
     private OperatorRequest() {}
 
@@ -86,7 +86,8 @@ public final class OperatorRequest {
             message = "Only a client with all permissions on / may do this: log in with --auth";
         } else if (rights.getOrDefault(kind + ".enabled", "").equals("false")) {
             message = "The server refuses this for everybody, because it runs with admin." + kind + ".enabled=false";
-        } else if (rights.getOrDefault("operator", "").equals("true")) {
+        } else if (rights.getOrDefault("operator", "").equals("true")
+                && List.of("snapshot", "backup", "restore", "upload").contains(kind)) {
             message = "Another client has protected a znode or an upload that this request needs. " + LOG_IN;
         } else {
             message = NO_OPERATOR;

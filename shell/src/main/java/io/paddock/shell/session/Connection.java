@@ -53,7 +53,9 @@ final class Connection implements Watcher {
             throw new UncheckedIOException(e);
         }
         for (Credential credential : settings.credentials()) {
-            zooKeeper.addAuthInfo(credential.scheme(), credential.secret());
+            if (credential.isFor(settings.servers())) {
+                zooKeeper.addAuthInfo(credential.scheme(), credential.secret());
+            }
         }
     }
 

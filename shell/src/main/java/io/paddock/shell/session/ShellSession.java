@@ -334,7 +334,7 @@ public final class ShellSession {
         return Optional.ofNullable(parsed.getChrootPath()).orElse("");
     }
 
-    private static void checkServers(String servers) {
+    static void checkServers(String servers) {
         try {
             ConnectStringParser parsed = new ConnectStringParser(servers);
             if (parsed.getServerAddresses().isEmpty()) {

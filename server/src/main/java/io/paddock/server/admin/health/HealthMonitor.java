@@ -1,6 +1,7 @@
 package io.paddock.server.admin.health;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.server.admin.operations.OperatorRights;
 import io.paddock.server.admin.status.MemberFigures;
 import io.paddock.server.ensemble.admission.Admission;
 import java.time.Instant;
@@ -26,6 +27,7 @@ public final class HealthMonitor {
     private final MemberFigures members;
     private final IntSupplier format;
     private final IntSupplier limits;
+    private final OperatorRights rights;
     private final Supplier<Optional<String>> noSpace;
     private final AtomicBoolean isChecking = new AtomicBoolean();
 
@@ -37,11 +39,12 @@ public final class HealthMonitor {
     public record Dated(Problem problem, long sinceMs) {}
 
     /** The health, and its problems in the same order with their times. */
-    public record Report(Health health, List<Dated> problems) {
+    public record Report(Health health, List<Dated> problems, String operators) {
         /** Returns lines {@code key=value} for clients. The fields of a problem are separated by tabs. */
         public String lines() {
             StringBuilder text = new StringBuilder("status=" + health.status() + "\nserving=" + health.isServing()
-                    + "\nspareServers=" + health.spareServers() + "\nsummary=" + health.summary() + "\n");
+                    + "\nspareServers=" + health.spareServers() + "\nsummary=" + health.summary() + "\noperators="
+                    + operators + "\n");
             for (Dated dated : problems) {
                 Problem problem = dated.problem();
                 String server = problem.server().isPresent()
@@ -72,7 +75,9 @@ public final class HealthMonitor {
             Admission admission,
             IntSupplier format,
             Supplier<Optional<String>> noSpace,
-            IntSupplier limits) {
+            IntSupplier limits,
+            OperatorRights rights) {
+        this.rights = rights;
         this.limits = limits;
         this.noSpace = noSpace;
         this.members = members;
@@ -85,8 +90,9 @@ public final class HealthMonitor {
         List<MemberFigures.Member> all = members.collect();
         RaftCheck.Observer self = new RaftCheck.Observer(members.self(), members.heardMs(), members.unansweredMs());
         Health found = HealthCheck.of(all, AdmissionCheck.of(all, admission), self, format.getAsInt(), Instant.now());
-        Health health = noSpace.get().map(found::rejectingGrowth).orElse(found).limiting(limits.getAsInt());
-        return new Report(health, dated(health.problems()));
+        Health limited = noSpace.get().map(found::rejectingGrowth).orElse(found).limiting(limits.getAsInt());
+        Health health = rights.isOpenSinceUpgrade() ? limited.withOpenOperators() : limited;
+        return new Report(health, dated(health.problems()), rights.describe());
     }
 
     private synchronized List<Dated> dated(List<Problem> problems) {

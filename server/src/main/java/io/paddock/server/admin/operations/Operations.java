@@ -12,6 +12,7 @@ import io.paddock.server.request.pipeline.OperatorActions.Next;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.ReservedRequest;
 import io.paddock.store.StoreException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -72,11 +73,13 @@ public final class Operations implements OperatorActions {
     }
 
     /** Returns the handler that describes the rights of a client to itself. */
-    public static Handler describingRights(OperatorSettings settings) {
+    public static Handler describingRights(OperatorSettings settings, Path secret) {
         return (wanted, sender) -> Answer.of("operator=" + sender.isOperator()
                 + "\nsuper=" + (sender.rights() == Rights.SUPER)
                 + "\nsnapshot.enabled=" + settings.allowsSnapshots()
-                + "\nrestore.enabled=" + settings.allowsRestores() + "\n");
+                + "\nrestore.enabled=" + settings.allowsRestores() + "\ntrusted=" + sender.isTrusted()
+                + (OperatorRights.isLocal(sender.identities()) ? "\nsecret.file=" + secret.toAbsolutePath() : "")
+                + "\n");
     }
 
     @Override
@@ -92,7 +95,7 @@ public final class Operations implements OperatorActions {
     }
 
     private Next runAudited(Call.Operate wanted, long session, Sender sender) {
-        boolean isAdmitted = sender.isOperator() && isEnabled(wanted.request());
+        boolean isAdmitted = sender.maySend(wanted.request()) && isEnabled(wanted.request());
         Next next = isAdmitted ? run(wanted, sender) : Answer.of(ErrorCode.NO_AUTH);
         ErrorCode error = next instanceof Answer answer ? answer.error() : ErrorCode.OK;
         audit.operatorAsked(

@@ -1,11 +1,14 @@
 package io.paddock.server.admin.operations;
 
+import io.netty.util.NetUtil;
 import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Acl;
-import io.paddock.acl.AclEntry;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
+import io.paddock.clients.OperatorSecret;
 import io.paddock.server.admin.operations.Sender.Rights;
+import io.paddock.server.config.OperatorSettings;
+import io.paddock.server.request.audit.AuditLine;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.state.TreeGrants;
 import io.paddock.server.request.state.TreeGrants.Grant;
@@ -14,6 +17,7 @@ import io.paddock.store.FrozenTree;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
 import io.paddock.tree.Znode;
+import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +33,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides who is an operator, for every way into the server: the super user and the identities in {@code
  * paddock.operators}. Without that setting, a client with all permissions on every znode outside {@code /zookeeper} is
- * one too, because it could do the same with ordinary requests.
+ * one too, because it could do the same with ordinary requests. That is not true of the past and of limits, so it is
+ * {@linkplain Sender#isTrusted trusted} only on this machine.
  *
  * <p>Thread-safe. That last check scans a frozen tree in a thread of its own, so no other client waits for it. The
  * fields that change belong to that thread.
@@ -43,6 +49,8 @@ public final class OperatorRights {
 
     private static final int WAIT_TIMEOUT_S = 2;
 
+    private final OperatorSettings settings;
+    private final BooleanSupplier hasEarlierRule;
     private final Acl listed;
     private final PublishedState state;
     private final Executor scans;
@@ -52,11 +60,14 @@ public final class OperatorRights {
     private Optional<String> lastRefusing = Optional.empty();
 
     /**
-     * @param listed the identities in {@code paddock.operators}; empty if it is not set
+     * @param hasEarlierRule see {@link EarlierOperatorRule#applies}
      * @param scans has one thread
      */
-    public OperatorRights(List<AclEntry> listed, PublishedState state, Executor scans) {
-        this.listed = new Acl(listed);
+    public OperatorRights(
+            OperatorSettings settings, BooleanSupplier hasEarlierRule, PublishedState state, Executor scans) {
+        this.settings = settings;
+        this.hasEarlierRule = hasEarlierRule;
+        this.listed = new Acl(settings.listed());
         this.state = state;
         this.scans = scans;
     }
@@ -71,16 +82,26 @@ public final class OperatorRights {
         }
     }
 
-    /** Returns whether a client is an operator, without a session. Returns false while a scan takes more than two seconds. */
-    public boolean isOperator(List<Identity> identities) {
+    /** Returns whether a client is a trusted operator, without a session. Returns false while a scan takes more than two seconds. */
+    public boolean isTrusted(List<Identity> identities) {
         CompletableFuture<Boolean> found = new CompletableFuture<>();
-        check(identities, sender -> found.complete(sender.isOperator()));
+        check(identities, sender -> found.complete(sender.isTrusted()));
         return found.completeOnTimeout(false, WAIT_TIMEOUT_S, TimeUnit.SECONDS).join();
     }
 
     /** Returns whether the configuration names a client as an operator. Does not block. */
     public boolean isNamed(List<Identity> identities) {
         return byConfiguration(identities) != Rights.NONE;
+    }
+
+    /** Returns whether remote clients are trusted although nobody has chosen that. */
+    public boolean isOpenSinceUpgrade() {
+        return listed.isEmpty() && !settings.isByAcls() && hasEarlierRule.getAsBoolean();
+    }
+
+    /** Describes the operators of this server in a sentence. */
+    public String describe() {
+        return (isOpenSinceUpgrade() ? settings.byAcls() : settings).describe();
     }
 
     private Rights byConfiguration(List<Identity> identities) {
@@ -101,7 +122,17 @@ public final class OperatorRights {
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .or(() -> scan(identities));
-        return new Sender(identities, grant.isPresent() ? Rights.ACLS : Rights.NONE, grant);
+        if (grant.isEmpty()) {
+            return Sender.of(identities, Rights.NONE);
+        }
+        boolean isTrusted = settings.isByAcls() || isOpenSinceUpgrade() || isLocal(identities);
+        return new Sender(identities, isTrusted ? Rights.ACLS : Rights.REMOTE_ACLS, grant);
+    }
+
+    static boolean isLocal(List<Identity> identities) {
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(
+                AuditLine.address(identities).split("%", 2)[0]);
+        return address != null && !identities.contains(AccessPolicy.PROXIED) && OperatorSecret.isOfThisMachine(address);
     }
 
     /** If the tree is open to everybody, the result holds for all clients, so that their number does not matter. */

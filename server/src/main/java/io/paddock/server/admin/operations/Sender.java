@@ -2,6 +2,7 @@ package io.paddock.server.admin.operations;
 
 import io.paddock.acl.Identity;
 import io.paddock.server.request.state.TreeGrants.Grant;
+import io.paddock.server.request.wire.ReservedRequest;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,8 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
     /** The reason for which a client is an operator, with its name in the audit log. */
     public enum Rights {
         NONE("none"),
+        /** Like {@link #ACLS}, but on another machine, so it gets only what ordinary requests could do too. */
+        REMOTE_ACLS("acls"),
         /** It has all permissions on every znode. */
         ACLS("acls"),
         /** {@code paddock.operators} lists it. */
@@ -41,6 +44,19 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
     /** Returns whether the client is an operator. */
     public boolean isOperator() {
         return rights != Rights.NONE;
+    }
+
+    /** Returns whether the client may also use the past and limits, and see the users of other clients. */
+    public boolean isTrusted() {
+        return isOperator() && rights != Rights.REMOTE_ACLS;
+    }
+
+    boolean maySend(ReservedRequest request) {
+        return switch (request.senders()) {
+            case ALL -> true;
+            case OPERATORS -> isOperator();
+            case TRUSTED -> isTrusted();
+        };
     }
 
     /** Returns whether the configuration names the client. Other operators cannot disturb its work. */

@@ -47,7 +47,7 @@ final class ClientLimits {
     }
 
     static HttpReply list(Exchange exchange) throws Failure {
-        if (!exchange.overview().rights().isOperator(exchange.identities())) {
+        if (!exchange.overview().rights().isTrusted(exchange.identities())) {
             throw Rights.noOperator();
         }
         LimitReport report = exchange.overview().limits().get();

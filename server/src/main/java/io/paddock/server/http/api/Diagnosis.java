@@ -19,6 +19,7 @@ final class Diagnosis {
         fields.put("serving", report.health().isServing());
         fields.put("spareServers", report.health().spareServers());
         fields.put("summary", report.health().summary());
+        fields.put("operators", report.operators());
         fields.put(
                 "problems", report.problems().stream().map(Diagnosis::problem).toList());
         return Json.reply(200, fields, Map.of());

@@ -64,6 +64,7 @@ final class EnsembleSchemas {
                 object(
                         field("super", FLAG),
                         field("operator", FLAG),
+                        field("trusted", FLAG.meaning("Whether it may also use the past and limits.")),
                         field("snapshotEnabled", FLAG),
                         field("restoreEnabled", FLAG)));
         all.put(
@@ -99,6 +100,7 @@ final class EnsembleSchemas {
                         field("serving", FLAG),
                         field("spareServers", INT.meaning("How many more voters may fail.")),
                         field("summary", TEXT),
+                        field("operators", TEXT.meaning("Describes the operators of this server.")),
                         field("problems", listOf(named("Problem")))));
         all.put(
                 "Problem",

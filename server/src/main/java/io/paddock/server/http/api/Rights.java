@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The rights of the caller beyond ACLs. The server determines them as for every other client. */
-record Rights(boolean isSuper, boolean isOperator, boolean allowsSnapshots, boolean allowsRestores) {
+record Rights(boolean isSuper, boolean isOperator, boolean isTrusted, boolean allowsSnapshots, boolean allowsRestores) {
 
     private static final String PATH = "/zookeeper/paddock/rights";
 
@@ -20,6 +20,7 @@ record Rights(boolean isSuper, boolean isOperator, boolean allowsSnapshots, bool
         return new Rights(
                 lines.contains("super=true"),
                 lines.contains("operator=true"),
+                lines.contains("trusted=true"),
                 lines.contains("snapshot.enabled=true"),
                 lines.contains("restore.enabled=true"));
     }
@@ -29,6 +30,7 @@ record Rights(boolean isSuper, boolean isOperator, boolean allowsSnapshots, bool
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("super", rights.isSuper);
         fields.put("operator", rights.isOperator);
+        fields.put("trusted", rights.isTrusted);
         fields.put("snapshotEnabled", rights.allowsSnapshots);
         fields.put("restoreEnabled", rights.allowsRestores);
         return Json.reply(200, fields, Map.of());
@@ -36,7 +38,8 @@ record Rights(boolean isSuper, boolean isOperator, boolean allowsSnapshots, bool
 
     /** Returns the failure of a caller that is no operator. */
     static Failure noOperator() {
-        return refusal("only operators may do this; log in as the super user, or as a user in paddock.operators");
+        return refusal(
+                "only operators may do this; log in as the super user, or as a user in paddock.operators, or with the file operator-secret in dataDir");
     }
 
     /** Returns why the server refuses to save a backup for the caller. */

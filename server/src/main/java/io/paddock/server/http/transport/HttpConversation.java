@@ -107,6 +107,10 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
         Map<String, String> headers = new HashMap<>();
         request.headers()
                 .forEach(header -> headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
+        if (request.protocolVersion().equals(HttpVersion.HTTP_1_0)) {
+            // The only sign of nginx with its default settings.
+            headers.putIfAbsent("via", "1.0 unknown");
+        }
         Optional<SslHandler> tls = Optional.ofNullable(connection.get(SslHandler.class));
         return new HttpRequest(
                 request.method().name(),

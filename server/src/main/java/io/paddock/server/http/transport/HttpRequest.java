@@ -48,6 +48,11 @@ public record HttpRequest(
         return headers.getOrDefault(name, "");
     }
 
+    /** Returns whether the request shows that it has passed a proxy. */
+    public boolean isProxied() {
+        return ReplyForm.PROXY_HEADERS.stream().anyMatch(headers::containsKey);
+    }
+
     /** Returns whether a browser states that a page of another site has caused this request. */
     public boolean isFromOtherSite() {
         return !List.of("", "same-origin", "none").contains(header("sec-fetch-site"));

@@ -15,7 +15,7 @@ import java.util.List;
  */
 record ReplyForm(int depth, boolean isProxied, boolean takesChunks, boolean isHead) {
     private static final String LOCATION = "location";
-    private static final List<String> PROXY_HEADERS = List.of(
+    static final List<String> PROXY_HEADERS = List.of(
             "via",
             "forwarded",
             "x-forwarded-for",

@@ -7,14 +7,14 @@ import java.util.Optional;
 public enum ReservedRequest {
     FINALIZE_UPGRADE(Verb.SET, "format", Senders.OPERATORS),
     EXPIRE_SESSION(Verb.SET, "expired-session", Senders.OPERATORS),
-    SET_LIMIT(Verb.SET, "limit", Senders.OPERATORS),
-    REMOVE_LIMIT(Verb.SET, "removed-limit", Senders.OPERATORS),
-    LIMITS(Verb.GET, "limits", Senders.OPERATORS),
-    SESSIONS(Verb.GET, "sessions", Senders.OPERATORS),
+    SET_LIMIT(Verb.SET, "limit", Senders.TRUSTED),
+    REMOVE_LIMIT(Verb.SET, "removed-limit", Senders.TRUSTED),
+    LIMITS(Verb.GET, "limits", Senders.TRUSTED),
+    SESSIONS(Verb.GET, "sessions", Senders.TRUSTED),
     MOVE_LEADER(Verb.SET, "leader", Senders.OPERATORS),
     BACKUP(Verb.SET, "backup", Senders.OPERATORS),
     SNAPSHOT(Verb.GET, "snapshot", Senders.OPERATORS),
-    PAST(Verb.GET, "past", Senders.OPERATORS),
+    PAST(Verb.GET, "past", Senders.TRUSTED),
     UPLOAD(Verb.OTHER, "upload", Senders.OPERATORS),
     RESTORE(Verb.SET, "restore", Senders.OPERATORS),
     DESCRIBE_TREE(Verb.GET, "restore", Senders.OPERATORS),
@@ -36,7 +36,10 @@ public enum ReservedRequest {
         OTHER
     }
 
-    private enum Senders {
+    /** The clients that may send a request. */
+    public enum Senders {
+        /** Operators, except those on other machines that only open ACLs make one. */
+        TRUSTED,
         OPERATORS,
         /** Every client. The ACLs of the znodes decide what it gets. */
         ALL
@@ -70,6 +73,11 @@ public enum ReservedRequest {
 
     /** Returns whether only operators may send it. */
     public boolean isForOperators() {
-        return senders == Senders.OPERATORS;
+        return senders != Senders.ALL;
+    }
+
+    /** Returns the clients that may send it. */
+    public Senders senders() {
+        return senders;
     }
 }

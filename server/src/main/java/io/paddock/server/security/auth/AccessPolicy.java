@@ -2,6 +2,7 @@ package io.paddock.server.security.auth;
 
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,15 +32,28 @@ public record AccessPolicy(
      */
     public static final Identity UNCHECKED = new Identity(AclScheme.SUPER, "skipACL");
 
+    /** Marks an HTTP caller whose address is that of a proxy. No ACL matches it. */
+    public static final Identity PROXIED = new Identity("proxy", "");
+
     /** Copies its arguments. */
     public AccessPolicy {
         authenticators = Map.copyOf(authenticators);
         enforcedSchemes = new TreeSet<>(enforcedSchemes);
     }
 
+    /** Returns a copy that also accepts this {@link SecretAuthenticator#newLogin}. */
+    public AccessPolicy withSecret(String login) {
+        Map<String, Authenticator> all = new HashMap<>(authenticators);
+        all.put(
+                AclScheme.DIGEST,
+                new SecretAuthenticator(login, Optional.ofNullable(authenticators.get(AclScheme.DIGEST))));
+        return new AccessPolicy(all, sasl, keepsFailedSasl, certificates, enforcedSchemes);
+    }
+
     /** Returns whether a client with these identities may send requests. */
     public boolean suffices(List<Identity> identities) {
         return enforcedSchemes.isEmpty()
+                || identities.contains(SecretAuthenticator.HOLDER)
                 || identities.stream().anyMatch(identity -> enforcedSchemes.contains(identity.scheme()));
     }
 

@@ -51,9 +51,9 @@ export function limitsSection(signal) {
   const place = element('section.cause.limits', {'aria-label': 'Limits'});
   let shown;
   const show = (...content) => fill(place,
-    element('div.bar', {}, element('h2', {}, 'Limits'), rights().operator && button('Limit a client', () => openLimit())), ...content);
+    element('div.bar', {}, element('h2', {}, 'Limits'), rights().trusted && button('Limit a client', () => openLimit())), ...content);
   const load = async () => {
-    const found = rights().operator ? await read('limits', {signal}) : null;
+    const found = rights().trusted ? await read('limits', {signal}) : null;
     // Drawing the same again would take the focus from a button.
     if (shown !== JSON.stringify(found)) {
       shown = JSON.stringify(found);

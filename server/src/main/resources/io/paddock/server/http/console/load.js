@@ -67,7 +67,7 @@ function clientName(client) {
   const {session, address, server} = client;
   return [
     element('a', {href: `#/sessions/${session}`}, session),
-    address !== '' && rights().operator && button('Limit', () => openLimit(client), {class: 'link'}),
+    address !== '' && rights().trusted && button('Limit', () => openLimit(client), {class: 'link'}),
     element('small', {}, [usersOf(client), endpoint(client) || 'disconnected', `server ${server}`].filter(Boolean).join(' · ')),
   ];
 }

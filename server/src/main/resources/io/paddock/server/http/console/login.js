@@ -9,7 +9,7 @@ function describe() {
   }
   const meaning = `ACLs decide which znodes you may read and change. ${rights().operator
     ? 'You may also end sessions and save backups.' : 'Only operators may end sessions and save backups.'}`;
-  return user() === 'super'
+  return ['super', 'operator-secret'].includes(user())
     ? {role: 'Not the super user', meaning: `The password is wrong, or the server has no super user. ${meaning}`, isMistake: true}
     : {role: rights().operator ? 'Operator' : 'No operator', meaning};
 }
@@ -41,6 +41,8 @@ export function openLogin() {
       element('p', {}, 'Any user and password work where ACLs are open. The console forgets them when you close or reload this page.'),
       field('User', element('input', {name: 'user', autocomplete: 'username', required: true, autofocus: true, pattern: '[^:]+'})),
       field('Password', element('input', {name: 'password', type: 'password', autocomplete: 'current-password'})),
+      element('p.hint', {}, 'To manage this server, log in as ', element('code', {}, 'operator-secret'),
+        '. The password is at the end of the file with that name in its data directory, after the last colon.'),
     ],
     action: 'Log in',
     async submit(form) {

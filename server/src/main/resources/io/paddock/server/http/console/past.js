@@ -41,7 +41,7 @@ async function readPast(address, place, signal = undefined) {
  */
 export function pastSection(path, restored, signal) {
   const title = element('h2', {}, 'Who changed this subtree');
-  if (!rights().operator) {
+  if (!rights().trusted) {
     return element('section.past', {}, title, user()
       ? operatorsOnly('read the log and restore znodes')
       : element('p.hint', {}, button('Log in', openLogin, {class: 'link'}), ' as an operator to read the log and restore znodes.'));
