@@ -32,7 +32,8 @@ public sealed interface Command {
         DELETE_IF_POSSIBLE(16),
         DELETE_TREE_IF_PRESENT(17),
         CHECK_ABSENT(18),
-        CHECK_STAT(19);
+        CHECK_STAT(19),
+        RAISE_SEQUENCE(20);
 
         private final int number;
 
@@ -175,6 +176,17 @@ public sealed interface Command {
         @Override
         public Kind kind() {
             return Kind.CHECK_STAT;
+        }
+    }
+
+    /**
+     * Raises the number of a znode's next sequential child to at least {@code next}. Needs the permission to create a
+     * child, and triggers no watch. Also valid in a {@link Multi}. Requires {@link FormatFeature#RAISED_SEQUENCES}.
+     */
+    record RaiseSequence(String path, int next) implements Command {
+        @Override
+        public Kind kind() {
+            return Kind.RAISE_SEQUENCE;
         }
     }
 

@@ -39,6 +39,7 @@ final class LengthBound {
             case CHECK -> text(((Command.Check) command).path()) + NUMBER;
             case DELETE_IF_POSSIBLE -> text(((Command.DeleteIfPossible) command).path()) + NUMBER;
             case DELETE_TREE_IF_PRESENT -> text(((Command.DeleteTreeIfPresent) command).path()) + NUMBER;
+            case RAISE_SEQUENCE -> text(((Command.RaiseSequence) command).path()) + NUMBER;
             case CHECK_ABSENT -> text(((Command.CheckAbsent) command).path()) + NUMBER;
             case CHECK_STAT -> text(((Command.CheckStat) command).path()) + (1 + ExpectedStat.FIELDS) * NUMBER;
             case MULTI -> parts(((Command.Multi) command).parts());

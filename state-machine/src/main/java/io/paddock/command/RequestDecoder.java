@@ -83,7 +83,8 @@ final class RequestDecoder {
                     DELETE_IF_POSSIBLE,
                     DELETE_TREE_IF_PRESENT,
                     CHECK_ABSENT,
-                    CHECK_STAT -> readPart(kind);
+                    CHECK_STAT,
+                    RAISE_SEQUENCE -> readPart(kind);
             case SET_ACL -> new Command.SetAcl(in.readText(), readAcl(), in.readInt());
             case MULTI -> readMulti();
             case CREATE_SESSION -> new Command.CreateSession(in.readData(), in.readInt());
@@ -123,6 +124,7 @@ final class RequestDecoder {
             case REFUSED -> new Command.Refused(readError());
             case DELETE_IF_POSSIBLE -> new Command.DeleteIfPossible(in.readText(), in.readInt());
             case DELETE_TREE_IF_PRESENT -> new Command.DeleteTreeIfPresent(in.readText(), in.readInt());
+            case RAISE_SEQUENCE -> new Command.RaiseSequence(in.readText(), in.readInt());
             case CHECK_ABSENT -> new Command.CheckAbsent(in.readText(), in.readInt());
             case CHECK_STAT -> new Command.CheckStat(in.readText(), in.readInt(), readStat());
             case SET_ACL,

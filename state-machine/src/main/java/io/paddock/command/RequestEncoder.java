@@ -94,7 +94,8 @@ final class RequestEncoder {
                     DELETE_IF_POSSIBLE,
                     DELETE_TREE_IF_PRESENT,
                     CHECK_ABSENT,
-                    CHECK_STAT -> writePart(command);
+                    CHECK_STAT,
+                    RAISE_SEQUENCE -> writePart(command);
             case SET_ACL -> write((SetAcl) command);
             case MULTI -> write((Multi) command);
             case CREATE_SESSION -> {
@@ -157,6 +158,10 @@ final class RequestEncoder {
             case DELETE_TREE_IF_PRESENT -> {
                 out.writeText(((Command.DeleteTreeIfPresent) part).path());
                 out.writeSigned(((Command.DeleteTreeIfPresent) part).limit());
+            }
+            case RAISE_SEQUENCE -> {
+                out.writeText(((Command.RaiseSequence) part).path());
+                out.writeSigned(((Command.RaiseSequence) part).next());
             }
             case CHECK_ABSENT -> {
                 out.writeText(((Command.CheckAbsent) part).path());

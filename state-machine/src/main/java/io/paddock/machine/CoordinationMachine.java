@@ -213,7 +213,8 @@ public final class CoordinationMachine {
                     DELETE_IF_POSSIBLE,
                     DELETE_TREE_IF_PRESENT,
                     CHECK_ABSENT,
-                    CHECK_STAT -> true;
+                    CHECK_STAT,
+                    RAISE_SEQUENCE -> true;
         };
     }
 
@@ -238,7 +239,8 @@ public final class CoordinationMachine {
                     DELETE_IF_POSSIBLE,
                     DELETE_TREE_IF_PRESENT,
                     CHECK_ABSENT,
-                    CHECK_STAT -> {
+                    CHECK_STAT,
+                    RAISE_SEQUENCE -> {
                 ErrorCode error = sessionCommands.check(request);
                 yield error == ErrorCode.OK ? decideOfSession(request, command) : refuse(command, error);
             }
@@ -254,6 +256,7 @@ public final class CoordinationMachine {
             case SET_ACL -> nodes.setAcl(tx, (Command.SetAcl) command);
             case DELETE_IF_POSSIBLE -> nodes.deleteIfPossible(tx, (Command.DeleteIfPossible) command);
             case DELETE_TREE_IF_PRESENT -> trees.deleteIfPresent(tx, (Command.DeleteTreeIfPresent) command);
+            case RAISE_SEQUENCE -> nodes.raiseSequence(tx, (Command.RaiseSequence) command);
             case CHECK_ABSENT -> nodes.checkAbsent(tx, (Command.CheckAbsent) command);
             case CHECK_STAT -> nodes.checkStat(tx, (Command.CheckStat) command);
             case MULTI -> multis.decide(tx, (Command.Multi) command);

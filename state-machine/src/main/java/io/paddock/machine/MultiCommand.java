@@ -64,6 +64,7 @@ final class MultiCommand {
             case CHECK -> nodes.check(tx, (Command.Check) part);
             case DELETE_IF_POSSIBLE -> nodes.deleteIfPossible(tx, (Command.DeleteIfPossible) part);
             case DELETE_TREE_IF_PRESENT -> trees.deleteIfPresent(tx, (Command.DeleteTreeIfPresent) part);
+            case RAISE_SEQUENCE -> nodes.raiseSequence(tx, (Command.RaiseSequence) part);
             case CHECK_ABSENT -> nodes.checkAbsent(tx, (Command.CheckAbsent) part);
             case CHECK_STAT -> nodes.checkStat(tx, (Command.CheckStat) part);
             case REFUSED -> ((Command.Refused) part).error();

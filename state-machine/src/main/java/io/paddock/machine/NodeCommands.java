@@ -344,6 +344,30 @@ final class NodeCommands {
         return ErrorCode.OK;
     }
 
+    ErrorCode raiseSequence(Transaction tx, Command.RaiseSequence command) {
+        if (!ZnodePath.isLegal(command.path()) || command.next() < 0) {
+            return ErrorCode.BAD_ARGUMENTS;
+        }
+        Pending node = overlay.find(command.path());
+        if (!node.exists()) {
+            return ErrorCode.NO_NODE;
+        }
+        if (!tx.may(Permission.CREATE, node.znode().acl())) {
+            return ErrorCode.NO_AUTH;
+        }
+        ZnodeStat stat = node.znode().stat();
+        if (ZnodeOwner.kindOf(stat.owner()) == ZnodeOwner.Kind.EPHEMERAL) {
+            return ErrorCode.NO_CHILDREN_FOR_EPHEMERALS;
+        }
+        // A number that has overflowed is beyond all others.
+        if (Integer.compareUnsigned(command.next(), stat.childCreates()) > 0) {
+            stat = stat.withChildren(command.next(), stat.numChildren(), stat.pzxid());
+            overlay.replace(node, node.znode().withStat(stat));
+        }
+        tx.answer(new Result.Stated(stat));
+        return ErrorCode.OK;
+    }
+
     ErrorCode check(Transaction tx, Command.Check command) {
         if (!ZnodePath.isLegal(command.path())) {
             return ErrorCode.BAD_ARGUMENTS;

@@ -69,6 +69,7 @@ class CommandCodecTest {
             case DELETE_TREE -> new Command.DeleteTree("/a/b", 1000);
             case DELETE_IF_POSSIBLE -> new Command.DeleteIfPossible("/a/b", 4);
             case DELETE_TREE_IF_PRESENT -> new Command.DeleteTreeIfPresent("/a/b", 1000);
+            case RAISE_SEQUENCE -> new Command.RaiseSequence("/a", 100_000_000);
             case CHECK_ABSENT -> new Command.CheckAbsent("/a", -1);
             case CHECK_STAT ->
                 new Command.CheckStat(

@@ -193,6 +193,7 @@ class DecideFuzzTest {
             case DELETE_TREE -> new Command.DeleteTree(text(), pick(INTS));
             case DELETE_IF_POSSIBLE -> new Command.DeleteIfPossible(text(), pick(INTS));
             case DELETE_TREE_IF_PRESENT -> new Command.DeleteTreeIfPresent(text(), pick(INTS));
+            case RAISE_SEQUENCE -> new Command.RaiseSequence(text(), pick(INTS));
             case CHECK_ABSENT -> new Command.CheckAbsent(text(), pick(INTS));
             case CHECK_STAT ->
                 new Command.CheckStat(

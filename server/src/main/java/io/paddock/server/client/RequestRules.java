@@ -2,6 +2,7 @@ package io.paddock.server.client;
 
 import io.paddock.acl.AclEntry;
 import io.paddock.command.Command;
+import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OperatorPaths;
@@ -41,6 +42,11 @@ public record RequestRules(
     /** Returns the rules for a server without a leader. */
     public RequestRules withReadsOnly() {
         return new RequestRules(hasExtendedTypes, isReconfigEnabled, isEnsemble, true, aclSchemes, format);
+    }
+
+    /** Returns whether one request can raise a sequence number. */
+    public boolean raisesSequences() {
+        return FormatFeature.RAISED_SEQUENCES.isIn(format.getAsInt());
     }
 
     /** Returns the call, or its replacement. */
@@ -97,6 +103,9 @@ public record RequestRules(
         Command command = OperatorPaths.guarded(given);
         if (command instanceof Command.Create create) {
             return applyTo(create);
+        }
+        if (command instanceof Command.SetData set) {
+            return OperatorPaths.raisingOr(set, format);
         }
         if (command instanceof Command.SetAcl setAcl && !isKnown(setAcl.acl())) {
             return new Command.SetAcl(setAcl.path(), NOT_LEGAL, setAcl.version());

@@ -69,6 +69,17 @@ public final class PlanWriter {
         return checked(plan, Apply.prepare(permissions, plan.changes(), plan.actual(), bytesMax));
     }
 
+    /** Like {@link #prepareWithoutMarker}, see {@link Apply#prepareRestore}. */
+    public Apply prepareRestore(ZooKeeper zooKeeper, Scope scope, Plan plan)
+            throws KeeperException, InterruptedException {
+        return checked(
+                plan,
+                Apply.prepareRestore(
+                        new Permissions(zooKeeper, scope.identities()),
+                        plan,
+                        call.intValue("--batch-bytes", Batches.BYTES_MAX)));
+    }
+
     private Apply checked(Plan plan, Apply apply) {
         if (isBackupWanted) {
             RollbackFile.check(plan).forEach(note -> call.output().remark("Note: " + note));

@@ -121,7 +121,7 @@ public final class ProvisionOptions {
 
     public static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
-        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
+        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired), zooKeeper);
         NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
         return planner.plan(numbered(call, desired), actual, planner.markers(zooKeeper, actual));
     }
@@ -129,14 +129,14 @@ public final class ProvisionOptions {
     /** Returns the plan for a part of the source, given as paths below its root. */
     public static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired, List<String> part)
             throws KeeperException, InterruptedException {
-        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
+        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired), zooKeeper);
         NavigableMap<String, FetchedZnode> actual = planner.read(zooKeeper, part, desired);
         return planner.plan(numbered(call, desired), actual, planner.markers(zooKeeper, actual));
     }
 
     public static Plan differences(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
-        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired));
+        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired), zooKeeper);
         NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
         return planner.differences(desired, actual, planner.markers(zooKeeper, actual));
     }

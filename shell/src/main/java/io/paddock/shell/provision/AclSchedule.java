@@ -49,12 +49,17 @@ final class AclSchedule {
      *
      * @param existing the znodes of the steps and their parents, unless the steps create them
      * @param numbered the znodes below which sequence numbers are used up
+     * @param isAtOnce whether one request raises a number
      */
     static AclSchedule of(
-            Permissions permissions, List<PlanStep> steps, Map<String, FetchedZnode> existing, Set<String> numbered)
+            Permissions permissions,
+            List<PlanStep> steps,
+            Map<String, FetchedZnode> existing,
+            Set<String> numbered,
+            boolean isAtOnce)
             throws KeeperException, InterruptedException {
         AclSchedule schedule = new AclSchedule(permissions, existing);
-        steps.forEach(step -> schedule.noteNeeds(step, numbered));
+        steps.forEach(step -> schedule.noteNeeds(step, numbered, isAtOnce));
         for (PlanStep step : steps) {
             if (step.kind() == PlanStep.Kind.CREATE) {
                 schedule.addCreation(step);
@@ -84,7 +89,7 @@ final class AclSchedule {
         return atCreation.getOrDefault(step.path(), step.after().acl());
     }
 
-    private void noteNeeds(PlanStep step, Set<String> numbered) {
+    private void noteNeeds(PlanStep step, Set<String> numbered, boolean isAtOnce) {
         switch (step.kind()) {
             case CREATE -> need(ZnodePaths.parent(step.path()), Perms.CREATE, step);
             case DELETE -> need(ZnodePaths.parent(step.path()), Perms.DELETE, step);
@@ -95,7 +100,9 @@ final class AclSchedule {
         }
         if (numbered.contains(step.path()) && step.after().sequence() > 0) {
             need(step.path(), Perms.CREATE, step);
-            need(step.path(), Perms.DELETE, step);
+            if (!isAtOnce) {
+                need(step.path(), Perms.DELETE, step);
+            }
         }
     }
 

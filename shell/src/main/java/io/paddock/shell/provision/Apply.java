@@ -2,6 +2,7 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.session.ShellSession;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Batches;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,7 @@ public final class Apply {
     private static final int REST_BYTES = 4096;
 
     private static final int ACL_ENTRY_BYTES = 12;
+    private static final Batches.Limit UNCUT = new Batches.Limit(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
     private final Permissions permissions;
     private final int bytesMax;
@@ -51,6 +54,9 @@ public final class Apply {
     private final DeletionGuard deletions;
     private final List<Batches.Step> writes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+
+    /** The numbers that rise at the end of the first transaction that creates their znode or a child, by path. */
+    private final Map<String, Integer> earlyNumbers = new LinkedHashMap<>();
 
     private Apply(Permissions permissions, int bytesMax, AclSchedule acls, DeletionGuard deletions) {
         this.permissions = permissions;
@@ -84,29 +90,56 @@ public final class Apply {
     public static Apply prepare(
             Permissions permissions, List<PlanStep> changes, Map<String, FetchedZnode> actual, int bytesMax)
             throws KeeperException, InterruptedException {
+        return prepareSteps(permissions, changes, actual, bytesMax, false);
+    }
+
+    /** Prepares a restore. If the server can raise numbers, no writer gets a used one between two transactions. */
+    public static Apply prepareRestore(Permissions permissions, Plan plan, int bytesMax)
+            throws KeeperException, InterruptedException {
+        return prepareSteps(permissions, plan.changes(), plan.actual(), bytesMax, true);
+    }
+
+    private static Apply prepareSteps(
+            Permissions permissions,
+            List<PlanStep> changes,
+            Map<String, FetchedZnode> actual,
+            int bytesMax,
+            boolean isRestore)
+            throws KeeperException, InterruptedException {
         Map<String, FetchedZnode> existing = new HashMap<>(actual);
         Set<String> created = new HashSet<>();
         List<PlanStep> steps = withParents(permissions.zooKeeper(), changes, existing, created);
         refuseRemainingChildren(steps, existing);
         Map<String, Integer> numbers = Sequences.missing(steps);
+        boolean isAtOnce =
+                (isRestore || !numbers.isEmpty()) && ServerExtension.raisesSequences(permissions.zooKeeper());
         Apply apply = new Apply(
                 permissions,
                 bytesMax,
-                AclSchedule.of(permissions, steps, existing, numbers.keySet()),
+                AclSchedule.of(permissions, steps, existing, numbers.keySet(), isAtOnce),
                 new DeletionGuard(permissions.zooKeeper(), steps, existing));
         QuotaForecast quotas = new QuotaForecast(permissions.zooKeeper(), steps);
         int firstDeletion = (int) steps.stream()
                 .takeWhile(step -> step.kind() != PlanStep.Kind.DELETE)
                 .count();
+        if (isAtOnce && isRestore) {
+            apply.earlyNumbers.putAll(Sequences.usedBefore(steps, existing));
+        }
         apply.add(steps.subList(0, firstDeletion), quotas);
-        numbers.forEach((parent, count) -> {
-            String child = ZnodePaths.child(parent, Sequences.PASSING);
-            while (existing.containsKey(child) || created.contains(child)) {
-                child += "-";
-            }
-            apply.writes.addAll(Sequences.passing(child, count, bytesMax));
-            quotas.addPassing(child);
-        });
+        if (isAtOnce) {
+            // The creations have taken theirs from the early numbers.
+            Map<String, Integer> rest = isRestore ? apply.earlyNumbers : Sequences.targets(steps);
+            rest.forEach((path, next) -> apply.writes.add(Sequences.raising(path, next)));
+        } else {
+            numbers.forEach((parent, count) -> {
+                String child = ZnodePaths.child(parent, Sequences.PASSING);
+                while (existing.containsKey(child) || created.contains(child)) {
+                    child += "-";
+                }
+                apply.writes.addAll(Sequences.passing(child, count, bytesMax));
+                quotas.addPassing(child);
+            });
+        }
         apply.add(steps.subList(firstDeletion, steps.size()), quotas);
         apply.warnings.addAll(quotas.check());
         apply.refuseTooLarge();
@@ -205,7 +238,12 @@ public final class Apply {
         int aclBytes = acl.equals(ZooDefs.Ids.OPEN_ACL_UNSAFE)
                 ? 0
                 : AclText.text(acl).getBytes(StandardCharsets.UTF_8).length + ACL_ENTRY_BYTES * acl.size();
-        writes.add(new Batches.Step(kind.create(step.path(), content, acl), step.path(), content.size() + aclBytes));
+        List<Op> ops = new ArrayList<>(List.of(kind.create(step.path(), content, acl)));
+        for (String path : List.of(ZnodePaths.parent(step.path()), step.path())) {
+            Optional.ofNullable(earlyNumbers.remove(path))
+                    .ifPresent(next -> ops.add(ServerExtension.raising(path, next)));
+        }
+        writes.add(new Batches.Step(ops, step.path(), content.size() + aclBytes));
     }
 
     private void refuseTooLarge() {
@@ -247,11 +285,10 @@ public final class Apply {
     public void run(IntConsumer progress) throws KeeperException, InterruptedException {
         setAcls(acls.early(), 0, progress);
         int done = acls.early().size();
-        Batches.Limit limit = Batches.Limit.ofBytes(bytesMax);
-        for (List<Batches.Step> transaction : Batches.cut(writes, limit)) {
+        for (List<Batches.Step> transaction : Batches.cut(writes, Batches.Limit.ofBytes(bytesMax))) {
             deletions.check(transaction, done);
             try {
-                Batches.write(permissions.zooKeeper(), transaction, limit, count -> {});
+                Batches.write(permissions.zooKeeper(), withRaisesLast(transaction), UNCUT, count -> {});
             } catch (Batches.Refused e) {
                 boolean isParentGone = e.reason().code() == KeeperException.Code.NONODE
                         && e.step().ops().get(0) instanceof Op.Create;
@@ -266,6 +303,23 @@ public final class Apply {
             progress.accept(done);
         }
         setAcls(acls.late(), done, progress);
+    }
+
+    /** Each child that is created after a raise skips one more number. */
+    private static List<Batches.Step> withRaisesLast(List<Batches.Step> transaction) {
+        List<Batches.Step> ordered = new ArrayList<>();
+        List<Batches.Step> raises = new ArrayList<>();
+        for (Batches.Step step : transaction) {
+            List<Op> ops = step.ops();
+            if (ops.size() > 1 && ops.get(1) instanceof Op.SetData) {
+                ordered.add(new Batches.Step(ops.get(0), step.path(), step.bytes()));
+                raises.add(new Batches.Step(ops.subList(1, ops.size()), step.path(), 0));
+            } else {
+                ordered.add(step);
+            }
+        }
+        ordered.addAll(raises);
+        return ordered;
     }
 
     private void setAcls(List<AclSchedule.Change> changes, int doneBefore, IntConsumer progress)

@@ -1,6 +1,7 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
@@ -35,10 +36,25 @@ public final class Planner {
             .thenComparingInt(ACL::getPerms);
 
     private final Scope scope;
+    private final boolean raisesAtOnce;
 
-    /** Creates a planner for this scope. */
+    /** Creates a planner that relies on no feature of Paddock. */
     public Planner(Scope scope) {
+        this(scope, false);
+    }
+
+    /** Creates a planner for the server of this client. */
+    public Planner(Scope scope, ZooKeeper target) throws KeeperException, InterruptedException {
+        this(scope, ServerExtension.raisesSequences(target));
+    }
+
+    private Planner(Scope scope, boolean raisesAtOnce) {
         this.scope = scope;
+        this.raisesAtOnce = raisesAtOnce;
+    }
+
+    boolean raisesAtOnce() {
+        return raisesAtOnce;
     }
 
     /** Returns the current znodes below the root, without protected ones, and the marker. */
@@ -200,7 +216,7 @@ public final class Planner {
                                 + znode.kind().text() + "'");
             }
         });
-        return Sequences.added(writes, numbers, actual, warnings);
+        return Sequences.added(writes, numbers, actual, raisesAtOnce, warnings);
     }
 
     /**

@@ -154,7 +154,7 @@ public final class RollbackFile {
         Collections.reverse(removals);
         numbers.values().removeIf(number -> number == Sequences.NOT_GIVEN);
         List<String> warnings = new ArrayList<>();
-        List<PlanStep> changes = Sequences.added(writes, numbers, actual, warnings);
+        List<PlanStep> changes = Sequences.added(writes, numbers, actual, planner.raisesAtOnce(), warnings);
         changes.addAll(removals);
         String root = field(backup, "root").text();
         Set<String> secrets =

@@ -1,5 +1,6 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.Batches;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
@@ -22,7 +23,7 @@ import org.apache.zookeeper.ZooDefs;
  * Continues the numbering of sequential znodes in a copy. Otherwise a queue would lose its order and then fail with
  * NodeExists, and a new holder of a lock would have a smaller number than earlier ones.
  *
- * <p>No request sets the number. Each child that is created and deleted uses up one.
+ * <p>In ZooKeeper and before format 7, no request raises the number. Each child that is created and deleted uses up one.
  */
 public final class Sequences {
     /** The name of the znodes that use up numbers. */
@@ -44,11 +45,13 @@ public final class Sequences {
      * Returns the writes by path, with the numbers of new znodes, and with a step for each existing one that is behind.
      *
      * @param given the numbers in the source, by path
+     * @param isAtOnce whether one request raises a number
      */
     static List<PlanStep> added(
             List<PlanStep> writes,
             Map<String, Integer> given,
             Map<String, FetchedZnode> actual,
+            boolean isAtOnce,
             List<String> warnings) {
         Map<String, Integer> births = births(writes);
         Map<String, PlanStep> created = new LinkedHashMap<>();
@@ -75,7 +78,7 @@ public final class Sequences {
             if (next <= reached) {
                 return;
             }
-            if (isEmpty && before.kind().mode().isContainer() && next > STEP_NUMBERS_MAX) {
+            if (!isAtOnce && isEmpty && before.kind().mode().isContainer() && next > STEP_NUMBERS_MAX) {
                 // The server could delete it between two transactions.
                 warnings.add("the empty container " + path + " does not keep its sequence number");
                 next = STEP_NUMBERS_MAX;
@@ -83,7 +86,7 @@ public final class Sequences {
                 warnings.add("sequential znodes below " + path + " do not continue after " + (next - 1)
                         + "; set $sequence if they must");
                 next = reached;
-            } else if (next - reached > MANY) {
+            } else if (!isAtOnce && next - reached > MANY) {
                 warnings.add("the sequence number of " + path + " takes " + 2 * (next - reached)
                         + " operations; --no-numbers skips them");
             }
@@ -132,6 +135,37 @@ public final class Sequences {
             }
         }
         return missing;
+    }
+
+    /** Returns the numbers that the steps ask for beyond their creations, by the path of the parent. */
+    static Map<String, Integer> targets(List<PlanStep> steps) {
+        Map<String, Integer> targets = new LinkedHashMap<>();
+        steps.forEach(step -> targets.merge(step.path(), step.after().sequence(), Math::max));
+        targets.keySet().retainAll(missing(steps).keySet());
+        return targets;
+    }
+
+    /** Like {@link #targets}, and with the parents that only the creation of numbered children would take far enough. */
+    static Map<String, Integer> usedBefore(List<PlanStep> steps, Map<String, FetchedZnode> existing) {
+        Map<String, Integer> used = targets(steps);
+        Map<String, Integer> births = births(steps);
+        afterNames(steps.stream()
+                        .filter(step -> step.kind() == PlanStep.Kind.CREATE)
+                        .map(PlanStep::path)
+                        .toList())
+                .forEach((parent, next) -> {
+                    long present =
+                            existing.containsKey(parent) ? existing.get(parent).sequence() : 0;
+                    long reached = present + births.getOrDefault(parent, 0);
+                    if (next > present && next <= reached) {
+                        used.putIfAbsent(parent, (int) Math.min(Integer.MAX_VALUE, reached));
+                    }
+                });
+        return used;
+    }
+
+    static Batches.Step raising(String path, int next) {
+        return new Batches.Step(ServerExtension.raising(path, next), path, 0);
     }
 
     /** Returns the steps that use up numbers with a child that does not exist. No transaction leaves it behind. */

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
@@ -23,6 +24,8 @@ import org.apache.zookeeper.data.Stat;
 public final class ServerExtension {
     /** The znode that describes a Paddock server. */
     public static final String FEATURES = "/zookeeper/paddock";
+
+    static final String SEQUENCE = FEATURES + "/sequence";
 
     private static final String PAGE_BYTES = "children.page.bytes";
     private static final String TREE_ZNODES = "delete.tree.znodes";
@@ -148,6 +151,19 @@ public final class ServerExtension {
             names.addAll(page);
         } while (!page.isEmpty());
         return names;
+    }
+
+    /** Returns whether the server accepts {@link #raising}. */
+    public static boolean raisesSequences(ZooKeeper client) throws KeeperException, InterruptedException {
+        return of(client, "sequence.raise").isPresent();
+    }
+
+    /** Returns the part of a transaction that raises the number of a znode's next sequential child. */
+    public static Op raising(String path, int next) {
+        return Op.setData(
+                path.equals("/") ? SEQUENCE : SEQUENCE + path,
+                Integer.toString(next).getBytes(StandardCharsets.UTF_8),
+                -1);
     }
 
     /** Returns whether the server announces that it rejects writes beyond a hard quota. ZooKeeper never does. */

@@ -2,6 +2,7 @@ package io.paddock.shell.session;
 
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
@@ -22,6 +23,7 @@ import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetDataResponse;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetDataRequest;
 
 /**
  * Refuses writes that are larger than the server allows, with that reason: the server would only close the connection. Asks
@@ -80,6 +82,30 @@ final class SizeCheckingClient extends ZooKeeperAdmin {
         } catch (KeeperException.ConnectionLossException e) {
             throw explained(e, bytes);
         }
+    }
+
+    /** The client has put the chroot before each path. In {@link ServerExtension#raising}, it belongs before the znode. */
+    @Override
+    protected List<OpResult> multiInternal(MultiOperationRecord request) throws InterruptedException, KeeperException {
+        String chroot = serverPath("/");
+        if (chroot.equals("/")) {
+            return super.multiInternal(request);
+        }
+        String misplaced = chroot + ServerExtension.SEQUENCE;
+        List<Op> ops = new ArrayList<>();
+        for (Op op : request) {
+            ops.add(
+                    (op.getPath() + "/").startsWith(misplaced + "/")
+                                    && op.toRequestRecord() instanceof SetDataRequest set
+                            ? Op.setData(
+                                    ServerExtension.SEQUENCE
+                                            + chroot
+                                            + op.getPath().substring(misplaced.length()),
+                                    set.getData(),
+                                    -1)
+                            : op);
+        }
+        return super.multiInternal(new MultiOperationRecord(ops));
     }
 
     boolean isAllowed(int bytes) {

@@ -38,6 +38,10 @@ public final class Features {
         features.put("product", "paddock");
         features.put("quotas.enforced", String.valueOf(config.znodes().enforcesQuota()));
         features.put("release", ProductVersion.release());
+        features.put(
+                "sequence.raise",
+                String.valueOf(
+                        FormatFeature.RAISED_SEQUENCES.isIn(state.machine().format())));
         features.put("server.id", String.valueOf(id));
         features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));
         features.put("znode.kinds", String.valueOf(ZnodeKinds.PATHS_MAX));

@@ -53,7 +53,7 @@ final class ZnodeCollector implements Collector {
             viewer.require(AclFixup.fixUp(set.acl(), step.request().identities()));
         }
         if (wantsNumbers) {
-            addNumbers(step.outcome().changes());
+            addNumbers(step.request().command(), step.outcome().changes());
         }
     }
 
@@ -77,8 +77,15 @@ final class ZnodeCollector implements Collector {
     }
 
     /** The transaction that deletes a znode may use up some of its numbers first. */
-    private void addNumbers(List<Change> changes) {
+    private void addNumbers(Command command, List<Change> changes) {
         Map<String, Integer> created = new HashMap<>();
+        for (Command part : command instanceof Command.Multi multi ? multi.parts() : List.<Command>of()) {
+            if (part instanceof Command.RaiseSequence raise) {
+                int skipped = raise.next()
+                        - replica.store().znode(raise.path()).stat().childCreates();
+                created.merge(raise.path(), Math.max(0, skipped), Math::max);
+            }
+        }
         for (Change change : changes) {
             if (change.kind() == Change.Kind.CREATED && isInTree(change.path())) {
                 created.merge(ZnodePath.parentOf(change.path()), 1, Integer::sum);

@@ -66,7 +66,10 @@ final class EnsembleSchemas {
                         field("operator", FLAG),
                         field("trusted", FLAG.meaning("Whether it may also use the past and limits.")),
                         field("snapshotEnabled", FLAG),
-                        field("restoreEnabled", FLAG)));
+                        field("restoreEnabled", FLAG),
+                        field(
+                                "raisesSequences",
+                                FLAG.meaning("Whether an import raises sequence numbers in its transaction."))));
         all.put(
                 "Servers",
                 object(

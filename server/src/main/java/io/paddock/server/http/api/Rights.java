@@ -33,6 +33,7 @@ record Rights(boolean isSuper, boolean isOperator, boolean isTrusted, boolean al
         fields.put("trusted", rights.isTrusted);
         fields.put("snapshotEnabled", rights.allowsSnapshots);
         fields.put("restoreEnabled", rights.allowsRestores);
+        fields.put("raisesSequences", exchange.server().gate().rules().raisesSequences());
         return Json.reply(200, fields, Map.of());
     }
 

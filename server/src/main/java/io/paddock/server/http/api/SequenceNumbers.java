@@ -6,6 +6,7 @@ import io.paddock.command.Command;
 import io.paddock.command.Command.CreateForm;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
+import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.request.wire.Reply;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.CreateMode;
@@ -13,19 +14,21 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Raises the numbers of the next sequential children. No request sets such a number, but each child that is created and
+ * Raises the numbers of the next sequential children. Before format 7, no request does that, but each child that is created and
  * deleted uses one up. Owned by the thread that processes the request.
  */
 final class SequenceNumbers {
 
     /** The caller needs these on the parent. */
-    static final int PERMISSIONS = Permission.CREATE | Permission.DELETE;
+    private static final int PERMISSIONS = Permission.CREATE | Permission.DELETE;
 
     /** The limits for one request, which take a few seconds. */
     private static final int NUMBERS_MAX = 100_000;
@@ -40,6 +43,8 @@ final class SequenceNumbers {
 
     private final Exchange exchange;
     private final Map<String, Long> missing = new LinkedHashMap<>();
+    private final List<Command> raises = new ArrayList<>();
+    private final Set<String> raised = new HashSet<>();
     private long numbers;
     private long bytes;
 
@@ -58,6 +63,16 @@ final class SequenceNumbers {
         if (count <= 0) {
             return Optional.empty();
         }
+        if (wanted > 0
+                && (permissions & Permission.CREATE) != 0
+                && exchange.server().gate().rules().raisesSequences()) {
+            raises.add(new Command.SetData(
+                    OperatorPaths.SEQUENCE + path,
+                    Bytes.of(Integer.toString(wanted).getBytes(StandardCharsets.UTF_8)),
+                    -1));
+            raised.add(path);
+            return Optional.empty();
+        }
         if ((permissions & PERMISSIONS) != PERMISSIONS) {
             return Optional.of(warning(path, "you may not create and delete its children"));
         }
@@ -70,12 +85,17 @@ final class SequenceNumbers {
         return Optional.empty();
     }
 
-    /** Returns whether {@link #useUp} writes below this znode. */
-    boolean advances(String path) {
-        return missing.containsKey(path);
+    /** Returns the permissions that the caller needs on a znode for its number. */
+    int needs(String path) {
+        return (missing.containsKey(path) ? PERMISSIONS : 0) | (raised.contains(path) ? Permission.CREATE : 0);
     }
 
-    /** Raises the planned numbers. Returns a warning for each znode at which that has failed. */
+    /** Returns the last steps of the transaction. */
+    List<Command> raises() {
+        return raises;
+    }
+
+    /** Raises the other planned numbers. Returns a warning for each znode at which that has failed. */
     List<String> useUp() throws IOException {
         List<String> warnings = new ArrayList<>();
         for (Map.Entry<String, Long> parent : missing.entrySet()) {

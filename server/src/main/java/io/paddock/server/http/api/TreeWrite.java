@@ -27,7 +27,7 @@ import java.util.Set;
 /**
  * Writes znodes with everything that a copy keeps. Owned by the thread that processes the request.
  *
- * <p>One transaction creates, changes and deletes the znodes. Sequence numbers follow, and then ACLs, which no
+ * <p>One transaction creates, changes and deletes the znodes, and from format 7 on raises their numbers. ACLs follow, which no
  * transaction can change. If the ACL of a new znode would keep the caller from filling it, the caller has further
  * permissions on it until then; nobody else has.
  */
@@ -86,15 +86,17 @@ final class TreeWrite {
     /** Changes nothing, but fails as {@link #run} would. Returns a sentence for each property that it would lose. */
     List<String> dryRun() throws Failure, IOException {
         List<Command> commands = transaction(sequenceNumbers());
+        int count = commands.size();
         commands.add(ALWAYS_FAILS);
-        execute(commands);
+        execute(commands, count);
         return warnings;
     }
 
     /** Writes everything. Returns a sentence for each property that it has lost. */
     List<String> run() throws Failure, IOException {
         SequenceNumbers numbers = sequenceNumbers();
-        execute(transaction(numbers));
+        List<Command> commands = transaction(numbers);
+        execute(commands, commands.size());
         warnings.addAll(numbers.useUp());
         try {
             changeAcls();
@@ -128,12 +130,12 @@ final class TreeWrite {
         for (Step step : steps) {
             commands.add(step.command() instanceof Command.Create create ? fillable(create, numbers) : step.command());
         }
+        commands.addAll(numbers.raises());
         return commands;
     }
 
     private Command fillable(Command.Create create, SequenceNumbers numbers) throws Failure {
-        int needed = (newChildren.containsKey(create.path()) ? Permission.CREATE : 0)
-                | (numbers.advances(create.path()) ? SequenceNumbers.PERMISSIONS : 0);
+        int needed = (newChildren.containsKey(create.path()) ? Permission.CREATE : 0) | numbers.needs(create.path());
         Acl stored = AclFixup.fixUp(create.acl(), exchange.identities());
         if (stored.isEmpty() || (Acls.granted(stored, exchange.identities()) & needed) == needed) {
             return create;
@@ -144,18 +146,20 @@ final class TreeWrite {
         return new Command.Create(create.form(), create.path(), create.data(), wider, create.flags(), create.ttlMs());
     }
 
-    private void execute(List<Command> commands) throws Failure, IOException {
-        if (steps.isEmpty()) {
+    /** Fails if one of the first {@code count} commands does. */
+    private void execute(List<Command> commands, int count) throws Failure, IOException {
+        if (count == 0) {
             return;
         }
         Reply reply = exchange.transact(commands);
-        for (Step step : steps) {
+        for (int at = 0; at < count; at++) {
             Optional<ErrorCode> error = reply.partError();
             if (error.isEmpty()) {
                 return;
             }
             if (error.get() != ErrorCode.OK && error.get() != ErrorCode.RUNTIME_INCONSISTENCY) {
-                throw Failure.of(error.get()).atStep(step.number());
+                Failure failure = Failure.of(error.get());
+                throw at < steps.size() ? failure.atStep(steps.get(at).number()) : failure;
             }
         }
     }

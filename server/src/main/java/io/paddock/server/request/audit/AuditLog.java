@@ -11,6 +11,7 @@ import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OpCode;
+import io.paddock.server.request.wire.OperatorPaths;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -213,6 +214,8 @@ public final class AuditLog {
             case DELETE_IF_POSSIBLE -> line.with("znode", ((Command.DeleteIfPossible) command).path());
             case DELETE_TREE_IF_PRESENT -> line.with("znode", ((Command.DeleteTreeIfPresent) command).path());
             case SET_DATA -> line.with("znode", ((Command.SetData) command).path());
+            case RAISE_SEQUENCE ->
+                line.with("znode", OperatorPaths.SEQUENCE + ((Command.RaiseSequence) command).path());
             case SET_ACL -> {
                 Command.SetAcl setAcl = (Command.SetAcl) command;
                 yield line.with("znode", setAcl.path()).with("acl", AuditLine.acl(setAcl.acl()));
@@ -250,7 +253,7 @@ public final class AuditLog {
                     write(one(client.with("operation", "create"), part, result).ended(SUCCESS));
                 case DELETE, DELETE_IF_POSSIBLE, DELETE_TREE_IF_PRESENT ->
                     write(one(client.with("operation", "delete"), part, result).ended(SUCCESS));
-                case SET_DATA ->
+                case SET_DATA, RAISE_SEQUENCE ->
                     write(one(client.with("operation", "setData"), part, result).ended(SUCCESS));
                 default -> {}
             }

@@ -55,6 +55,7 @@ public final class GrowthLimit {
                     CHECK,
                     CHECK_ABSENT,
                     CHECK_STAT,
+                    RAISE_SEQUENCE,
                     REFUSED,
                     SYNC,
                     CREATE_SESSION,

@@ -8,6 +8,7 @@ import io.paddock.quota.QuotaPaths;
 import io.paddock.server.request.wire.ReservedRequest.Verb;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * The paths that carry each {@link ReservedRequest}: those below {@value #ROOT}, and the upload of a snapshot. In
@@ -19,6 +20,9 @@ public final class OperatorPaths {
     public static final String ROOT = "/zookeeper/paddock";
     /** Deleting this path, followed by that of a znode, deletes the znode with its descendants. */
     public static final String TREE = ROOT + "/tree";
+
+    /** Setting a number at this path, followed by that of a znode, raises the znode's sequence number. */
+    public static final String SEQUENCE = ROOT + "/sequence";
     /** The maximum number of znodes in that transaction. A transaction with this many deletions delays other clients by less than a tenth of a second. */
     public static final int TREE_LIMIT = 10_000;
     /**
@@ -90,6 +94,25 @@ public final class OperatorPaths {
                 : write;
     }
 
+    /** Returns the command that a write at or below {@link #SEQUENCE} stands for, or else the write. */
+    public static Command raisingOr(Command.SetData write, IntSupplier format) {
+        if (!ZnodePath.isWithin(write.path(), SEQUENCE)) {
+            return write;
+        }
+        if (!FormatFeature.RAISED_SEQUENCES.isIn(format.getAsInt())) {
+            return new Command.Refused(ErrorCode.UNIMPLEMENTED);
+        }
+        String path =
+                write.path().equals(SEQUENCE) ? ZnodePath.ROOT : write.path().substring(SEQUENCE.length());
+        String number = argumentOf(write);
+        if (!number.matches("\\d{1,10}") || Long.parseLong(number) > Integer.MAX_VALUE) {
+            return new Command.Refused(ErrorCode.BAD_ARGUMENTS);
+        }
+        return ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER)
+                ? FORBIDDEN
+                : new Command.RaiseSequence(path, Integer.parseInt(number));
+    }
+
     /** Returns whether a command changes the upload, and nothing else. */
     private static boolean isUpload(Command command) {
         if (command instanceof Command.Multi multi) {
@@ -135,6 +158,7 @@ public final class OperatorPaths {
             case DELETE_IF_POSSIBLE -> ((Command.DeleteIfPossible) command).path();
             case DELETE_TREE_IF_PRESENT -> ((Command.DeleteTreeIfPresent) command).path();
             case SET_DATA -> ((Command.SetData) command).path();
+            case RAISE_SEQUENCE -> ((Command.RaiseSequence) command).path();
             case SET_ACL -> ((Command.SetAcl) command).path();
             case CHECK,
                     CHECK_ABSENT,

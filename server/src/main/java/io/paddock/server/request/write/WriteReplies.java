@@ -101,7 +101,7 @@ public final class WriteReplies {
                     case IF_ABSENT -> OpCode.CREATE_IF_NOT_EXISTS;
                 };
             case DELETE -> OpCode.DELETE;
-            case SET_DATA -> OpCode.SET_DATA;
+            case SET_DATA, RAISE_SEQUENCE -> OpCode.SET_DATA;
             case CHECK -> OpCode.CHECK;
             case DELETE_IF_POSSIBLE -> OpCode.TRY_REMOVE;
             case DELETE_TREE_IF_PRESENT -> OpCode.REMOVE_RECURSIVE;

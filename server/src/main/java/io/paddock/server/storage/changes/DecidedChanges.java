@@ -125,7 +125,8 @@ final class DecidedChanges {
                     DELETE_IF_POSSIBLE,
                     DELETE_TREE_IF_PRESENT,
                     CHECK_ABSENT,
-                    CHECK_STAT -> List.of();
+                    CHECK_STAT,
+                    RAISE_SEQUENCE -> List.of();
         };
     }
 }

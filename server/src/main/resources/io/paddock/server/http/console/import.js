@@ -152,7 +152,7 @@ export function describePlan(plan, message) {
   const {parents, changes, warnings, isRestore} = plan;
   const counts = Object.keys(KINDS).map(kind => `${changes.filter(change => kindOf(change) === kind).length} to ${kind}`);
   return [
-    element('p', {}, element('strong', {}, `${counts.join(', ')}.`), ' Znodes and data change in one transaction. Sequence numbers and ACLs follow.'),
+    element('p', {}, element('strong', {}, `${counts.join(', ')}.`), ' Znodes and data change in one transaction. ACLs follow.'),
     parents.length > 0 && element('p', {}, `Missing parents are created with an open ACL: ${parents.map(({path}) => path).join(', ')}`),
     warningList(warnings),
     element('div.steps', {}, ...changes.map(change => step(change, changes.length <= 5))),

@@ -167,7 +167,7 @@ async function restoration({path, zxid, znodes}, prunes) {
   if (znodes.length > wanted.length) {
     warnings.push(`The plan leaves out ${counted(znodes.length - wanted.length, 'ephemeral znode')}.`);
   }
-  if (plan.changes.some(({after}) => after?.nextSequence !== undefined)) {
+  if (!subtree.raisesSequences && plan.changes.some(({after}) => after?.nextSequence !== undefined)) {
     warnings.push(`Stop the writers of ${path} first: until the restore has ended, they could get a sequence number that was used before.`);
   }
   return {...plan, isRestore: true, warnings};

@@ -42,7 +42,7 @@ export function planOf(wanted, subtree, prunes) {
     if (before && after.kind && kindText(before) !== kindText(after)) {
       warnings.push(`${after.path} exists and keeps the kind “${kindText(before)}”. Delete it first to get “${kindText(after)}”.`);
     }
-    return writes(before, {...after, nextSequence: raisedNumber(before, after, newChildren.get(after.path), warnings)});
+    return writes(before, {...after, nextSequence: raisedNumber(before, after, newChildren.get(after.path), subtree.raisesSequences, warnings)});
   });
   const others = subtree.records.filter(({root}) => root !== wanted[0].path && existing.has(root));
   const covering = wanted.filter(({hasSubtreeAcl}) => hasSubtreeAcl);
@@ -134,11 +134,11 @@ function writes(before, after) {
 }
 
 /** Returns the next sequence number of a znode, or undefined if creating its children reaches that anyway. */
-function raisedNumber(before, after, newChildren, warnings) {
+function raisedNumber(before, after, newChildren, isAtOnce, warnings) {
   const reached = (before?.nextSequence ?? 0) + newChildren.length;
   let next = after.nextSequence ?? newChildren.reduce((max, path) => Math.max(max, Number(/(?<!\d)\d{10}$/.exec(path) ?? -1) + 1), 0);
   const isEmptyContainer = (before ?? after).kind === 'container' && newChildren.length === 0 && !before?.stat.numChildren;
-  if (isEmptyContainer && next > Math.max(reached, EMPTY_CONTAINER_NUMBER_MAX)) {
+  if (!isAtOnce && isEmptyContainer && next > Math.max(reached, EMPTY_CONTAINER_NUMBER_MAX)) {
     warnings.push(`The empty container ${after.path} does not keep its sequence number.`);
     next = EMPTY_CONTAINER_NUMBER_MAX;
   } else if (after.nextSequence === undefined && next - reached > NUMBERS_MAX) {

@@ -1,4 +1,4 @@
-import {read, znode} from './api.js';
+import {read, rights, znode} from './api.js';
 import {ancestry, childOf, encoded, isWithin, SYSTEM} from './paths.js';
 import {RECORD, recordsIn} from './records.js';
 
@@ -17,6 +17,7 @@ export async function readSubtree(root) {
   return {
     zxid,
     znodes: own,
+    raisesSequences: rights().raisesSequences,
     records: recordsIn([...records.filter(({error}) => error !== 'NoNode'), ...own]),
     missingParents: parents.filter(({error}) => error === 'NoNode').map(({path}) => path),
   };

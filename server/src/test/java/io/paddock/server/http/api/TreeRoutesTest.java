@@ -129,9 +129,19 @@ class TreeRoutesTest {
     }
 
     @Test
+    void anImportRaisesAHighNumberAtOnceAndNeverLowersIt() throws Exception {
+        sendJson("POST /imports", "{'steps': [{'create': '/high', 'nextSequence': 100000000}]}");
+        sendJson("POST /imports", "{'steps': [{'advance': '/high', 'nextSequence': 200000000}]}");
+        sendJson("POST /imports", "{'steps': [{'advance': '/high', 'nextSequence': 7}]}");
+
+        assertThat(server.send("POST /znodes/high/n?sequential=true", "").body())
+                .contains("n0200000000");
+    }
+
+    @Test
     void aDryRunChangesNothingAndNamesANumberThatIsOutOfReach() throws Exception {
         HttpResponse<String> reply =
-                sendJson("POST /imports?dryRun=true", "{'steps': [{'create': '/dry', 'nextSequence': 2000000000}]}");
+                sendJson("POST /imports?dryRun=true", "{'steps': [{'create': '/dry', 'nextSequence': -2000000000}]}");
 
         assertThat(reply.body()).contains("The next sequence number of /dry is not kept");
         assertThat(server.send("GET /znodes/dry", "").statusCode()).isEqualTo(404);

@@ -65,16 +65,16 @@ public final class RestoreCommand implements ShellCommand {
         }
         DesiredTree earlier = at.isPresent() ? fromPast(call, root, at.get()) : fromBackup(call, root);
         Scope scope = ProvisionOptions.scope(call, root, Scope.NO_OWNER).withDataBytesMax(Integer.MAX_VALUE);
-        Planner planner = new Planner(scope);
+        Planner planner = new Planner(scope, client);
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, client, planner);
         Plan plan =
                 planner.restoration(ProvisionOptions.numbered(call, earlier), actual, planner.markers(client, actual));
         PlanWriter writer = new PlanWriter(call);
-        Apply apply = writer.prepareWithoutMarker(client, scope, plan);
+        Apply apply = writer.prepareRestore(client, scope, plan);
         ProvisionOptions.announce(call, plan);
         // After the plan, which is too long for a screen in this case.
         int transactions = apply.transactionCount();
-        if (transactions > 1) {
+        if (transactions > 1 && !ServerExtension.raisesSequences(client)) {
             call.output()
                     .remark("Warning: this takes " + transactions + " transactions. Stop the writers of " + root
                             + " first: in between, they could get a sequence number that was used before");

@@ -129,7 +129,7 @@ public final class CopyCommand implements ShellCommand {
             throw KeeperException.create(KeeperException.Code.NONODE, ZnodePaths.parent(to.path()));
         }
         Planner planner =
-                new Planner(ProvisionOptions.scope(call, to.path(), "").withDataBytesMax(Integer.MAX_VALUE));
+                new Planner(ProvisionOptions.scope(call, to.path(), "").withDataBytesMax(Integer.MAX_VALUE), target);
         return planner.copy(ProvisionOptions.numbered(call, desired), ProvisionOptions.actual(call, target, planner));
     }
 

@@ -49,7 +49,7 @@ public final class RollbackCommand implements ShellCommand {
                 usual -> marker.map(usual::withMarker).orElse(usual).withProtected(protectedPaths);
         Scope unnamed = asApplied.apply(
                 ProvisionOptions.scope(call, RollbackFile.root(file), ProvisionOptions.nameOf(call.argument(0))));
-        Planner planner = new Planner(unnamed);
+        Planner planner = new Planner(unnamed, call.zooKeeper());
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, call.zooKeeper(), planner);
         boolean isOwned = RollbackFile.isOwned(file);
         // The subtree keeps its owner.
