@@ -10,9 +10,10 @@ import java.util.stream.Collectors;
  *
  * @param percent the part of the log that the server has replayed
  * @param zxid the last transaction in the znodes
+ * @param timeMs the time of their moment, or 0 if it is unknown
  * @param message the reason of a failure, or what a result lacks; otherwise empty
  */
-public record PastStatus(long id, State state, int percent, long zxid, String message) {
+public record PastStatus(long id, State state, int percent, long zxid, long timeMs, String message) {
     /** Clients read these names. */
     public enum State {
         RUNNING,
@@ -35,12 +36,13 @@ public record PastStatus(long id, State state, int percent, long zxid, String me
                 State.valueOf(values.get("state")),
                 Integer.parseInt(values.get("percent")),
                 Long.decode(values.get("zxid")),
+                Long.parseLong(values.getOrDefault("time", "0")),
                 values.get("message"));
     }
 
     /** Returns lines {@code key=value}. */
     public String text() {
-        return "id=" + id + "\nstate=" + state + "\npercent=" + percent + "\nzxid=" + Moment.ofZxid(zxid) + "\nmessage="
-                + message.replaceAll("\\R", " ") + "\n";
+        return "id=" + id + "\nstate=" + state + "\npercent=" + percent + "\nzxid=" + Moment.ofZxid(zxid) + "\ntime="
+                + timeMs + "\nmessage=" + message.replaceAll("\\R", " ") + "\n";
     }
 }

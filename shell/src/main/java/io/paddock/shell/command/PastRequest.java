@@ -11,9 +11,12 @@ import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +29,8 @@ import org.apache.zookeeper.ZooKeeper;
 public final class PastRequest {
     private static final long PAUSE_MS_MIN = 10;
     private static final long PAUSE_MS_MAX = 500;
+    private static final DateTimeFormatter WORDS =
+            DateTimeFormatter.ofPattern("EEEE uuuu-MM-dd HH:mm:ss VV", Locale.ENGLISH);
 
     private final Invocation call;
     private final ZooKeeper client;
@@ -65,6 +70,15 @@ public final class PastRequest {
         return call.value(option)
                 .map(text -> Moment.parse(text, ZonedDateTime.now(ZoneId.systemDefault()))
                         .orElseThrow(() -> call.usage(option + " takes " + Moment.EXAMPLES + ", not '" + text + "'")));
+    }
+
+    /** Describes a moment so that a wrong day or zone stands out. Servers of 0.4.0 report no time for it. */
+    public static String inWords(long zxid, long timeMs) {
+        String words = WORDS.format(Instant.ofEpochMilli(timeMs).atZone(ZoneId.systemDefault()));
+        return "zxid " + Moment.ofZxid(zxid)
+                + (timeMs == 0
+                        ? ""
+                        : ", " + words + ", " + Durations.text(System.currentTimeMillis() - timeMs) + " ago");
     }
 
     /** Describes how far the past of the connected server reaches, if it reports that. */

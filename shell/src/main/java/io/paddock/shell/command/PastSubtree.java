@@ -48,7 +48,8 @@ public record PastSubtree(
         });
         if (query.kind().hasZnodes() && !znodes.containsKey(query.path())) {
             throw KeeperFailures.of(KeeperException.create(KeeperException.Code.NONODE, query.path()))
-                    .withMessage("Node did not exist at zxid " + Moment.ofZxid(status.zxid()) + ": " + query.path());
+                    .withMessage("Node did not exist at " + PastRequest.inWords(status.zxid(), status.timeMs()) + ": "
+                            + query.path());
         }
         Markers markers = Markers.of(znodes.values());
         znodes.keySet().removeIf(path -> !ZnodePaths.isWithin(query.path(), path));

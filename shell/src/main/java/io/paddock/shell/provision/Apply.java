@@ -283,6 +283,7 @@ public final class Apply {
      * @param progress receives the number of completed steps after each request
      */
     public void run(IntConsumer progress) throws KeeperException, InterruptedException {
+        deletions.checkOverwritten();
         setAcls(acls.early(), 0, progress);
         int done = acls.early().size();
         for (List<Batches.Step> transaction : Batches.cut(writes, Batches.Limit.ofBytes(bytesMax))) {

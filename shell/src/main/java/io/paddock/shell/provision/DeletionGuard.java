@@ -13,13 +13,14 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Checks that the znodes to delete are still those that the copy or the rollback file has. Used by one thread.
+ * Checks that the znodes to delete or overwrite are still those that the copy or the rollback file has. Used by one thread.
  *
  * <p>A deletion can only require a version, which shows neither a new ACL nor that the znode was created again.
  */
 final class DeletionGuard {
     private final SubtreeReader reader;
     private final Map<String, Stat> planned = new LinkedHashMap<>();
+    private final Map<String, Long> overwritten = new LinkedHashMap<>();
     private boolean hasBegun;
 
     DeletionGuard(ZooKeeper zooKeeper, List<PlanStep> steps, Map<String, FetchedZnode> existing) {
@@ -27,6 +28,17 @@ final class DeletionGuard {
         for (PlanStep step : steps) {
             if (step.kind() == PlanStep.Kind.DELETE) {
                 planned.put(step.path(), existing.get(step.path()).stat());
+            } else if (step.kind() == PlanStep.Kind.SET || step.kind() == PlanStep.Kind.SET_ACL) {
+                overwritten.put(step.path(), existing.get(step.path()).stat().getCzxid());
+            }
+        }
+    }
+
+    /** Fails if a znode to overwrite was created again, as while the user has read the plan. */
+    void checkOverwritten() throws KeeperException, InterruptedException {
+        for (FetchedZnode now : reader.readEach(overwritten.keySet()).values()) {
+            if (now.stat().getCzxid() != overwritten.get(now.path())) {
+                throw Apply.explain(now.path(), KeeperException.create(Code.NODEEXISTS, now.path()), 0);
             }
         }
     }

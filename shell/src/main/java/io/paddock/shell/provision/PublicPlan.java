@@ -1,10 +1,13 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.tree.HiddenAcl;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 
 /** Prepares a plan for output that may end up in a log: without password hashes, and without data that an ACL protects. */
 public final class PublicPlan {
@@ -22,7 +25,7 @@ public final class PublicPlan {
                         change.kind(),
                         change.path(),
                         withoutHashes(change.before()),
-                        withoutHashes(change.after()),
+                        shownAfter(change),
                         change.isSecret() || protectedPaths.contains(change.path())))
                 .toList();
         return new Plan(
@@ -41,5 +44,21 @@ public final class PublicPlan {
 
     private static State withoutHashes(State state) {
         return state.withAcl(HiddenAcl.hide(state.acl()));
+    }
+
+    /** Marks each hash that replaces another one of the same user, because both are hidden. */
+    private static State shownAfter(PlanStep change) {
+        List<Id> before = change.before().acl().stream().map(ACL::getId).toList();
+        List<Id> users =
+                withoutHashes(change.before()).acl().stream().map(ACL::getId).toList();
+        List<ACL> shown = new ArrayList<>();
+        for (ACL entry : change.after().acl()) {
+            Id hidden = HiddenAcl.hide(List.of(entry)).get(0).getId();
+            boolean isOther = users.contains(hidden) && !before.contains(entry.getId()) && !before.contains(hidden);
+            shown.add(new ACL(
+                    entry.getPerms(),
+                    isOther ? new Id(hidden.getScheme(), hidden.getId() + "(other password)") : hidden));
+        }
+        return change.after().withAcl(shown);
     }
 }

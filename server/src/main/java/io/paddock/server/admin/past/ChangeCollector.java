@@ -148,6 +148,6 @@ final class ChangeCollector implements Collector {
     @Override
     public Replay.Summary finish() {
         newest.forEach(result);
-        return new Replay.Summary(replica.zxid(), hasHidden ? "ACLs hide some changes from you" : "");
+        return new Replay.Summary(replica.zxid(), 0, hasHidden ? "ACLs hide some changes from you" : "");
     }
 }

@@ -119,7 +119,7 @@ public final class PastReadings implements AutoCloseable {
         }
         for (Reading other : open.values()) {
             if (sender.isNamed() && !other.reader().isNamed()) {
-                other.end(State.FAILED, 0, "the query of a listed operator has taken precedence; try again");
+                other.end(State.FAILED, "the query of a listed operator has taken precedence; try again");
             }
         }
         // Random, so that a client that moves to another server cannot continue with another result.
@@ -137,17 +137,17 @@ public final class PastReadings implements AutoCloseable {
         boolean hasResult = false;
         try {
             Replay.Summary summary = replay(reading, query);
-            hasResult = reading.end(State.DONE, summary.zxid(), summary.remark());
+            hasResult = reading.end(State.DONE, summary);
         } catch (QueryRejectedException rejected) {
-            reading.end(rejected.state(), 0, rejected.getMessage());
+            reading.end(rejected.state(), rejected.getMessage());
         } catch (IOException | RuntimeException failed) {
             warn(failed);
-            reading.end(State.FAILED, 0, "this server cannot read its past: " + SystemErrors.explain(failed));
+            reading.end(State.FAILED, "this server cannot read its past: " + SystemErrors.explain(failed));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } finally {
             if (!hasResult) {
-                reading.end(State.FAILED, 0, "the replay has ended unexpectedly");
+                reading.end(State.FAILED, "the replay has ended unexpectedly");
                 deleteResult(reading);
             }
         }

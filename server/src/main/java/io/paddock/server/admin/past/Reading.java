@@ -50,7 +50,7 @@ final class Reading {
 
     /** Takes the query from the queue. One that runs ends at its next entry. */
     void cancel() {
-        end(PastStatus.State.FAILED, 0, "the query was cancelled");
+        end(PastStatus.State.FAILED, "the query was cancelled");
         task.ifPresent(queued -> queued.cancel(false));
     }
 
@@ -71,16 +71,21 @@ final class Reading {
     }
 
     /** Sets the outcome, unless it has one. Returns whether it did. */
-    synchronized boolean end(PastStatus.State state, long zxid, String message) {
+    boolean end(PastStatus.State state, String reason) {
+        return end(state, new Replay.Summary(0, 0, reason));
+    }
+
+    synchronized boolean end(PastStatus.State state, Replay.Summary summary) {
         boolean isFirst = isRunning();
         if (isFirst) {
-            outcome = Optional.of(new PastStatus(id, state, percent, zxid, message));
+            outcome =
+                    Optional.of(new PastStatus(id, state, percent, summary.zxid(), summary.timeMs(), summary.remark()));
         }
         return isFirst;
     }
 
     PastStatus status() {
-        return outcome.orElse(new PastStatus(id, PastStatus.State.RUNNING, percent, 0, ""));
+        return outcome.orElse(new PastStatus(id, PastStatus.State.RUNNING, percent, 0, 0, ""));
     }
 
     /** Returns the next bytes of the result, or none at its end. */

@@ -38,7 +38,7 @@ public final class Replay {
      * @param zxid the last transaction in the znodes
      * @param remark describes what the result lacks, or is empty
      */
-    record Summary(long zxid, String remark) {}
+    record Summary(long zxid, long timeMs, String remark) {}
 
     /**
      * @param present where a running server is; the log of a stopped one is read to its end
@@ -86,6 +86,7 @@ public final class Replay {
             Summary summary = collector.finish();
             return new Summary(
                     summary.zxid(),
+                    summary.timeMs(),
                     Stream.of(shortfall, summary.remark())
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining("; ")));

@@ -6,6 +6,7 @@ import io.paddock.command.Command;
 import io.paddock.machine.Decision;
 import io.paddock.outcome.Change;
 import io.paddock.outcome.ErrorCode;
+import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.past.PastRecord;
 import io.paddock.path.ZnodePath;
@@ -28,6 +29,7 @@ final class ZnodeCollector implements Collector {
     private final boolean wantsNumbers;
     private OptionalLong reachedZxid = OptionalLong.empty();
     private boolean isBeforeFirstStep;
+    private long reachedMs;
 
     ZnodeCollector(PastQuery query, ScratchReplica replica, Viewer viewer, Consumer<PastRecord> result) {
         this.query = query;
@@ -36,12 +38,14 @@ final class ZnodeCollector implements Collector {
         this.result = result;
         this.wantsNumbers = query.kind() == PastQuery.Kind.NUMBERS || query.kind() == PastQuery.Kind.RESTORE;
         this.isBeforeFirstStep = replica.position().index() < 0;
+        this.reachedMs = replica.position().timeMs();
     }
 
     @Override
     public void beforeStep(Decision.Step step, long timeMs) {
         if (query.at().includes(step.outcome().zxid(), timeMs)) {
             isBeforeFirstStep = false;
+            reachedMs = step.outcome().zxid() > replica.zxid() ? timeMs : reachedMs;
             return;
         }
         reach();
@@ -106,6 +110,7 @@ final class ZnodeCollector implements Collector {
     @Override
     public void beforeRestore(long zxid, long timeMs) {
         if (query.at().includes(zxid, timeMs)) {
+            reachedMs = timeMs;
             return;
         }
         reach();
@@ -180,6 +185,9 @@ final class ZnodeCollector implements Collector {
         // Another ensemble may have used more numbers after its backup.
         boolean isUnknown = query.kind() == PastQuery.Kind.NUMBERS && isBeforeFirstStep;
         String remark = isUnknown ? "this ensemble began after " + query.at() : "";
-        return new Replay.Summary(reachedZxid.orElseThrow(), remark);
+        return new Replay.Summary(
+                reachedZxid.orElseThrow(),
+                query.at().kind() == Moment.Kind.TIME ? query.at().value() : reachedMs,
+                remark);
     }
 }

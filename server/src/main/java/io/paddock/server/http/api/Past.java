@@ -123,6 +123,7 @@ final class Past {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", path);
         fields.put("zxid", Json.hex(past.status.zxid()));
+        fields.put("time", past.status.timeMs());
         fields.put("znodes", znodes.values().stream().map(found -> znode(found, encoding, numbers)));
         return Json.reply(200, fields, Map.of());
     }

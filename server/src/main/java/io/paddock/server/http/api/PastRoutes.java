@@ -89,6 +89,7 @@ final class PastRoutes {
                 Schema.object(
                         optional("path", Schema.TEXT),
                         optional("zxid", Schema.HEX.meaning("The last transaction that the znodes contain.")),
+                        optional("time", Schema.TIME),
                         optional("znodes", Schema.listOf(Schema.named("TreeZnode"))),
                         reading,
                         percent));

@@ -78,7 +78,7 @@ export async function openImport(path, done) {
 
 /** Executes a plan that the user has seen, and returns its root. */
 export async function applyPlan(plan) {
-  await checkDeletions(plan);
+  await checkExisting(plan);
   const {warnings} = await sendChanges([...plan.parents, ...plan.changes], {dryRun: false});
   report(`Applied ${counted(plan.changes.length, 'change')} to ${plan.root}`, warnings);
   return plan.root;
@@ -125,12 +125,13 @@ export async function tried(root, plan, subtree) {
   return {root, parents, changes, warnings: [...plan.warnings, ...lateAclWarnings(changes), ...warnings]};
 }
 
-/** A deletion can only require a version, which shows neither a new ACL nor that the znode was created again. */
-async function checkDeletions({root, changes}) {
-  const deletions = changes.filter(({action}) => action === 'delete');
-  const znodes = deletions.length > 0 ? (await readSubtree(root)).znodes : [];
+/** A write can only require a version, which shows neither a new ACL nor that the znode was created again. */
+async function checkExisting({root, changes}) {
+  const existing = changes.filter(({before}) => before);
+  const znodes = existing.length > 0 ? (await readSubtree(root)).znodes : [];
   const stats = Object.fromEntries(znodes.map(({path, stat}) => [path, stat]));
-  const changed = deletions.find(({path, before}) => ['mzxid', 'aversion', 'cversion'].some(name => stats[path]?.[name] !== before.stat[name]));
+  const changed = existing.find(({action, path, before}) =>
+    (action === 'delete' ? ['mzxid', 'aversion', 'cversion'] : ['czxid']).some(name => stats[path]?.[name] !== before.stat[name]));
   if (changed) {
     throw new Failure(`Nothing was changed, because of ${changed.path}. ${OVERTAKEN}`);
   }

@@ -4,8 +4,8 @@ import {button, element, fill} from './dom.js';
 import {Failure, messageOf} from './failure.js';
 import {applyPlan, describePlan, tried} from './import.js';
 import {openLogin, operatorsOnly} from './login.js';
-import {comparePaths, encoded, linkTo} from './paths.js';
-import {planOf} from './plan.js';
+import {comparePaths, encoded, linkTo, parentOf} from './paths.js';
+import {guardedRestore, planOf} from './plan.js';
 import {readSubtree} from './subtree.js';
 import {counted, moment} from './units.js';
 
@@ -110,10 +110,12 @@ function row(changes, isCut, restore) {
 function openRestore(path, at, done) {
   const input = element('input', {name: 'at', value: at, required: true, autocomplete: 'off', spellcheck: 'false'});
   const prunes = element('input', {type: 'checkbox', name: 'prunes'});
+  const acls = element('input', {type: 'checkbox', name: 'acls'});
   const progress = element('p.hint', {role: 'status'});
   const choice = element('div.content', {},
     field('As of', input, 'An age such as 15m, a local time such as 14:30 or 2026-03-01T14:30, or a zxid.'),
     element('label.check', {}, prunes, 'Delete the znodes that were created since'),
+    element('label.check', {}, acls, 'Restore the earlier ACLs too, with their passwords'),
     progress);
   const review = element('div.review');
   const back = button('Back', () => show(undefined));
@@ -136,13 +138,13 @@ function openRestore(path, at, done) {
     back.hidden = review.hidden = !plan;
     send.textContent = plan ? `Apply ${counted(plan.changes.length, 'change')}` : 'Show the plan';
     fill(message);
-    fill(review, plan && describePlan(plan, message));
+    fill(review, plan && element('p', {}, 'As of ', element('strong', {}, plan.asOf)), plan && describePlan(plan, message));
   }
 
   async function prepare() {
     const address = `past${encoded(path)}?${new URLSearchParams({at: withZone(input.value.trim()), forRestore: 'true'})}`;
     const past = await readPast(address, progress, closed.signal).finally(() => fill(progress));
-    const next = await restoration(past, prunes.checked);
+    const next = await restoration(past, prunes.checked, acls.checked);
     if (next.changes.length === 0) {
       throw new Failure([`Nothing to do: ${path} has all that it had at zxid ${past.zxid}.`, ...next.warnings].join(' '));
     }
@@ -151,7 +153,21 @@ function openRestore(path, at, done) {
   }
 }
 
-async function restoration({path, zxid, znodes}, prunes) {
+function aclOf(path) {
+  return read(`acls${encoded(path)}`).then(({acl}) => acl, failure => (failure.name === 'NoAuth' ? [] : Promise.reject(failure)));
+}
+
+function inWords(time, zxid) {
+  const minutes = Math.max(0, Math.round((Date.now() - time) / 60_000));
+  const age = minutes < 120 ? counted(minutes, 'minute') : counted(Math.round(minutes / 60), 'hour');
+  return `${new Date(time).toLocaleString(undefined, {dateStyle: 'full', timeStyle: 'long'})}, ${age} ago, zxid ${zxid}`;
+}
+
+async function restoration({path, zxid, time, znodes}, prunes, restoresAcls) {
+  const asOf = inWords(time, zxid);
+  if (zxid === '0x0') {
+    throw new Failure(`The ensemble had no transaction yet on ${asOf}.`);
+  }
   const wanted = znodes.filter(({kind}) => kind !== 'ephemeral').map(znode => ({...znode, isRestored: true}))
     .sort((one, other) => comparePaths(one.path, other.path));
   if (wanted.length === 0) {
@@ -161,7 +177,9 @@ async function restoration({path, zxid, znodes}, prunes) {
   if (subtree.missingParents.length > 0) {
     throw new Failure(`${subtree.missingParents[0]} does not exist. Restore that instead, or create it first.`);
   }
-  const plan = await tried(path, planOf(wanted, subtree, prunes), subtree)
+  const above = path === '/' ? [] : await aclOf(parentOf(path));
+  const acls = [above, ...subtree.znodes.map(({acl = []}) => acl)].flat();
+  const plan = await tried(path, guardedRestore(planOf(wanted, subtree, prunes), acls, restoresAcls), subtree)
     .catch(failure => Promise.reject(new Failure(`${messageOf(failure)} The shell handles more: restore ${path} --at ${zxid}`)));
   const warnings = [...plan.warnings];
   if (znodes.length > wanted.length) {
@@ -170,5 +188,5 @@ async function restoration({path, zxid, znodes}, prunes) {
   if (!subtree.raisesSequences && plan.changes.some(({after}) => after?.nextSequence !== undefined)) {
     warnings.push(`Stop the writers of ${path} first: until the restore has ended, they could get a sequence number that was used before.`);
   }
-  return {...plan, isRestore: true, warnings};
+  return {...plan, isRestore: true, asOf, warnings};
 }

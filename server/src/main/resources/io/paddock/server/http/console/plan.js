@@ -62,6 +62,40 @@ export function planOf(wanted, subtree, prunes) {
   return {changes, warnings};
 }
 
+/**
+ * Returns the part of a restore's plan that harms no later znode or ACL. Fails where the shell's `restore` needs an option.
+ *
+ * @param present the entries of all ACLs in the subtree and its parent
+ */
+export function guardedRestore({changes, warnings}, present, restoresAcls) {
+  const recreated = changes.find(({action, before, after}) => action === 'set' && before.stat.czxid !== after.stat.czxid);
+  if (recreated) {
+    throw new Failure(`Another znode with other data has taken the name of ${recreated.path}. The shell’s restore can keep both, or either.`);
+  }
+  if (restoresAcls) {
+    return {changes, warnings};
+  }
+  const isPublic = ({acl}) => acl.some(({scheme, permissions}) => scheme === 'world' && permissions.includes('r'));
+  const hashesIn = acl => acl.filter(({scheme, id}) => scheme === 'digest' && !id.endsWith(':x')).map(({id}) => id);
+  const known = [...new Set(hashesIn(present))];
+  const notes = new Set(warnings);
+  for (const {action, path, before, after} of changes) {
+    if (action === 'set' && isPublic(before) && !isPublic(after)) {
+      throw new Failure(`Everybody could read the protected data of ${path}. Set an ACL first.`);
+    }
+    if (action === 'setAcl') {
+      notes.add(`The changed ACL of ${path} stays.`);
+    }
+    for (const [name] of hashesIn(action === 'create' ? after.acl : []).filter(id => !known.includes(id)).map(id => id.split(':'))) {
+      if (known.some(id => id.startsWith(`${name}:`))) {
+        throw new Failure(`${path} would return with a password of ${name} that the present znodes do not accept. Use the shell’s restore --new-passwords.`);
+      }
+      notes.add(`Znodes return with the earlier password of ${name}. Replace it if it has leaked.`);
+    }
+  }
+  return {changes: changes.filter(({action}) => action !== 'setAcl'), warnings: [...notes]};
+}
+
 /** Fails if a source owns a changed znode. Its next `apply` would undo the change. A new subtree has no owner. */
 export function checkOwners(changes, {znodes, records}) {
   for (const {path} of znodes.length > 0 ? changes : []) {

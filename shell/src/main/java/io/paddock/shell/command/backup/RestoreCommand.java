@@ -20,26 +20,49 @@ import io.paddock.shell.provision.Marker;
 import io.paddock.shell.provision.Markers;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.Planner;
+import io.paddock.shell.provision.Restoration;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
 
 /** Brings back a subtree from the past of a server, or from a backup. */
 public final class RestoreCommand implements ShellCommand {
+
+    /** @param root the path at which the znodes were */
+    private record Earlier(DesiredTree tree, String root, Collection<FetchedZnode> znodes) {
+
+        Map<String, Long> czxidsAt(String target) {
+            return znodes.stream()
+                    .filter(znode -> !znode.isEphemeral())
+                    .collect(Collectors.toMap(
+                            znode -> ZnodePaths.under(target, ZnodePaths.relative(root, znode.path())),
+                            znode -> znode.stat().getCzxid()));
+        }
+    }
+
     @Override
     public Syntax syntax() {
         return PlanWriter.options(PastRequest.options(
                         Syntax.named("restore", "Brings back a subtree as it was earlier, or as a backup has it.")))
                 .value("file", "read this backup file instead of the server's past", "--from")
                 .flag("also remove the znodes that were created since", "--prune")
+                .value("target", "restore to this path instead", "--into")
+                .value("choice", "keep or overwrite the znodes that were created again", "--recreated")
+                .flag("also restore the ACLs of existing znodes", "--acls")
+                .flag("give returning znodes their users' present passwords", "--new-passwords")
                 .flag(ProvisionOptions.NO_NUMBERS, "--no-numbers")
                 .flag("only print the plan", "--dry-run")
                 .argument(Syntax.PATH, "the root of the subtree")
@@ -55,20 +78,23 @@ public final class RestoreCommand implements ShellCommand {
             throw call.usage(
                     "Choose the state with --at, --before or --from. 'snapshot restore' replaces the whole tree");
         }
-        String root = DoubtfulPath.argument(call, 0);
+        Set<Restoration.Option> options = options(call);
+        String source = DoubtfulPath.argument(call, 0);
+        String root =
+                call.value("--into").map(call.session().workingPath()::resolve).orElse(source);
         ZooKeeper client = call.zooKeeper();
-        // A new parent would have an open ACL, and would repeat its sequence numbers.
-        if (!root.equals("/")
-                && Apply.withoutData(client, ZnodePaths.parent(root)).isEmpty()) {
-            throw ShellFailure.refused("The parent " + ZnodePaths.parent(root)
-                    + " does not exist: restore that instead, or create it first");
-        }
-        DesiredTree earlier = at.isPresent() ? fromPast(call, root, at.get()) : fromBackup(call, root);
+        List<ACL> above = aclAbove(client, root);
+        Earlier earlier = at.isPresent() ? fromPast(call, source, at.get()) : fromBackup(call, source);
         Scope scope = ProvisionOptions.scope(call, root, Scope.NO_OWNER).withDataBytesMax(Integer.MAX_VALUE);
         Planner planner = new Planner(scope, client);
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, client, planner);
-        Plan plan =
-                planner.restoration(ProvisionOptions.numbered(call, earlier), actual, planner.markers(client, actual));
+        Plan plan = new Restoration(earlier.czxidsAt(root), options)
+                .guard(
+                        planner.restoration(
+                                ProvisionOptions.numbered(call, earlier.tree()),
+                                actual,
+                                planner.markers(client, actual)),
+                        above);
         PlanWriter writer = new PlanWriter(call);
         Apply apply = writer.prepareRestore(client, scope, plan);
         ProvisionOptions.announce(call, plan);
@@ -86,16 +112,57 @@ public final class RestoreCommand implements ShellCommand {
         }
     }
 
-    private static DesiredTree fromPast(Invocation call, String root, Moment at)
+    private static Set<Restoration.Option> options(Invocation call) {
+        Set<Restoration.Option> options = EnumSet.noneOf(Restoration.Option.class);
+        call.value("--recreated")
+                .ifPresent(choice -> options.add(
+                        switch (choice) {
+                            case "keep" -> Restoration.Option.KEEP_RECREATED;
+                            case "overwrite" -> Restoration.Option.OVERWRITE_RECREATED;
+                            default -> throw call.usage("--recreated must be keep or overwrite");
+                        }));
+        if (call.has("--acls") && call.has("--new-passwords")) {
+            throw call.usage("--acls cannot be combined with --new-passwords");
+        }
+        if (call.has("--acls")) {
+            options.add(Restoration.Option.OLD_ACLS);
+        }
+        if (call.has("--new-passwords")) {
+            options.add(Restoration.Option.NEW_PASSWORDS);
+        }
+        return options;
+    }
+
+    /** Fails without a parent: a new one would have an open ACL, and would repeat its sequence numbers. */
+    private static List<ACL> aclAbove(ZooKeeper client, String root) throws KeeperException, InterruptedException {
+        if (root.equals("/")) {
+            return List.of();
+        }
+        return Apply.withoutData(client, ZnodePaths.parent(root))
+                .orElseThrow(() -> ShellFailure.refused("The parent " + ZnodePaths.parent(root)
+                        + " does not exist: restore that instead, or create it first"))
+                .acl();
+    }
+
+    private static Earlier fromPast(Invocation call, String root, Moment at)
             throws KeeperException, InterruptedException {
         PastQuery.Kind kind = call.has("--no-numbers") ? PastQuery.Kind.TREE : PastQuery.Kind.RESTORE;
         PastSubtree past = PastSubtree.read(call, call.zooKeeper(), new PastQuery(kind, root, at));
-        announce(call, root, past.status().zxid());
-        return DesiredTree.of(root, Subtree.original(call, past.znodes().values(), ""), past.markers())
+        if (past.status().zxid() == 0) {
+            throw ShellFailure.refused("The ensemble had no transaction yet at "
+                    + PastRequest.inWords(0, past.status().timeMs()));
+        }
+        announce(
+                call,
+                root,
+                PastRequest.inWords(past.status().zxid(), past.status().timeMs()));
+        DesiredTree tree = DesiredTree.of(
+                        root, Subtree.original(call, past.znodes().values(), ""), past.markers())
                 .withNumbers(root, past.numbers());
+        return new Earlier(tree, root, past.znodes().values());
     }
 
-    private static DesiredTree fromBackup(Invocation call, String root) throws KeeperException, InterruptedException {
+    private static Earlier fromBackup(Invocation call, String root) throws KeeperException, InterruptedException {
         String savedRoot = ServerExtension.serverPath(call.zooKeeper(), root);
         Markers markers = Markers.of(List.of());
         SavedSubtree saved = SavedSubtree.read(
@@ -103,19 +170,23 @@ public final class RestoreCommand implements ShellCommand {
                 savedRoot,
                 path -> ZnodePaths.name(path).equals(Marker.NAME),
                 markers);
-        announce(call, root, saved.backup().zxid());
+        announce(
+                call,
+                root,
+                PastRequest.inWords(saved.backup().zxid(), saved.backup().timeMs()));
         DesiredTree tree =
                 DesiredTree.of(savedRoot, Subtree.original(call, saved.znodes(), ""), markers.andAmong(saved.znodes()));
         // By time, because the backup may be from another ensemble.
-        return call.has("--no-numbers")
+        DesiredTree numbered = call.has("--no-numbers")
                 ? tree
                 : tree.withNumbers(
                         root,
                         numbersSince(call, root, Moment.ofTime(saved.backup().timeMs() - 1)));
+        return new Earlier(numbered, savedRoot, saved.znodes());
     }
 
-    private static void announce(Invocation call, String root, long zxid) {
-        call.output().remark("Plan for " + root + " as of zxid " + Moment.ofZxid(zxid) + ":");
+    private static void announce(Invocation call, String root, String moment) {
+        call.output().remark("Plan for " + root + " as of " + moment + ":");
     }
 
     /** A backup is also of use where the past is not, so this only warns. */

@@ -1,5 +1,6 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.shell.command.Durations;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.OperatorRequest;
 import io.paddock.shell.command.ShellCommand;

@@ -1,6 +1,7 @@
 package io.paddock.shell.command.ensemble;
 
 import io.paddock.clients.LockQueue;
+import io.paddock.shell.command.Durations;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Subtree;

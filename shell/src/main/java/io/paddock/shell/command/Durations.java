@@ -1,4 +1,4 @@
-package io.paddock.shell.command.ensemble;
+package io.paddock.shell.command;
 
 import java.time.Duration;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Durations such as {@code 90s}, {@code 15m}, {@code 2h30m} and {@code 7d}. */
-final class Durations {
+public final class Durations {
     private static final Pattern PARTS =
             Pattern.compile("(?:(\\d{1,9})d)?(?:(\\d{1,9})h)?(?:(\\d{1,9})m)?(?:(\\d{1,9})s)?");
     private static final List<Integer> UNIT_SECONDS = List.of(86_400, 3600, 60, 1);
@@ -18,7 +18,7 @@ final class Durations {
     private Durations() {}
 
     /** Returns nothing if the text is no duration. */
-    static Optional<Duration> parse(String text) {
+    public static Optional<Duration> parse(String text) {
         Matcher parts = PARTS.matcher(text);
         if (text.isEmpty() || !parts.matches()) {
             return Optional.empty();
@@ -30,7 +30,7 @@ final class Durations {
     }
 
     /** Returns the two largest units. A negative duration, from clocks that differ, counts as none. */
-    static String text(long ms) {
+    public static String text(long ms) {
         long seconds = Math.max(0, TimeUnit.MILLISECONDS.toSeconds(ms));
         for (int unit = 0; unit < UNITS.length() - 1; unit++) {
             long whole = seconds / UNIT_SECONDS.get(unit);

@@ -1,0 +1,173 @@
+package io.paddock.shell.provision;
+
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.HiddenAcl;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+
+/** Keeps a restore from undoing more than its user has asked for: later znodes with old names, and later ACLs. Used once. */
+public final class Restoration {
+
+    private static final int EXAMPLES_MAX = 3;
+
+    /** The decisions that only the user can make. */
+    public enum Option {
+        /** A znode that was created again keeps its data. */
+        KEEP_RECREATED,
+        /** It gets the data of its predecessor. */
+        OVERWRITE_RECREATED,
+        /** All znodes get their earlier ACLs. */
+        OLD_ACLS,
+        /** A returning znode gets the present password hashes of its users. */
+        NEW_PASSWORDS
+    }
+
+    private final Map<String, Long> earlierCzxids;
+    private final Set<Option> options;
+    private final Map<String, Set<Id>> presentHashes = new HashMap<>();
+    private final List<String> recreated = new ArrayList<>();
+    private final List<String> keptAcls = new ArrayList<>();
+    private final Set<String> doubtfulUsers = new TreeSet<>();
+
+    /** @param earlierCzxids the creation of each earlier znode, by the path that it is restored to */
+    public Restoration(Map<String, Long> earlierCzxids, Set<Option> options) {
+        this.earlierCzxids = earlierCzxids;
+        this.options = options;
+    }
+
+    /**
+     * Returns the part of {@link Planner#restoration} that the options allow. Fails if the user must decide.
+     *
+     * @param above the present ACL of the subtree's parent
+     */
+    public Plan guard(Plan plan, List<ACL> above) {
+        Stream.concat(above.stream(), plan.actual().values().stream().flatMap(znode -> znode.acl().stream()))
+                .filter(entry -> isDigest(entry) && !HiddenAcl.isHidden(List.of(entry)))
+                .forEach(entry -> presentHashes
+                        .computeIfAbsent(userOf(entry), user -> new HashSet<>())
+                        .add(entry.getId()));
+        List<PlanStep> changes = new ArrayList<>();
+        for (PlanStep step : plan.changes()) {
+            if (step.kind() == PlanStep.Kind.CREATE && !options.contains(Option.OLD_ACLS)) {
+                List<ACL> acl = step.after().acl().stream()
+                        .map(entry -> returning(step.path(), entry))
+                        .toList();
+                changes.add(new PlanStep(
+                        step.kind(), step.path(), step.before(), step.after().withAcl(acl), step.isSecret()));
+            } else if (admits(step, plan)) {
+                changes.add(step);
+            }
+        }
+        if (!recreated.isEmpty()
+                && !options.contains(Option.KEEP_RECREATED)
+                && !options.contains(Option.OVERWRITE_RECREATED)) {
+            throw ShellFailure.refused(
+                    "Other znodes with other data have taken the names of " + some(recreated)
+                            + "; nothing was changed. --into PATH keeps both; --recreated keep or --recreated overwrite chooses one");
+        }
+        refuseDisclosure(plan, changes);
+        return new Plan(plan.root(), changes, plan.extra(), plan.actual(), plan.secrets(), false, warnings(plan));
+    }
+
+    private boolean admits(PlanStep step, Plan plan) {
+        if (step.kind() == PlanStep.Kind.SET && isRecreated(plan.actual().get(step.path()))) {
+            recreated.add(step.path());
+            return options.contains(Option.OVERWRITE_RECREATED);
+        }
+        if (step.kind() == PlanStep.Kind.SET_ACL && !options.contains(Option.OLD_ACLS)) {
+            keptAcls.add(step.path());
+            return false;
+        }
+        return true;
+    }
+
+    private boolean isRecreated(FetchedZnode znode) {
+        long czxid = znode.stat().getCzxid();
+        return earlierCzxids.getOrDefault(znode.path(), czxid) != czxid;
+    }
+
+    private ACL returning(String path, ACL entry) {
+        Set<Id> present = presentHashes.getOrDefault(userOf(entry), Set.of());
+        if (!isDigest(entry) || present.contains(entry.getId())) {
+            return entry;
+        }
+        if (present.isEmpty()) {
+            doubtfulUsers.add(userOf(entry));
+            return entry;
+        }
+        if (present.size() == 1 && options.contains(Option.NEW_PASSWORDS)) {
+            return new ACL(entry.getPerms(), present.iterator().next());
+        }
+        throw ShellFailure.refused(path + " would return with a password of " + userOf(entry)
+                + " that the present znodes do not accept; nothing was changed. "
+                + (present.size() == 1 ? "--new-passwords gives it the present one; " : "")
+                + "--acls restores all earlier ACLs");
+    }
+
+    private void refuseDisclosure(Plan plan, List<PlanStep> admitted) {
+        Set<String> written = admitted.stream()
+                .filter(step -> step.kind() == PlanStep.Kind.SET)
+                .map(PlanStep::path)
+                .collect(Collectors.toSet());
+        List<String> opened = plan.changes().stream()
+                .filter(step -> step.kind() == PlanStep.Kind.SET_ACL && written.contains(step.path()))
+                .filter(step -> isPublic(step.before()) && !isPublic(step.after()))
+                .map(PlanStep::path)
+                .toList();
+        if (!opened.isEmpty() && !options.contains(Option.OLD_ACLS)) {
+            throw ShellFailure.refused("Everybody could read the protected data of " + some(opened)
+                    + "; nothing was changed. Set an ACL first, or restore the earlier ones with --acls");
+        }
+    }
+
+    private List<String> warnings(Plan plan) {
+        List<String> warnings = new ArrayList<>(plan.warnings());
+        String loss = options.contains(Option.OVERWRITE_RECREATED)
+                ? "its present data is lost"
+                : "its earlier data does not return";
+        recreated.forEach(path -> warnings.add(path + " was created again: " + loss));
+        Set<String> different = Set.copyOf(recreated);
+        List<String> equal = plan.actual().values().stream()
+                .filter(znode -> isRecreated(znode) && !different.contains(znode.path()))
+                .map(FetchedZnode::path)
+                .toList();
+        if (!equal.isEmpty()) {
+            warnings.add("other znodes with the same data have taken the names of " + some(equal) + ", and stay");
+        }
+        if (!keptAcls.isEmpty()) {
+            warnings.add("the changed ACLs of " + some(keptAcls) + " stay; --acls restores the earlier ones");
+        }
+        doubtfulUsers.forEach(user -> warnings.add("znodes return with the earlier password of " + user
+                + "; if it has leaked, run 'acl replace' afterwards"));
+        return warnings;
+    }
+
+    private static boolean isPublic(State state) {
+        return Permissions.allowsAnyone(state.acl(), ZooDefs.Perms.READ);
+    }
+
+    private static boolean isDigest(ACL entry) {
+        return entry.getId().getScheme().equals("digest");
+    }
+
+    private static String userOf(ACL entry) {
+        return entry.getId().getScheme() + ":" + entry.getId().getId().split(":", 2)[0];
+    }
+
+    private static String some(List<String> paths) {
+        int shown = Math.min(EXAMPLES_MAX, paths.size());
+        return String.join(", ", paths.subList(0, shown))
+                + (shown < paths.size() ? " and " + (paths.size() - shown) + " more" : "");
+    }
+}
